@@ -8,7 +8,7 @@ struct QueueTests {
         var random = SplitMix64(seed: seed)
         var queue = FIFO<Int>()
         var twin: [Int] = []
-        // Long runs of one kind, so that the queue's head passes the length at which it gives memory back.
+        // Long runs of one kind, so that the ring grows while it is wrapped around.
         for number in 0..<200 {
             let count = Int.random(in: 0...200, using: &random)
             if Bool.random(using: &random) {
@@ -35,7 +35,7 @@ struct QueueTests {
         var twin: [(due: UInt64, name: Int)] = []
         var now: UInt64 = 0
         for name in 0..<1_000 {
-            let due = now + UInt64.random(in: 0...20, using: &random)
+            let due = now + UInt64.random(in: 0...seed + 1, using: &random)
             timers.set(name, at: Moment(microseconds: due))
             twin.append((due, name))
             guard UInt64.random(in: 0...2, using: &random) == 0 else { continue }

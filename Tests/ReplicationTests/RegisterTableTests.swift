@@ -14,7 +14,7 @@ struct RegisterTableTests {
         }
         for step in 0..<3_000 {
             let key = keys[Int(UInt64.random(in: 0..<UInt64(keys.count), using: &random))]
-            switch UInt64.random(in: 0..<5, using: &random) {
+            switch UInt64.random(in: 0..<7, using: &random) {
             case 0, 1:
                 table[key] = step
                 model[key] = step
@@ -24,6 +24,13 @@ struct RegisterTableTests {
             case 3:
                 table[key]? += 1
                 model[key]? += 1
+            case 4:
+                let isThere = table.with(key) { $0 += 1 } != nil
+                #expect(isThere == (model[key] != nil))
+                model[key]? += 1
+            case 5:
+                table.remove(key)
+                model[key] = nil
             default:
                 #expect(table[key] == model[key], "seed \(seed), step \(step)")
             }

@@ -5,9 +5,10 @@
 ///
 /// Source: Lamport, "Paxos Made Simple", section 2.2; Rystsov, "CASPaxos", section 2.2.
 public struct Ballot: Hashable, Comparable, Sendable, CustomStringConvertible {
-    public let epoch: UInt32
     /// Counts attempts of a node; shared by all its registers, never set back, not even by a restart.
     public let round: UInt64
+    /// Behind the round, so that a ballot fits two words.
+    public let epoch: UInt32
     /// The proposing node's number; 0 only in `.zero`, `UInt16.max` only in a floor.
     public let node: UInt16
     /// Counts what the node had chosen on its own version before, without a phase 1 in between; 0 after a phase 1.

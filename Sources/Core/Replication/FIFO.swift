@@ -1,31 +1,52 @@
-/// A queue on an array: append at the end, take from the front, both in constant time on average.
+/// A queue on a ring: append at the end, take from the front, both in constant time on average.
 package struct FIFO<Element> {
-    private var storage: [Element] = []
+    /// Its size is a power of two.
+    private var ring: [Element?] = []
     private var head = 0
+    package private(set) var count = 0
+
+    /// A larger ring is given back when it runs empty.
+    private static var keptSize: Int { 1 << 13 }
 
     package init() {}
 
-    package var count: Int { storage.count - head }
-    package var isEmpty: Bool { head == storage.count }
-    package var first: Element? { isEmpty ? nil : storage[head] }
+    package var isEmpty: Bool { count == 0 }
+    package var first: Element? { isEmpty ? nil : ring[head] }
 
     /// - Parameter index: Counted from the front.
     package subscript(index: Int) -> Element {
-        get { storage[head + index] }
-        set { storage[head + index] = newValue }
+        get {
+            guard index < count, let element = ring[place(index)] else { preconditionFailure("behind the queue's end") }
+            return element
+        }
+        set {
+            precondition(index < count, "behind the queue's end")
+            ring[place(index)] = newValue
+        }
     }
 
-    package mutating func append(_ element: Element) { storage.append(element) }
+    package mutating func append(_ element: consuming Element) {
+        if count == ring.count { grow() }
+        ring[place(count)] = .some(consume element)
+        count += 1
+    }
 
     package mutating func popFirst() -> Element? {
-        guard head < storage.count else { return nil }
-        let element = storage[head]
-        head += 1
-        // Give memory back once most of the array lies behind the head.
-        if head > 1024, head * 2 > storage.count {
-            storage.removeFirst(head)
-            head = 0
-        }
+        guard count > 0 else { return nil }
+        let element = ring[head].take()
+        count -= 1
+        // From the start again where it can: that part is in the processor's cache.
+        head = count == 0 ? 0 : place(1)
+        if count == 0, ring.count > Self.keptSize { ring = [] }
         return element
+    }
+
+    private func place(_ index: Int) -> Int { (head + index) & (ring.count - 1) }
+
+    private mutating func grow() {
+        var larger = [Element?](repeating: nil, count: max(1, 2 * ring.count))
+        for index in 0..<count { larger[index] = ring[place(index)].take() }
+        ring = larger
+        head = 0
     }
 }

@@ -61,7 +61,7 @@ public struct Membership: Hashable, Sendable {
     /// The register that holds the membership of an epoch.
     public static func key(_ epoch: UInt32) -> RegisterKey { RegisterKey(keyPrefix + String(epoch)) }
 
-    static func isKey(_ key: RegisterKey) -> Bool { key.kind == "e" }
+    static func isKey(_ key: RegisterKey) -> Bool { key.kindByte == UInt8(ascii: "e") }
 
     /// Proposes this membership in the register of its epoch, unless there is one already.
     public var change: Change {

@@ -1,10 +1,12 @@
 import Paxos
 
 /// What nodes say to each other. Any message may be lost, doubled, late or out of order.
+///
+/// Each takes the room of the largest, so those that are larger than an ACCEPT lie elsewhere.
 public enum PeerMessage: Hashable, Sendable {
     // Phase 1 and 2
     case prepare(RegisterKey, Ballot)
-    case promise(RegisterKey, Ballot, Accepted?)
+    indirect case promise(RegisterKey, Ballot, Accepted?)
     case accept(RegisterKey, Accepted)
     case accepted(RegisterKey, Ballot)
     /// The first ballot is refused because of the second, higher one.
@@ -19,7 +21,7 @@ public enum PeerMessage: Hashable, Sendable {
 
     // Quorum reads; the number tells the reader's rounds apart
     case read(RegisterKey, UInt64, epoch: UInt32)
-    case readReply(RegisterKey, UInt64, epoch: UInt32, Accepted?)
+    indirect case readReply(RegisterKey, UInt64, epoch: UInt32, Accepted?)
 
     // Gossip
     /// The acceptance of this ballot is chosen.
@@ -42,20 +44,20 @@ public enum PeerMessage: Hashable, Sendable {
 
     // Membership
     /// This membership is chosen.
-    case membership(Membership)
+    indirect case membership(Membership)
     /// Send me all that you accepted after this position, chosen or not, so that I can enter this epoch.
     case mergePull(epoch: UInt32, after: UInt64)
-    case mergePage(MergePage)
+    indirect case mergePage(MergePage)
 
     // Comparisons
-    case summaryPull(SummaryPull)
-    case summaryPage(SummaryPage)
+    indirect case summaryPull(SummaryPull)
+    indirect case summaryPage(SummaryPage)
 
     // History: versions that the asking node missed
     case historyPull(RegisterKey, from: UInt64, through: UInt64)
     case history(RegisterKey, [Version])
 
-    case heartbeat(Heartbeat)
+    indirect case heartbeat(Heartbeat)
 }
 
 /// Says that a node lives and how far it is. Informs routing, recovery and the status page;

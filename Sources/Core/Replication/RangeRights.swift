@@ -55,12 +55,13 @@ struct RangeRights {
     ///
     /// Only a change that makes a first version, `isFirst`, may rest on a right that may have passed to somebody else.
     mutating func way(of key: RegisterKey, at place: RegisterPlace, now: Moment, isFirst: () -> Bool) -> Way {
-        let right = entries[place.range]?.right
+        let found = entries.index(forKey: place.range)
+        let right = found.map { entries.values[$0].right }
         if case .asking? = right {} else if !isFirst() { return .alone }
         if right == nil { add(place.range) }
         switch right ?? .none(until: nil) {
         case .held(let ballot):
-            let isNew = entries[place.range]?.touched.insert(place.index) ?? false
+            let isNew = found.map { entries.values[$0].touched.insert(place.index) } ?? false
             return isNew ? .use(ballot) : .alone
         case .asking:
             entries[place.range]?.waiting.append(key)

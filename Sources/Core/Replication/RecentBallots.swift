@@ -31,5 +31,10 @@ struct RecentBallots {
         places[place(of: key)] = (key, ballot)
     }
 
-    private func place(of key: RegisterKey) -> Int { Int(truncatingIfNeeded: key.hash(seed: seed)) & mask }
+    /// Registers of a range lie side by side, as feeds name them: the table is larger than the processor's cache, and they
+    /// never take each other's places.
+    private func place(of key: RegisterKey) -> Int {
+        guard let place = key.place else { return Int(truncatingIfNeeded: key.hash(seed: seed)) & mask }
+        return (Int(truncatingIfNeeded: place.range.prefix.hash(seed: seed)) &+ place.index) & mask
+    }
 }

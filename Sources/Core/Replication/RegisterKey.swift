@@ -6,14 +6,14 @@ public struct RegisterKey: Hashable, Comparable, Sendable, CustomStringConvertib
     public static let longest = 255
 
     /// The first eight bytes, the first one highest; zero after the end.
-    private let high: UInt64
+    @usableFromInline let high: UInt64
     /// The next seven bytes, then how many there are in all, or `isLonger`.
-    private let low: UInt64
+    @usableFromInline let low: UInt64
     /// All bytes of a key that is longer than `inlineCount`.
-    private let longer: [UInt8]?
+    @usableFromInline let longer: [UInt8]?
 
     private static let inlineCount = 15
-    private static let isLonger: UInt64 = 0xff
+    @inlinable static var isLonger: UInt64 { 0xff }
 
     /// - Parameter text: Trusted, made by this program.
     public init(_ text: String) {
@@ -33,20 +33,22 @@ public struct RegisterKey: Hashable, Comparable, Sendable, CustomStringConvertib
     /// The same, from a row or a message.
     public init?(checking bytes: UnsafeRawBufferPointer) {
         guard (1...RegisterKey.longest).contains(bytes.count) else { return nil }
-        var high: UInt64 = 0
-        var low: UInt64 = 0
-        for (index, byte) in bytes.enumerated() {
-            guard byte >= 0x21, byte <= 0x7e else { return nil }
-            if index < 8 {
-                high |= UInt64(byte) << UInt64(56 - 8 * index)
-            } else if index < RegisterKey.inlineCount {
-                low |= UInt64(byte) << UInt64(120 - 8 * index)
-            }
-        }
+        guard bytes.allSatisfy({ $0 &- 0x21 <= 0x7e - 0x21 }) else { return nil }
+        let high = RegisterKey.word(of: bytes, from: 0)
+        let low = RegisterKey.word(of: bytes, from: 8) & ~0xff
         let isInline = bytes.count <= RegisterKey.inlineCount
         self.high = high
         self.low = low | (isInline ? UInt64(bytes.count) : RegisterKey.isLonger)
         longer = isInline ? nil : [UInt8](bytes)
+    }
+
+    /// Eight bytes, the first one highest; zero after the end.
+    private static func word(of bytes: UnsafeRawBufferPointer, from start: Int) -> UInt64 {
+        guard bytes.count >= 8 else {
+            return start > 0 ? 0 : bytes.reduce(0) { $0 << 8 | UInt64($1) } << (64 - 8 * bytes.count)
+        }
+        let offset = min(start, bytes.count - 8)
+        return UInt64(bigEndian: bytes.loadUnaligned(fromByteOffset: offset, as: UInt64.self)) << (8 * (start - offset))
     }
 
     private init(high: UInt64, low: UInt64) {
@@ -56,15 +58,19 @@ public struct RegisterKey: Hashable, Comparable, Sendable, CustomStringConvertib
     }
 
     /// How many bytes it has.
-    public var count: Int { longer?.count ?? Int(low & 0xff) }
+    @inlinable public var count: Int { isInline ? Int(low & 0xff) : longer?.count ?? 0 }
+
+    /// Whether its two words are all of it.
+    @inlinable var isInline: Bool { low & 0xff != RegisterKey.isLonger }
 
     /// The letter of its kind.
     public var kind: Character { Character(Unicode.Scalar(kindByte)) }
 
     /// The same as a byte, where characters would take time.
-    package var kindByte: UInt8 { UInt8(truncatingIfNeeded: high >> 56) }
+    @inlinable package var kindByte: UInt8 { UInt8(truncatingIfNeeded: high >> 56) }
 
     /// Lends its bytes.
+    @inlinable
     public func withBytes<Result>(_ body: (UnsafeRawBufferPointer) throws -> Result) rethrows -> Result {
         if let longer { return try longer.withUnsafeBytes(body) }
         let count = count
@@ -82,8 +88,9 @@ public struct RegisterKey: Hashable, Comparable, Sendable, CustomStringConvertib
 
     // MARK: - Order
 
+    @inlinable
     public static func == (left: RegisterKey, right: RegisterKey) -> Bool {
-        left.high == right.high && left.low == right.low && left.longer == right.longer
+        left.high == right.high && left.low == right.low && (left.isInline || left.longer == right.longer)
     }
 
     public func hash(into hasher: inout Hasher) {
@@ -103,11 +110,20 @@ public struct RegisterKey: Hashable, Comparable, Sendable, CustomStringConvertib
         return longer.reduce(mixed.high ^ mixed.low) { ($0 ^ UInt64($1)) &* 0x0000_0100_0000_01b3 }
     }
 
+    /// The same, but up to eight keys that differ in their last character alone get numbers in a row: an order's numbers then
+    /// share a line of the processor's cache.
+    func neighbourlyHash(seed: UInt64) -> UInt64 {
+        guard isInline, count > 8 else { return hash(seed: seed) }
+        let shift = UInt64(128 - 8 * count)
+        return RegisterKey(high: high, low: low & ~(7 << shift)).hash(seed: seed) &+ (low >> shift & 7)
+    }
+
     /// The order of the bytes, which is the order of the store.
+    @inlinable
     public static func < (left: RegisterKey, right: RegisterKey) -> Bool {
         if left.high != right.high { return left.high < right.high }
         // Bytes are never zero, so a key sorts after its own beginning, as the count behind it says once more.
-        guard left.longer != nil || right.longer != nil else { return left.low < right.low }
+        if left.isInline, right.isInline { return left.low < right.low }
         return left.bytes.lexicographicallyPrecedes(right.bytes)
     }
 

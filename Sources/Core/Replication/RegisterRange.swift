@@ -23,12 +23,8 @@ public struct RegisterRange: Hashable, Sendable, CustomStringConvertible {
     /// The register with these last four digits, 0 to 9,999.
     public func key(at index: Int) -> RegisterKey {
         precondition((0..<RegisterRange.size).contains(index), "a range has 10,000 registers")
-        let digits = [index / 1_000, index / 100 % 10, index / 10 % 10, index % 10]
-        var tail: UInt64 = 0
-        for (place, digit) in digits.enumerated() {
-            if place == 3, kind == .block { tail = tail << 8 | RangedKind.hyphen }
-            tail = tail << 8 | UInt64(0x30 + digit)
-        }
+        let three = UInt64(index / 1_000) << 16 | UInt64(index / 100 % 10) << 8 | UInt64(index / 10 % 10) | 0x30_3030
+        let tail = (kind == .block ? three << 8 | RangedKind.hyphen : three) << 8 | UInt64(0x30 + index % 10)
         return prefix.appending(tail, length: kind.suffix)
     }
 

@@ -2,19 +2,28 @@
 ///
 /// Three things make it several times cheaper than a dictionary here: a value is changed where it lies instead of being
 /// moved out and back in; a key's hash is one multiplication; and the order of the elements, that of their places, does not
-/// depend on hashing. Linear probing over places, with gaps closed at each removal.
+/// depend on hashing. Linear probing, with gaps closed at each removal.
 package struct RegisterTable<Value> {
+    private struct Bucket {
+        /// Of the element's key: spares a look at the keys of others.
+        let hash: UInt32
+        /// Where in `keys` and `values` the element lies.
+        let place: Int32
+
+        static var empty: Bucket { Bucket(hash: 0, place: -1) }
+        var isEmpty: Bool { place < 0 }
+    }
+
     /// Mixed into each hash, so that nobody outside can choose numbers that collide.
     private let seed: UInt64
-    /// Where in `keys` and `values` an element lies; `empty` where there is none. Its size is a power of two.
-    private var places: [Int32] = []
-    private var keys: [RegisterKey?] = []
+    /// Their number is a power of two.
+    private var buckets: [Bucket] = []
+    /// Where there is no value, the key means nothing.
+    private var keys: [RegisterKey] = []
     private var values: [Value?] = []
     /// Places of removed elements, taken again first.
     private var free: [Int32] = []
     package private(set) var count = 0
-
-    private static var empty: Int32 { -1 }
 
     /// - Parameter seed: Best drawn at random by each run of a node.
     package init(seed: UInt64) {
@@ -26,19 +35,19 @@ package struct RegisterTable<Value> {
     package subscript(key: RegisterKey) -> Value? {
         get {
             guard let bucket = bucket(of: key) else { return nil }
-            return values[Int(places[bucket])]
+            return values[Int(buckets[bucket].place)]
         }
         set {
             guard let bucket = bucket(of: key) else {
                 if let newValue { insert(key, newValue) }
                 return
             }
-            values[Int(places[bucket])] = newValue
+            values[Int(buckets[bucket].place)] = newValue
             if newValue == nil { remove(bucket) }
         }
         _modify {
             if let bucket = bucket(of: key) {
-                let place = Int(places[bucket])
+                let place = Int(buckets[bucket].place)
                 defer { if values[place] == nil { remove(bucket) } }
                 yield &values[place]
             } else {
@@ -49,16 +58,28 @@ package struct RegisterTable<Value> {
         }
     }
 
+    /// Lends a value where it lies. The subscript copies all of it, even for a look at one part.
+    ///
+    /// - Returns: `nil` if there is none.
+    @inline(__always)
+    @discardableResult
+    package mutating func with<Result>(_ key: RegisterKey, _ body: (inout Value) -> Result) -> Result? {
+        guard let bucket = bucket(of: key) else { return nil }
+        // swift-format-ignore: NeverForceUnwrap
+        return body(&values[Int(buckets[bucket].place)]!)
+    }
+
+    package mutating func remove(_ key: RegisterKey) {
+        if let bucket = bucket(of: key) { remove(bucket) }
+    }
+
     package mutating func removeAll() { self = RegisterTable(seed: seed) }
 
     package func contains(_ key: RegisterKey) -> Bool { bucket(of: key) != nil }
 
     /// The elements, in the order of their places.
     package var elements: [(key: RegisterKey, value: Value)] {
-        zip(keys, values).compactMap { key, value in
-            guard let key, let value else { return nil }
-            return (key, value)
-        }
+        zip(keys, values).compactMap { key, value in value.map { (key, $0) } }
     }
 
     /// The elements of a range, each with its place there. Looks at no more of the table than the range has registers.
@@ -69,7 +90,7 @@ package struct RegisterTable<Value> {
             }
         } else {
             for (index, key) in keys.enumerated() {
-                guard let place = key?.place, place.range == range, let value = values[index] else { continue }
+                guard let place = key.place, place.range == range, let value = values[index] else { continue }
                 body(place.index, value)
             }
         }
@@ -77,69 +98,62 @@ package struct RegisterTable<Value> {
 
     // MARK: - Buckets
 
-    private func start(of key: RegisterKey) -> Int {
-        Int(truncatingIfNeeded: key.hash(seed: seed)) & (places.count - 1)
-    }
+    private var mask: Int { buckets.count - 1 }
+
+    private func hash(_ key: RegisterKey) -> UInt32 { UInt32(truncatingIfNeeded: key.neighbourlyHash(seed: seed)) }
 
     private func bucket(of key: RegisterKey) -> Int? {
         guard count > 0 else { return nil }
-        var bucket = start(of: key)
-        while true {
-            let place = places[bucket]
-            if place == RegisterTable.empty { return nil }
-            if keys[Int(place)] == key { return bucket }
-            bucket = (bucket + 1) & (places.count - 1)
+        let hash = hash(key)
+        var index = Int(hash) & mask
+        while !buckets[index].isEmpty {
+            if buckets[index].hash == hash, keys[Int(buckets[index].place)] == key { return index }
+            index = (index + 1) & mask
         }
+        return nil
     }
 
-    private mutating func insert(_ key: RegisterKey, _ value: Value) {
-        if count * 2 >= places.count { grow() }
-        let place: Int32
-        if let reused = free.popLast() {
-            place = reused
-            keys[Int(place)] = key
-            values[Int(place)] = value
-        } else {
-            place = Int32(keys.count)
+    private mutating func insert(_ key: RegisterKey, _ value: consuming Value) {
+        // Sparse, for neighbours come in rows.
+        if count * 4 >= buckets.count { grow() }
+        let place = free.popLast() ?? Int32(keys.count)
+        if place == keys.count {
             keys.append(key)
-            values.append(value)
+            values.append(nil)
         }
+        keys[Int(place)] = key
+        values[Int(place)] = consume value
         count += 1
-        link(place, key)
+        link(Bucket(hash: hash(key), place: place))
     }
 
-    private mutating func link(_ place: Int32, _ key: RegisterKey) {
-        var bucket = start(of: key)
-        while places[bucket] != RegisterTable.empty { bucket = (bucket + 1) & (places.count - 1) }
-        places[bucket] = place
+    private mutating func link(_ bucket: Bucket) {
+        var index = Int(bucket.hash) & mask
+        while !buckets[index].isEmpty { index = (index + 1) & mask }
+        buckets[index] = bucket
     }
 
     private mutating func grow() {
-        places = [Int32](repeating: RegisterTable.empty, count: max(16, places.count * 2))
-        for (place, key) in keys.enumerated() {
-            if let key { link(Int32(place), key) }
-        }
+        let former = buckets
+        buckets = [Bucket](repeating: .empty, count: max(16, buckets.count * 2))
+        for bucket in former where !bucket.isEmpty { link(bucket) }
     }
 
     private mutating func remove(_ removed: Int) {
-        let place = places[removed]
-        keys[Int(place)] = nil
+        let place = buckets[removed].place
         values[Int(place)] = nil
         free.append(place)
         count -= 1
         // Whoever was pushed on by the removed one, or by somebody that it had pushed on, moves back into the gap.
         var gap = removed
-        var bucket = (gap + 1) & (places.count - 1)
-        while places[bucket] != RegisterTable.empty {
-            if let key = keys[Int(places[bucket])] {
-                let distance = (bucket - start(of: key)) & (places.count - 1)
-                if distance >= (bucket - gap) & (places.count - 1) {
-                    places[gap] = places[bucket]
-                    gap = bucket
-                }
+        var index = (gap + 1) & mask
+        while !buckets[index].isEmpty {
+            if (index - Int(buckets[index].hash)) & mask >= (index - gap) & mask {
+                buckets[gap] = buckets[index]
+                gap = index
             }
-            bucket = (bucket + 1) & (places.count - 1)
+            index = (index + 1) & mask
         }
-        places[gap] = RegisterTable.empty
+        buckets[gap] = .empty
     }
 }

@@ -1,5 +1,7 @@
-/// What is due when, earliest first; equal moments in the order of their setting. A binary heap of places, so that moving
-/// an entry up or down moves three words and not what the timer brings back.
+/// What is due when, earliest first; equal moments in the order of their setting.
+///
+/// A binary heap of groups: timers that are set one after another for the same moment, as those of an order's numbers are,
+/// move up and down as one entry of three words.
 package struct TimerQueue<Timer> {
     private struct Entry {
         let due: Moment
@@ -12,23 +14,22 @@ package struct TimerQueue<Timer> {
     }
 
     private var heap: [Entry] = []
-    private var timers: [Timer?] = []
-    /// Places of timers that were taken, used again first.
+    private var groups: [FIFO<Timer>] = []
+    /// The group of the timer that was set last, while it is in the heap.
+    private var latest: Entry?
+    /// Places of groups that were taken, used again first.
     private var free: [Int] = []
     private var nextOrder: UInt64 = 0
 
     package init() {}
 
     package mutating func set(_ timer: Timer, at due: Moment) {
-        let place: Int
-        if let reused = free.popLast() {
-            place = reused
-            timers[place] = timer
-        } else {
-            place = timers.count
-            timers.append(timer)
-        }
+        if let latest, latest.due == due { return groups[latest.place].append(timer) }
+        let place = free.popLast() ?? groups.count
+        if place == groups.count { groups.append(FIFO()) }
+        groups[place].append(timer)
         let entry = Entry(due: due, order: nextOrder, place: place)
+        latest = entry
         nextOrder += 1
         var child = heap.count
         heap.append(entry)
@@ -43,10 +44,14 @@ package struct TimerQueue<Timer> {
 
     /// Takes the earliest timer that is due.
     package mutating func popDue(_ now: Moment) -> Timer? {
-        guard let first = heap.first, first.due <= now, let last = heap.popLast() else { return nil }
+        guard let first = heap.first, first.due <= now else { return nil }
+        let timer = groups[first.place].popFirst()
+        guard groups[first.place].isEmpty, let last = heap.popLast() else { return timer }
         if !heap.isEmpty { sink(last) }
+        groups[first.place] = FIFO()
         free.append(first.place)
-        return timers[first.place].take()
+        if latest?.place == first.place { latest = nil }
+        return timer
     }
 
     /// Puts an entry in the place of the first one, and then below all that precede it.
