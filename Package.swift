@@ -258,6 +258,7 @@ let program: [Target] = [
         [
             "Formats", "Paxos", "Replication", "Numbering", "Wire", "Storage", "PeerTransport", "Registry",
             httpTypes, hummingbirdCore, yams, logging, crypto, nioCore, nioHTTP1, nioHTTPTypes, nioHTTPTypesHTTP1,
+            nioPosix,
         ]
     ),
     module(

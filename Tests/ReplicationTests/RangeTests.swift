@@ -55,6 +55,18 @@ struct RangeTests {
         #expect(test.accepts.map(\.ballot) == [ballot])
     }
 
+    @Test("Who waits for a range that nobody promises is answered at the deadline", arguments: [300, 1_000, 2_500])
+    func deadline(milliseconds: Int) throws {
+        var test = TestReplica(voters: 3)
+        _ = try ask(&test)
+        let deadline = test.now.advanced(byMicroseconds: UInt64(milliseconds) * 1_000)
+        test.step(.propose(request: 1, RangeTests.key(2000), .first, deadline: deadline))
+        test.wait(milliseconds: milliseconds - 1)
+        #expect(!test.endings.contains { $0.request == 1 })
+        test.wait(milliseconds: 1)
+        #expect(test.endings.first { $0.request == 1 }?.outcome == .refused(.noQuorum))
+    }
+
     @Test("A ballot of a range serves each register once")
     func once() throws {
         var test = TestReplica(voters: 3)

@@ -75,6 +75,12 @@ public struct Proposer: Hashable, Sendable {
         }
     }
 
+    /// Who has accepted the present attempt so far.
+    public var votes: NodeSet {
+        guard case .accepting(let state) = phase else { return NodeSet() }
+        return state.votes
+    }
+
     /// The highest version that the present attempt has met so far.
     public var found: Accepted? {
         guard case .preparing(let state) = phase else { return nil }

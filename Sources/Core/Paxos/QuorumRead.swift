@@ -17,7 +17,7 @@ public struct QuorumRead: Hashable, Sendable {
     }
 
     public let quorum: Quorum
-    private var answered = NodeSet()
+    public private(set) var answered = NodeSet()
     private var replies: [Accepted?] = []
 
     public init(quorum: Quorum) {
@@ -38,6 +38,7 @@ public struct QuorumRead: Hashable, Sendable {
     public mutating func reply(from node: NodeID, _ accepted: Accepted?, isTakenOver: Bool = false) -> Action {
         guard quorum.isVoter(node), !answered.contains(node) else { return .wait }
         answered.insert(node)
+        replies.reserveCapacity(quorum.voters.count)
         replies.append(accepted)
         var alike = 0
         for other in replies where other?.ballot == accepted?.ballot {
@@ -46,7 +47,7 @@ public struct QuorumRead: Hashable, Sendable {
         }
         if alike >= quorum.size { return isTakenOver ? .disagreed : .agreed(accepted) }
         let silent = quorum.voters.count - replies.count
-        let mostAlike = replies.map { one in replies.count { $0?.ballot == one?.ballot } }.max() ?? 0
+        let mostAlike = replies.lazy.map { [replies] one in replies.count { $0?.ballot == one?.ballot } }.max() ?? 0
         return mostAlike + silent < quorum.size ? .disagreed : .wait
     }
 }

@@ -25,6 +25,9 @@ struct Contest {
     /// Whose turn it is before this node's.
     var passing: Ballot?
 
+    /// Nothing was tried for the present request yet.
+    var isUntried: Bool { current.attempts == 0 && proposer.ballot == nil }
+
     init(quorum: Quorum, request: Request) {
         proposer = Proposer(quorum: quorum)
         current = request

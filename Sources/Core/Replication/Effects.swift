@@ -6,6 +6,14 @@ public struct Effects: Sendable {
     public struct Send: Hashable, Sendable {
         public let to: NodeID
         public let message: PeerMessage
+        /// No request is likely to wait for it, so it may stay for some milliseconds, to leave with others.
+        public let canWait: Bool
+
+        public init(to: NodeID, message: PeerMessage, canWait: Bool) {
+            self.to = to
+            self.message = message
+            self.canWait = canWait
+        }
     }
 
     public struct Ending: Hashable, Sendable {

@@ -17,9 +17,18 @@ struct LiveRegister {
         feedSequence = stored?.feedSequence ?? 0
     }
 
-    /// Whether the store's row and the node's floor say all there is.
-    func isAtRest(floor: Ballot, durableThrough: UInt64) -> Bool {
-        !isUnsettled && commit <= durableThrough && !hasOpenPromise(floor: floor)
+    /// What it holds, and what it has promised beyond that, once its row in the store says all the rest.
+    func ballotsAtRest(durableThrough: UInt64) -> (accepted: Ballot?, promised: Ballot)? {
+        isUnsettled || commit > durableThrough ? nil : (acceptor.accepted?.ballot, acceptor.promised)
+    }
+
+    /// The present acceptance is known to be chosen, if it has this ballot.
+    ///
+    /// - Returns: Its row and the chosen version before; `nil` if that is no news.
+    mutating func settle(_ ballot: Ballot) -> (row: StoredRegister, previous: Version?)? {
+        guard isUnsettled, let accepted = acceptor.accepted, accepted.ballot == ballot else { return nil }
+        isUnsettled = false
+        return (StoredRegister(accepted: accepted, feedSequence: feedSequence), chosenBefore.take())
     }
 
     func hasOpenPromise(floor: Ballot) -> Bool {

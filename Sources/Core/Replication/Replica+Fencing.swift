@@ -51,7 +51,7 @@ extension Replica {
 
     /// A register's acceptance is known to be chosen now.
     mutating func noteSettled(_ key: RegisterKey) {
-        openAtEntry.remove(key)
+        if !openAtEntry.isEmpty { openAtEntry.remove(key) }
         guard !fences.isEmpty else { return }
         for index in fences.indices { fences[index].open.remove(key) }
         endFences()

@@ -7,14 +7,12 @@ extension Replica {
         if Membership.isKey(key), let accepted = register(key).acceptor.accepted, accepted.ballot == ballot {
             noteMembership(key, accepted)
         }
-        guard let register = live[key], register.isUnsettled, let accepted = register.acceptor.accepted,
-            accepted.ballot == ballot
-        else { return }
-        let row = StoredRegister(accepted: accepted, feedSequence: register.feedSequence)
-        write(.chosen(key, row, previous: register.chosenBefore))
-        settled.close(register.feedSequence)
-        live[key]?.isUnsettled = false
-        live[key]?.chosenBefore = nil
+        guard let (row, previous) = live.with(key, { $0.settle(ballot) }) ?? nil else { return }
+        settled.close(row.feedSequence)
+        write(.chosen(key, row, previous: previous))
+        if !isFull, settled.through - writtenSettledThrough >= configuration.limits.unwrittenSettled {
+            writeSettledThrough()
+        }
         rest(key)
         noteSettled(key)
         served(key, ballot)
@@ -31,13 +29,13 @@ extension Replica {
         }
     }
 
-    func acceptedBallot(_ key: RegisterKey) -> Ballot {
+    mutating func acceptedBallot(_ key: RegisterKey) -> Ballot {
         rememberedBallot(key) ?? reader.register(key)?.accepted.ballot ?? .zero
     }
 
     /// The ballot that this node holds; `nil` if only the store knows.
-    func rememberedBallot(_ key: RegisterKey) -> Ballot? {
-        live[key].map { $0.acceptor.accepted?.ballot ?? .zero } ?? recent[key]
+    mutating func rememberedBallot(_ key: RegisterKey) -> Ballot? {
+        live.with(key) { $0.acceptor.accepted?.ballot ?? .zero } ?? recent[key]
     }
 
     mutating func sendValue(_ key: RegisterKey, to node: NodeID) {
@@ -81,7 +79,7 @@ extension Replica {
             // More rounds at a time than promises are remembered would shut each other out.
             limit: min(configuration.limits.settlingPerTick, configuration.limits.promises)
         )
-        for key in keys where contests[key] == nil {
+        for key in keys where !contests.contains(key) {
             requestCount += 1
             let deadline = now.advanced(byMicroseconds: configuration.timing.attempt * 4)
             enter(Contest.Request(id: Replica.ownRequest, change: .identity, deadline: deadline), key)

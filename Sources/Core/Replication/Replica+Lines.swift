@@ -73,7 +73,7 @@ extension Replica {
 
     /// Late answers were enough while the present request let others go first. What is learned by them must not start it again,
     /// for then the request after it would get its answer.
-    mutating func comeToTurn(_ key: RegisterKey) { contests[key]?.passing = nil }
+    mutating func comeToTurn(_ key: RegisterKey) { contests.with(key) { $0.passing = nil } }
 
     private func isPresent(_ node: UInt16) -> Bool {
         node == configuration.node.rawValue || NodeID(checking: UInt64(node)).map { isReachable($0) } ?? false

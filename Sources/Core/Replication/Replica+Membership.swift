@@ -84,6 +84,7 @@ extension Replica {
             var peer = Peer()
             peer.isLinked = linked.contains(member.node)
             peers[member.node] = peer
+            known.insert(member.node)
         }
     }
 

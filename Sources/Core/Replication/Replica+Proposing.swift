@@ -15,7 +15,7 @@ extension Replica {
         guard requestCount <= configuration.limits.requests else {
             return end(request.id, request.givenUp(.overloaded))
         }
-        if contests[key] == nil {
+        if !contests.contains(key) {
             contests[key] = Contest(quorum: configuration.quorum, request: request)
             startAttempt(key)
         } else if contests[key]?.waiting.count ?? 0 < configuration.limits.requestsPerRegister {
@@ -27,23 +27,29 @@ extension Replica {
     }
 
     mutating func startAttempt(_ key: RegisterKey) {
-        guard let current = contests[key]?.current else { return }
-        let deadline = current.deadline
+        guard let (request, deadline) = contests.with(key, { ($0.current.id, $0.current.deadline) }) else { return }
         guard standing != .quarantined, isMember, now < deadline else { return giveUp(key) }
-        contests[key]?.passing = nil
+        comeToTurn(key)
         guard succession == nil else {
             // Nobody votes in this epoch any more; the attempt comes in the next one, unless that takes too long. Late
             // answers to the attempt before, which may have been another request's, count for nothing.
             contests[key]?.proposer = Proposer(quorum: configuration.quorum)
             contests[key]?.lost = nil
-            return timers.set(.deadline(key, request: current.id), at: deadline)
+            return timers.set(.deadline(key, request: request), at: deadline)
         }
         let isContested = !lines.isEmpty && lines[key] != nil
         if isContested, startReading(key) || letsPass(key) { return }
-        if startOnOwn(key, deadline) || startInRange(key, deadline) || !isContested && startReading(key) { return }
+        if let hint = latestBallot(key) {
+            if isOwn(hint), startOnOwn(key, deadline) { return }
+        } else if startInRange(key, deadline) {
+            return
+        }
+        if !isContested, startReading(key) { return }
         let ballot = nextBallot()
-        contests[key]?.current.attempts += 1
-        contests[key]?.proposer.start(ballot)
+        contests.with(key) {
+            $0.current.attempts += 1
+            $0.proposer.start(ballot)
+        }
         timers.set(.attempt(key, ballot), at: attemptEnd(deadline))
         broadcast(.prepare(key, ballot), after: commitCovering(ballot.round))
     }
@@ -60,11 +66,7 @@ extension Replica {
     ///
     /// - Returns: Whether it did. Not if the change leaves the version as it is: another node may have changed it since.
     private mutating func startOnOwn(_ key: RegisterKey, _ deadline: Moment) -> Bool {
-        // The hint first: it is all that a first version costs.
-        guard votes, !isFull, key.isNumber,
-            let hint = latestBallot(key), isOwn(hint),
-            let contest = contests[key], contest.proposer.ballot == nil, contest.current.attempts == 0
-        else { return false }
+        guard votes, !isFull, key.isNumber, let contest = contests[key], contest.isUntried else { return false }
         let register = register(key)
         guard !register.isUnsettled, let own = register.acceptor.accepted, isOwn(own.ballot),
             register.acceptor.promised == own.ballot, let ballot = own.ballot.next,
@@ -96,8 +98,8 @@ extension Replica {
     }
 
     /// The ballot of the newest version of this register that this node has seen, as far as it knows without a look at the disk.
-    func latestBallot(_ key: RegisterKey) -> Ballot? {
-        recent[key] ?? live[key]?.acceptor.accepted?.ballot
+    private mutating func latestBallot(_ key: RegisterKey) -> Ballot? {
+        recent[key] ?? live.with(key) { $0.acceptor.accepted?.ballot } ?? nil
     }
 
     private func isOwn(_ ballot: Ballot) -> Bool {
@@ -135,11 +137,13 @@ extension Replica {
     // MARK: - Answers
 
     mutating func promised(_ key: RegisterKey, _ ballot: Ballot, _ accepted: Accepted?, by node: NodeID) {
-        guard let request = contests[key]?.current else { return }
+        guard let (request, found) = contests.with(key, { ($0.current, $0.proposer.found) }) else { return }
         let hash = configuration.hash
-        let known = isOld(contests[key]?.proposer.found) || isOld(accepted) ? settledBallot(key) : nil
-        let action = contests[key]?.proposer.promised(by: node, ballot, accepted: accepted, known: known) { base in
-            Replica.successor(of: base, request, hash)
+        let known = isOld(found) || isOld(accepted) ? settledBallot(key) : nil
+        let action = contests.with(key) {
+            $0.proposer.promised(by: node, ballot, accepted: accepted, known: known) { base in
+                Replica.successor(of: base, request, hash)
+            }
         }
         carryOut(action ?? .wait, key)
     }
@@ -151,13 +155,19 @@ extension Replica {
     }
 
     /// The ballot that this node holds and knows to be chosen.
-    func settledBallot(_ key: RegisterKey) -> Ballot? {
+    mutating func settledBallot(_ key: RegisterKey) -> Ballot? {
         let register = register(key)
         return register.isUnsettled ? nil : register.acceptor.accepted?.ballot
     }
 
     mutating func voted(_ key: RegisterKey, _ ballot: Ballot, by node: NodeID) {
-        carryOut(contests[key]?.proposer.accepted(by: node, ballot) ?? .wait, key)
+        guard let (votes, action) = contests.with(key, { ($0.proposer.votes, $0.proposer.accepted(by: node, ballot)) })
+        else { return }
+        if case .chosen = action {
+            quickest = votes
+            quickest?.insert(node)
+        }
+        carryOut(action, key)
     }
 
     mutating func refused(_ key: RegisterKey, _ ballot: Ballot, seen: Ballot, by node: NodeID) {
@@ -173,7 +183,8 @@ extension Replica {
             break
         case .accept(let ballot, let version):
             noteSending(key, version)
-            broadcast(.accept(key, Accepted(ballot: ballot, version: version)))
+            let message = PeerMessage.accept(key, Accepted(ballot: ballot, version: version))
+            if isRoutine(key, version) { broadcastToQuickestFirst(message) } else { broadcast(message) }
         case .chosen(let accepted):
             comeToTurn(key)
             announce(key, accepted)
@@ -197,8 +208,10 @@ extension Replica {
 
     /// Remembers that a client's own version is on its way: from now on the request may take effect.
     private mutating func noteSending(_ key: RegisterKey, _ version: Version) {
-        guard case .accepting(let state)? = contests[key]?.proposer.phase, !state.isSettling else { return }
-        if contests[key]?.current.firstSent == nil { contests[key]?.current.firstSent = version.number }
+        contests.with(key) { contest in
+            guard case .accepting(let state) = contest.proposer.phase, !state.isSettling else { return }
+            if contest.current.firstSent == nil { contest.current.firstSent = version.number }
+        }
     }
 
     /// Whether the register has moved on so far that it can't tell any more if this request took effect.
@@ -207,9 +220,16 @@ extension Replica {
         return (base?.number ?? 0) >= firstSent + remembered
     }
 
+    /// Whether it does no harm that others hear of a version some milliseconds later. Commands depend on other registers than
+    /// numbers, switches on changes of a number, and who stands in a line waits for just that word.
+    private func isRoutine(_ key: RegisterKey, _ version: Version) -> Bool {
+        key.isNumber && version.number == 1 && lines.isEmpty
+    }
+
     private mutating func announce(_ key: RegisterKey, _ accepted: Accepted) {
+        let canWait = isRoutine(key, accepted.version)
         markChosen(key, accepted.ballot)
-        for node in others { send(.chosen(key, accepted.ballot), to: node) }
+        for node in others { send(.chosen(key, accepted.ballot), to: node, canWait: canWait) }
     }
 
     /// Ends the present request of a register without a result.
@@ -222,25 +242,23 @@ extension Replica {
 
     /// Ends the present request and turns to the next one for this register.
     private mutating func finish(_ key: RegisterKey, _ outcome: Outcome) {
-        guard let request = contests[key]?.current.id else { return }
+        guard let request = contests.with(key, { $0.current.id }) else { return }
         end(request, outcome)
         givePlaceUp(key)
         turnToNext(key)
     }
 
     private mutating func turnToNext(_ key: RegisterKey) {
-        guard let next = contests[key]?.waiting.popFirst() else {
-            contests[key] = nil
-            return
-        }
+        guard let next = contests.with(key, { $0.waiting.popFirst() }) ?? nil else { return contests.remove(key) }
         contests[key]?.current = next
         startAttempt(key)
     }
 
     // MARK: - Time
 
-    mutating func attemptTimedOut(_ key: RegisterKey, _ ballot: Ballot) {
-        guard let contest = contests[key], contest.proposer.ballot == ballot else { return }
+    /// Makes another attempt, if that one is still the present one.
+    mutating func retry(_ key: RegisterKey, after ballot: Ballot) {
+        guard contests.with(key, { $0.proposer.ballot == ballot }) ?? false else { return }
         startAttempt(key)
     }
 
@@ -256,19 +274,14 @@ extension Replica {
         let longest = configuration.timing.backoff << UInt64(min(contest.current.attempts - 1, Replica.doublings))
         let pause = UInt64.random(in: 0...longest, using: &random) + patience
         let due = min(now.advanced(byMicroseconds: pause), contest.current.deadline)
-        timers.set(.retry(key, after: ballot), at: due)
+        timers.set(.attempt(key, ballot), at: due)
     }
 
     /// What stood in the way of a lost attempt is decided now.
     mutating func winnerIsKnown(_ key: RegisterKey) {
-        guard contests[key]?.passing == nil else { return startAttempt(key) }
-        guard let ballot = contests[key]?.lost else { return }
-        retry(key, after: ballot)
-    }
-
-    mutating func retry(_ key: RegisterKey, after ballot: Ballot) {
-        guard contests[key]?.proposer.ballot == ballot else { return }
-        startAttempt(key)
+        guard let (passing, lost) = contests.with(key, { ($0.passing, $0.lost) }) else { return }
+        guard passing == nil else { return startAttempt(key) }
+        if let lost { retry(key, after: lost) }
     }
 
     mutating func deadlinePassed(_ key: RegisterKey, _ request: UInt64) {

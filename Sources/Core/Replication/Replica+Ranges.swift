@@ -10,28 +10,21 @@ extension Replica {
     // MARK: - The acceptor's side
 
     /// The ballot that a register counts as promised at, whatever its own state says (R1).
-    func floor(of key: RegisterKey) -> Ballot {
-        guard !rangePromises.isEmpty, let place = key.place, let promise = rangePromises[place.range.prefix] else {
-            return floor
-        }
-        return max(floor, promise.ballot)
-    }
+    mutating func floor(of key: RegisterKey) -> Ballot { rangeView(of: key).floor }
 
-    /// The register's row in the store. Where a range is promised, it is known without a look which registers of it have
-    /// none: nearly all that somebody is about to allocate.
-    func row(of key: RegisterKey) -> StoredRegister? {
-        if !rangePromises.isEmpty, let place = key.place, let promise = rangePromises[place.range.prefix],
-            !promise.rows.contains(place.index)
-        {
-            return nil
-        }
-        return reader.register(key)
+    /// Its floor, and whether it may have a row in the store. Where a range is promised, it is known without a look which
+    /// registers of it have none: nearly all that somebody is about to allocate.
+    mutating func rangeView(of key: RegisterKey) -> (floor: Ballot, mayHaveRow: Bool) {
+        let floor = floor
+        guard !rangePromises.isEmpty, let place = key.place else { return (floor, true) }
+        return rangePromises.with(place.range.prefix) { (max(floor, $0.ballot), $0.rows.contains(place.index)) }
+            ?? (floor, true)
     }
 
     /// A row is about to be written.
     mutating func noteRow(of key: RegisterKey) {
         guard !rangePromises.isEmpty, let place = key.place else { return }
-        rangePromises[place.range.prefix]?.rows.insert(place.index)
+        rangePromises.with(place.range.prefix) { $0.rows.insert(place.index) }
     }
 
     mutating func prepareRange(_ range: RegisterRange, _ ballot: Ballot, from node: NodeID) {
@@ -72,32 +65,32 @@ extension Replica {
     ///
     /// - Returns: Whether it did; otherwise the register takes its own two phases.
     mutating func startInRange(_ key: RegisterKey, _ deadline: Moment) -> Bool {
-        guard let contest = contests[key], contest.proposer.ballot == nil, contest.current.attempts == 0,
-            let place = key.place, latestBallot(key) == nil
+        guard let place = key.place, let request = contests.with(key, { $0.isUntried ? $0.current : nil }) ?? nil
         else { return false }
         // Who waits for the range makes the content when it is there.
         var content: [UInt8]?
         let way = rights.way(of: key, at: place, now: now) {
-            content = contest.current.change.next(nil)
+            content = request.change.next(nil)
             return content != nil
         }
         switch way {
         case .alone:
             return false
-        case .wait:
-            timers.set(.deadline(key, request: contest.current.id), at: deadline)
-            return true
-        case .ask:
-            timers.set(.deadline(key, request: contest.current.id), at: deadline)
-            ask(for: place.range, first: key)
+        case .wait, .ask:
+            // Waiting ends with the range's own timer. One more for each number would be kept for half a minute.
+            if attemptEnd(deadline) == deadline { timers.set(.deadline(key, request: request.id), at: deadline) }
+            if way == .ask { ask(for: place.range, first: key) }
             return true
         case .use(let ballot):
             guard let content else { return false }
             let hash = configuration.hash(1, .none, content)
             let version = Version(number: 1, base: .none, content: content, hash: hash)
-            contests[key]?.current.attempts += 1
             timers.set(.attempt(key, ballot), at: attemptEnd(deadline))
-            if let action = contests[key]?.proposer.start(prepared: ballot, first: version) { carryOut(action, key) }
+            let action = contests.with(key) {
+                $0.current.attempts += 1
+                return $0.proposer.start(prepared: ballot, first: version)
+            }
+            if let action { carryOut(action, key) }
             return true
         }
     }
@@ -131,6 +124,6 @@ extension Replica {
     }
 
     private mutating func startWaiting(_ keys: [RegisterKey]) {
-        for key in keys where contests[key]?.proposer.ballot == nil { startAttempt(key) }
+        for key in keys where contests.with(key, { $0.proposer.ballot == nil }) ?? false { startAttempt(key) }
     }
 }

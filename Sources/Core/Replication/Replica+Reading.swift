@@ -42,7 +42,13 @@ extension Replica {
     private mutating func askVoters(_ request: UInt64) {
         guard let read = reads[request] else { return }
         timers.set(.readFallback(request: request), at: now.advanced(byMicroseconds: read.pause))
-        broadcast(.read(read.key, read.round, epoch: configuration.epoch), after: commitCovering(read.round))
+        let message = PeerMessage.read(read.key, read.round, epoch: configuration.epoch)
+        let required = commitCovering(read.round)
+        if required <= durableThrough, lines.isEmpty {
+            broadcastToQuickestFirst(message)
+        } else {
+            broadcast(message, after: required)
+        }
     }
 
     mutating func answerRead(_ key: RegisterKey, _ round: UInt64, _ epoch: UInt32, from node: NodeID) {
@@ -67,6 +73,7 @@ extension Replica {
         case .wait, nil:
             break
         case .agreed(let chosen):
+            quickest = reads[request]?.quorumRead.answered
             if let chosen { markChosen(key, chosen.ballot) }
             answer(request, chosen)
         case .disagreed:

@@ -189,32 +189,28 @@ extension Replica {
     ///
     /// - Returns: How many of the changes it lacked.
     private mutating func compare(_ entries: [FeedEntry]) -> Int {
-        var missing = 0
-        // One look at the disk for all that it takes.
-        var unknown: [FeedEntry] = []
+        // One look at the disk for all that this node does not remember to hold.
+        var doubtful: [FeedEntry] = []
         for entry in entries {
-            guard let held = rememberedBallot(entry.key) else {
-                unknown.append(entry)
-                continue
-            }
-            if held >= entry.ballot {
+            if let held = rememberedBallot(entry.key), held >= entry.ballot {
                 markChosen(entry.key, entry.ballot)
             } else {
-                missing += 1
-                if let version = entry.version { adopt(entry.key, Accepted(ballot: entry.ballot, version: version)) }
+                doubtful.append(entry)
             }
         }
-        guard !unknown.isEmpty else { return missing }
-        for (entry, row) in zip(unknown, reader.registers(unknown.map { $0.key })) {
-            if let row, row.accepted.ballot >= entry.ballot {
+        guard !doubtful.isEmpty else { return 0 }
+        var missing = 0
+        for (entry, row) in zip(doubtful, reader.registers(doubtful.map { $0.key })) {
+            // The row of a living register is not all there is, and a page that names one twice has brought it to life.
+            let living = live.with(entry.key) { $0.acceptor.accepted?.ballot ?? .zero }
+            guard living ?? row?.accepted.ballot ?? .zero < entry.ballot else {
                 markChosen(entry.key, entry.ballot)
-            } else {
-                missing += 1
-                guard let version = entry.version else { continue }
-                // A page that names a register twice has brought it to life, and the row is no longer all there is.
-                let before = live[entry.key] ?? LiveRegister(stored: row, floor: floor(of: entry.key))
-                adopt(entry.key, Accepted(ballot: entry.ballot, version: version), over: before)
+                continue
             }
+            missing += 1
+            guard let version = entry.version else { continue }
+            let before = living == nil ? LiveRegister(stored: row, floor: floor(of: entry.key)) : register(entry.key)
+            adopt(entry.key, Accepted(ballot: entry.ballot, version: version), over: before)
         }
         return missing
     }

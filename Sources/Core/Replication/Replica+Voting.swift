@@ -3,20 +3,23 @@ import Paxos
 /// The acceptor's side: promises and votes for many registers.
 extension Replica {
     /// The register as this node knows it now: its living state, or its row under the floor.
-    func register(_ key: RegisterKey) -> LiveRegister {
-        let floor = floor(of: key)
-        guard var register = live[key] else { return LiveRegister(stored: row(of: key), floor: floor) }
+    mutating func register(_ key: RegisterKey) -> LiveRegister {
+        let (floor, mayHaveRow) = rangeView(of: key)
+        guard var register = live[key] else {
+            return LiveRegister(stored: mayHaveRow ? reader.register(key) : nil, floor: floor)
+        }
         register.acceptor.raise(to: floor)
         return register
     }
 
     /// Forgets the living state of a register for which the row in the store says it all.
     mutating func rest(_ key: RegisterKey) {
-        guard let register = live[key],
-            register.isAtRest(floor: floor(of: key), durableThrough: durableThrough)
+        let durable = durableThrough
+        guard let ballots = live.with(key, { $0.ballotsAtRest(durableThrough: durable) }) ?? nil,
+            ballots.promised == ballots.accepted || ballots.promised <= floor(of: key)
         else { return }
-        live[key] = nil
-        if let accepted = register.acceptor.accepted { recent.note(key, accepted.ballot) }
+        live.remove(key)
+        if let accepted = ballots.accepted { recent.note(key, accepted) }
     }
 
     mutating func prepare(_ key: RegisterKey, _ ballot: Ballot, from node: NodeID) {
@@ -28,7 +31,8 @@ extension Replica {
             send(.refused(key, ballot, seen: seen), to: node)
         case .promise(let accepted):
             cover(ballot.round)
-            let isNew = live[key].map { !$0.hasOpenPromise(floor: floor(of: key)) } ?? true
+            let floor = floor(of: key)
+            let isNew = live.with(key) { !$0.hasOpenPromise(floor: floor) } ?? true
             let commit = max(register.commit, commitCovering(ballot.round))
             live[key] = register
             if isNew { remember(promiseOf: key) }
@@ -55,9 +59,13 @@ extension Replica {
     }
 
     /// Writes an acceptance: the row, its feed position, and the version before where it is known to be in the chain.
-    mutating func hold(_ key: RegisterKey, _ held: LiveRegister, instead before: LiveRegister, settledBase: Version?) {
-        guard let accepted = held.acceptor.accepted else { preconditionFailure("an acceptance was written") }
-        var register = held
+    mutating func hold(
+        _ key: RegisterKey,
+        _ register: consuming LiveRegister,
+        instead before: LiveRegister,
+        settledBase: Version?
+    ) {
+        guard let accepted = register.acceptor.accepted else { preconditionFailure("an acceptance was written") }
         let old = before.acceptor.accepted?.version
         if let old, !before.isUnsettled {
             guard descends(accepted.version, from: old) else { return violate(.forkedChain(accepted.ballot)) }

@@ -71,6 +71,8 @@ public struct Replica: ~Copyable {
     var reads: [UInt64: ActiveRead] = [:]
     /// Which request a round of a read belongs to.
     var readRequests: [UInt64: UInt64] = [:]
+    /// The voters that made the last quorum; `nil` before the first. Decides nothing but which messages are in a hurry.
+    var quickest: NodeSet?
     var requestCount = 0
     var fences: [Fence] = []
     var timers = TimerQueue<Timer>()
@@ -87,7 +89,9 @@ public struct Replica: ~Copyable {
     /// All nodes to speak to, but for this one.
     var others: [NodeID] = []
     /// Nodes that messages can leave to, whether they belong to the cluster or not.
-    var linked: Set<NodeID> = []
+    var linked = NodeSet()
+    /// The nodes that `peers` has, for the question that every message asks.
+    var known = NodeSet()
     let recoveredCursors: [StoreID: UInt64]
     /// Whether enough voters were heard lately; refuses early what would only time out.
     var isQuorumReachable: Bool
@@ -111,7 +115,6 @@ public struct Replica: ~Copyable {
     /// What a timer brings back.
     enum Timer {
         case attempt(RegisterKey, Ballot)
-        case retry(RegisterKey, after: Ballot)
         case turn(RegisterKey, after: Ballot)
         case deadline(RegisterKey, request: UInt64)
         case range(RegisterRange, Ballot)
@@ -202,7 +205,7 @@ public struct Replica: ~Copyable {
             if case .membership(let membership) = message {
                 // Also from nodes that joined while this one was away.
                 learn(membership)
-            } else if peers[node] != nil {
+            } else if known.contains(node) {
                 receive(message, from: node)
             }
         case .durable(let through):
@@ -215,6 +218,7 @@ public struct Replica: ~Copyable {
             nextHeartbeat = nil
         case .linkDown(let node):
             linked.remove(node)
+            quickest = nil
             peers[node]?.isLinked = false
         case .clock(let reading):
             readClock(reading)
@@ -279,16 +283,16 @@ public struct Replica: ~Copyable {
     // MARK: - Sending and writing
 
     /// Sends a message at once, if there is a link; else it is lost, as messages may be.
-    mutating func send(_ message: PeerMessage, to node: NodeID) {
+    mutating func send(_ message: consuming PeerMessage, to node: NodeID, canWait: Bool = false) {
         if node == configuration.node {
             loopback.append(message)
-        } else if peers[node]?.isLinked ?? false {
-            effects.sends.append(Effects.Send(to: node, message: message))
+        } else if linked.contains(node), known.contains(node) {
+            effects.sends.append(Effects.Send(to: node, message: message, canWait: canWait))
         }
     }
 
     /// Sends a message when this commit is durable, and not before.
-    mutating func send(_ message: PeerMessage, to node: NodeID, after required: UInt64) {
+    mutating func send(_ message: consuming PeerMessage, to node: NodeID, after required: UInt64) {
         if required <= durableThrough {
             send(message, to: node)
         } else {
@@ -298,7 +302,7 @@ public struct Replica: ~Copyable {
 
     /// Keeps an answer until everything written so far is durable. Waiting for the last commit, not just for the one
     /// that matters, keeps the answers in the order of commits.
-    mutating func hold(back answer: Held) {
+    mutating func hold(back answer: consuming Held) {
         held.append((commit, answer))
     }
 
@@ -306,7 +310,14 @@ public struct Replica: ~Copyable {
         for node in configuration.quorum.voters { send(message, to: node, after: required) }
     }
 
-    mutating func write(_ write: StoreWrite) {
+    /// Asks all voters something that those of the last quorum will likely answer first again. To the others it can wait.
+    mutating func broadcastToQuickestFirst(_ message: PeerMessage) {
+        for node in configuration.quorum.voters {
+            send(message, to: node, canWait: quickest.map { !$0.contains(node) } ?? false)
+        }
+    }
+
+    mutating func write(_ write: consuming StoreWrite) {
         commit += 1
         if writingSince == nil { writingSince = now }
         effects.writes.append(write)
@@ -327,8 +338,7 @@ public struct Replica: ~Copyable {
         if through > durableThrough { writingSince = through == commit ? nil : now }
         durableThrough = max(durableThrough, through)
         if roundBoundCommit <= durableThrough { durableRoundBound = rounds.bound }
-        while let first = held.first, first.commit <= durableThrough {
-            _ = held.popFirst()
+        while held.first?.commit ?? .max <= durableThrough, let first = held.popFirst() {
             switch first.answer {
             case .message(let message, let node): send(message, to: node)
             case .feed(let request): effects.feedRequests.append(request)
@@ -350,8 +360,7 @@ public struct Replica: ~Copyable {
     private mutating func tick() {
         while let timer = timers.popDue(now) {
             switch timer {
-            case .attempt(let key, let ballot): attemptTimedOut(key, ballot)
-            case .retry(let key, let ballot): retry(key, after: ballot)
+            case .attempt(let key, let ballot): retry(key, after: ballot)
             case .turn(let key, let first): turnPassed(key, first)
             case .deadline(let key, let request): deadlinePassed(key, request)
             case .range(let range, let ballot): rangeTimedOut(range, ballot)

@@ -78,6 +78,9 @@ public struct ReplicaLimits: Hashable, Sendable {
     public var ranges = 1 << 14
     /// Registers that several nodes want, as far as this node remembers who waits; 0: it waits for nobody's turn.
     public var lines = 1_024
+    /// How far the settled position may rise before it is written without waiting for its time. A store that hears of it too late
+    /// writes feed rows a second time.
+    public var unwrittenSettled: UInt64 = 1_024
     /// Open acceptances looked at in one tick.
     public var settlingPerTick = 512
 

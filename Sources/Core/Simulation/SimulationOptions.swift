@@ -79,6 +79,8 @@ public struct SimulationOptions: Hashable, Sendable {
     /// How long they last, in microseconds.
     public var mishapTime: UInt64 = 1_000_000
     public var mishapKinds: [FaultKind] = []
+    /// Whether nodes keep back what is in no hurry (`PeerBatches`).
+    public var letsMessagesWait = false
     /// How often a voter refuses without a reason.
     public var forcedRefusal = 0.0
     /// The first so many nodes are of a version that knows nothing of promises of ranges.
@@ -174,6 +176,7 @@ public struct SimulationOptions: Hashable, Sendable {
         drawClones(seed)
         drawWallClocks(seed)
         drawTurns(seed)
+        drawEconomies(seed)
         // A cluster whose nodes all settle within a round trip of each other duels for ever.
         timing.settle = max(timing.settle, delay * 8)
     }
@@ -190,6 +193,13 @@ public struct SimulationOptions: Hashable, Sendable {
     private mutating func drawTurns(_ seed: UInt64) {
         var random = SplitMix64(seed: seed ^ 0x70125)
         limits.lines = random.pick([0, 0, 1, 256])
+    }
+
+    /// From a stream of its own, too.
+    private mutating func drawEconomies(_ seed: UInt64) {
+        var random = SplitMix64(seed: seed ^ 0x5E771)
+        if random.chance(0.3) { limits.unwrittenSettled = random.pick([1, 3]) }
+        letsMessagesWait = random.chance(0.3)
     }
 
     /// From a stream of its own, too.

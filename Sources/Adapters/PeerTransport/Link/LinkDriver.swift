@@ -178,7 +178,7 @@ final class LinkDriver {
 
     private func writeBatch(_ handler: LinkHandler) {
         let (frames, tooLong) = writer.frames(of: batch, allocator: handler.allocator)
-        batch.removeAll(keepingCapacity: true)
+        batch = []
         if tooLong > 0 {
             logger.error("message too long for a frame", metadata: ["count": "\(tooLong)"])
             if outbox.countDrops(tooLong) { reportDrops() }

@@ -37,7 +37,9 @@ package final class Outbox: Sendable {
             var duties = Duties()
             let room = limit - content.messages.count
             if content.messages.isEmpty { content.since = .now() }
-            if messages.count <= room {
+            if content.messages.isEmpty, messages.count <= room {
+                content.messages = messages
+            } else if messages.count <= room {
                 content.messages.append(contentsOf: messages)
             } else {
                 content.messages.append(contentsOf: messages.prefix(room))
@@ -51,7 +53,7 @@ package final class Outbox: Sendable {
         }
     }
 
-    /// Moves everything into the empty `messages`, whose memory is used again; finding nothing, the writer sleeps.
+    /// Moves everything into the empty `messages`; finding nothing, the writer sleeps.
     package func take(into messages: inout [PeerMessage]) {
         precondition(messages.isEmpty, "the writer has written what it took before")
         content.withLock { content in

@@ -53,6 +53,7 @@ public struct DistanceStudy {
     /// Calm weather between these sites, where nothing happens by itself.
     static func options(_ map: SiteMap, seed: UInt64, keys: Int) -> SimulationOptions {
         var options = SimulationOptions(calmSeed: seed)
+        options.letsMessagesWait = true
         options.nodes = map.names.count
         options.keys = keys
         options.clients = 0

@@ -19,6 +19,8 @@ struct SimulatedNode {
     var incarnation: UInt64 = 0
     /// What waits for the next turn of the node's one thread.
     var inbox: [ReplicaInput] = []
+    /// What waits to leave with other messages.
+    var batches = PeerBatches()
     var isTurnPlanned = false
     var pausedUntil: UInt64 = 0
     /// Every sync takes this many times as long until `slowUntil`.

@@ -9,6 +9,23 @@ extension World {
     mutating func stage(_ message: PeerMessage, from node: Int, to: Int) {
         let message = options.plantedBug == .witnessNotSynced ? boast(message, node) : message
         check(message, from: node)
+        stage(checked: message, from: node, to: to)
+    }
+
+    /// As production's driver does it: what can wait may stay until a tick, and is lost with its node.
+    mutating func sendInBatches(_ sends: [Effects.Send], from node: Int, isTick: Bool) {
+        for send in sends { check(send.message, from: node) }
+        var due: [(messages: [PeerMessage], to: NodeID)] = []
+        let moment = nodes[node].clock.reading(at: now)
+        nodes[node].batches.send(sends, now: moment) { due.append(($0, $1)) }
+        if isTick { nodes[node].batches.flush { due.append(($0, $1)) } }
+        for batch in due {
+            for message in batch.messages { stage(checked: message, from: node, to: index(of: batch.to)) }
+        }
+        flush(from: node)
+    }
+
+    private mutating func stage(checked message: PeerMessage, from node: Int, to: Int) {
         record(.sent(from: nodes[node].id, to: nodes[to].id, message))
         if !drops.isEmpty, drops.contains(where: { $0.loses(message, from: nodes[node].id, to: nodes[to].id) }) {
             return record(.lost(from: nodes[node].id, to: nodes[to].id, message))

@@ -83,6 +83,7 @@ extension World {
         nodes[node].isUp = false
         nodes[node].rogue?.restart()
         nodes[node].inbox = []
+        nodes[node].batches = PeerBatches()
         record(.crashed(nodes[node].id, batchesKept: kept, of: open))
         for batch in nodes[node].disk.crash(keeping: kept) { noteSafe(node, batch) }
         checkDisk(node)
@@ -153,8 +154,10 @@ extension World {
             nodes[node].replica?.core.step(.clock(nodes[node].clock.wallReading(at: now)), now: moment)
             checkTime(node)
         }
+        var isTick = false
         for index in nodes[node].inbox.indices {
             var input = nodes[node].inbox[index]
+            if case .tick = input { isTick = true }
             if hidesWitnesses(from: node) { input = World.hideWitnesses(input) }
             if options.plantedBug == .clocksUnheard { input = World.hideClock(input) }
             if nodes[node].rogue?.step(input, now: moment) ?? false { continue }
@@ -166,14 +169,14 @@ extension World {
         guard !noteFailedRead(node) else { return }
         if options.hasRogues { carryOutRogue(node) }
         guard let effects = nodes[node].replica?.core.takeEffects() else { return }
-        carryOut(effects, node)
+        carryOut(effects, node, isTick: isTick)
     }
 
     private func hidesWitnesses(from node: Int) -> Bool {
         options.hidesWitnesses || options.plantedBug == .cloneUnnoticed && nodes[node].twin != nil
     }
 
-    private mutating func carryOut(_ effects: Effects, _ node: Int) {
+    private mutating func carryOut(_ effects: Effects, _ node: Int, isTick: Bool) {
         if let violation = effects.violation {
             return violate(Violation("stop", "\(nodes[node].id) stops: \(violation)"))
         }
@@ -183,7 +186,9 @@ extension World {
             if options.plantedBug == .writeNotSynced { post(.durable(through: effects.commit), to: node) }
             startDisk(node)
         }
-        if !effects.sends.isEmpty {
+        if options.letsMessagesWait {
+            sendInBatches(effects.sends, from: node, isTick: isTick)
+        } else if !effects.sends.isEmpty {
             for send in effects.sends { stage(send.message, from: node, to: index(of: send.to)) }
             flush(from: node)
         }

@@ -1,3 +1,5 @@
+import NIOCore
+import NIOPosix
 import Synchronization
 
 /// Where every thread leaves what the replica's one owner is to do.
@@ -9,6 +11,12 @@ final class Inbox<Element: Sendable>: Sendable {
         var isAwake = false
     }
 
+    /// What one event loop has gathered in its present turn. Touched on that loop only.
+    private final class Gathered: @unchecked Sendable {
+        var elements: [Element] = []
+    }
+
+    private let gathered = ThreadSpecificVariable<Gathered>()
     private let state = Mutex(State())
     private let wake: @Sendable () -> Void
 
@@ -17,9 +25,26 @@ final class Inbox<Element: Sendable>: Sendable {
         self.wake = wake
     }
 
-    func append(_ element: Element) {
+    func append(_ element: Element) { append(contentsOf: CollectionOfOne(element)) }
+
+    /// Appends when the calling event loop has done what else it has at hand, and at once on other threads.
+    ///
+    /// So requests that arrived together are decided together: by one frame to each peer, and one flush at each.
+    func appendAfterTurn(_ element: Element) {
+        guard let loop = MultiThreadedEventLoopGroup.currentEventLoop else { return append(element) }
+        if gathered.currentValue == nil { gathered.currentValue = Gathered() }
+        guard let own = gathered.currentValue else { return }
+        own.elements.append(element)
+        guard own.elements.count == 1 else { return }
+        loop.execute {
+            self.append(contentsOf: own.elements)
+            own.elements.removeAll(keepingCapacity: true)
+        }
+    }
+
+    private func append(contentsOf elements: some Collection<Element>) {
         let mustWake = state.withLock { state in
-            state.elements.append(element)
+            state.elements.append(contentsOf: elements)
             defer { state.isAwake = true }
             return !state.isAwake
         }

@@ -8,6 +8,9 @@ import Storage
 struct PageServer: Sendable {
     /// A page's bounds.
     private static let rows = 2_000
+    /// Without versions. A neighbour gets one page for a round trip, which is long under load, and has to keep up: what it reads
+    /// late, both nodes have to look up on their disks.
+    private static let names = 16_000
     private static let bytes = 1 << 20
 
     let store: Store
@@ -30,7 +33,8 @@ struct PageServer: Sendable {
     }
 
     private func feedPage(_ request: Effects.FeedRequest) -> PeerMessage {
-        let page = store.feed(request.range, limit: Self.rows, limitBytes: Self.bytes)
+        let limit = request.range.withVersions ? Self.rows : Self.names
+        let page = store.feed(request.range, limit: limit, limitBytes: Self.bytes)
         return .feed(
             store: store.identity.store,
             after: request.range.after,

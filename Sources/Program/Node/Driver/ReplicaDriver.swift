@@ -64,8 +64,8 @@ package final class ReplicaDriver: Sendable {
 
     // Touched on `eventLoop` only.
     private nonisolated(unsafe) var replica: Replica
-    private nonisolated(unsafe) var waiters: [UInt64: (waiter: Waiter, index: Int)] = [:]
-    private nonisolated(unsafe) var nextRequest: UInt64 = 1
+    private nonisolated(unsafe) var waiters = Waiters()
+    private nonisolated(unsafe) var batches = PeerBatches()
     private nonisolated(unsafe) var enqueuedThrough: UInt64 = 0
     private nonisolated(unsafe) var isHalted = false
     private nonisolated(unsafe) var isFull = false
@@ -135,14 +135,14 @@ package final class ReplicaDriver: Sendable {
         guard !changes.isEmpty else { return [] }
         let deadline = MonotonicClock.now.advanced(by: timeout)
         return await withCheckedContinuation { continuation in
-            inbox.append(.changes(changes, Waiter(count: changes.count, continuation), deadline: deadline))
+            inbox.appendAfterTurn(.changes(changes, Waiter(count: changes.count, continuation), deadline: deadline))
         }
     }
 
     func submitRead(_ key: RegisterKey, timeout: Duration) async -> Outcome {
         let deadline = MonotonicClock.now.advanced(by: timeout)
         let outcomes = await withCheckedContinuation { continuation in
-            inbox.append(.read(key, Waiter(count: 1, continuation), deadline: deadline))
+            inbox.appendAfterTurn(.read(key, Waiter(count: 1, continuation), deadline: deadline))
         }
         return outcomes[0]
     }
@@ -195,16 +195,16 @@ package final class ReplicaDriver: Sendable {
         case .input(let input):
             replica.step(input, now: now)
         case .messages(let messages, let node):
-            for message in messages { take(message, from: node, now) }
+            let hasRoom = store.hasRoom
+            for message in messages { take(message, from: node, hasRoom: hasRoom, now) }
         case .changes(let changes, let waiter, let deadline):
-            for (index, change) in changes.enumerated() {
-                let request = newRequest(waiter, index)
+            for (request, change) in zip(waiters.add(waiter)..., changes) {
                 replica.step(.propose(request: request, change.key, change.change, deadline: deadline), now: now)
             }
         case .read(let key, let waiter, let deadline):
-            replica.step(.read(request: newRequest(waiter, 0), key, deadline: deadline), now: now)
+            replica.step(.read(request: waiters.add(waiter), key, deadline: deadline), now: now)
         case .fence(let round, let waiter, let deadline):
-            replica.step(.fence(request: newRequest(waiter, 0), round: round, deadline: deadline), now: now)
+            replica.step(.fence(request: waiters.add(waiter), round: round, deadline: deadline), now: now)
         case .historyFound(let key, let versions):
             guard !isStopping, !isFull else { return }
             // Beside the core's own writes, and told as durable with those before.
@@ -218,7 +218,7 @@ package final class ReplicaDriver: Sendable {
     }
 
     /// Takes out what the core leaves to the driver.
-    private func take(_ message: PeerMessage, from node: NodeID, _ now: Moment) {
+    private func take(_ message: PeerMessage, from node: NodeID, hasRoom: Bool, _ now: Moment) {
         switch message {
         case .historyPull(let key, let from, let through):
             pages.sendHistory(of: key, from: from, through: through, to: node)
@@ -230,17 +230,11 @@ package final class ReplicaDriver: Sendable {
             summaryExchange.received(page, from: node)
         case .prepare, .accept:
             // A message may be lost: better these than a queue of writes without end.
-            guard store.hasRoom else { return }
+            guard hasRoom else { return }
             replica.step(.received(message, from: node), now: now)
         default:
             replica.step(.received(message, from: node), now: now)
         }
-    }
-
-    private func newRequest(_ waiter: Waiter, _ index: Int) -> UInt64 {
-        defer { nextRequest += 1 }
-        waiters[nextRequest] = (waiter, index)
-        return nextRequest
     }
 
     private func tick() {
@@ -252,6 +246,7 @@ package final class ReplicaDriver: Sendable {
         ticks += 1
         if ticks % 20 == 0 { look() }
         carryOut(replica.takeEffects())
+        if !isHalted { batches.flush(by: sender) }
     }
 
     /// Ten times a second: the status for others, and whether the disk still has room.
@@ -292,11 +287,8 @@ package final class ReplicaDriver: Sendable {
             historyRepair.note(effects.writes)
             tellObservers(effects.writes)
         }
-        sendOut(effects.sends)
-        for ending in effects.endings {
-            guard let (waiter, index) = waiters.removeValue(forKey: ending.request) else { continue }
-            waiter.end(index, ending.outcome)
-        }
+        batches.send(effects.sends, now: MonotonicClock.now, by: sender)
+        waiters.end(effects.endings)
         for request in effects.feedRequests { pages.send(request) }
         // Who reads of an event in the log, and asks, gets an answer that knows of it.
         if !effects.events.isEmpty { refreshStatus() }
@@ -305,13 +297,6 @@ package final class ReplicaDriver: Sendable {
             if case .membershipChosen(let membership) = event { onMembership(membership) }
         }
         finishStopping()
-    }
-
-    private func sendOut(_ sends: [Effects.Send]) {
-        guard !sends.isEmpty else { return }
-        var batches: [NodeID: [PeerMessage]] = [:]
-        for send in sends { batches[send.to, default: []].append(send.message) }
-        for (node, messages) in batches { sender(messages, node) }
     }
 
     private func tellObservers(_ writes: [StoreWrite]) {
@@ -324,6 +309,7 @@ package final class ReplicaDriver: Sendable {
 
     private func finishStopping() {
         guard isStopping, waiters.isEmpty, let continuation = stopped else { return }
+        batches.flush(by: sender)
         stopped = nil
         isHalted = true
         continuation.resume()

@@ -2,20 +2,24 @@ import Replication
 
 /// Clients' requests that were handed in together, and whoever waits for all of them.
 final class Waiter: Sendable {
+    let count: Int
     private let continuation: CheckedContinuation<[Outcome], Never>
     // Touched on the replica's queue only.
     private nonisolated(unsafe) var outcomes: [Outcome]
     private nonisolated(unsafe) var missing: Int
 
     init(count: Int, _ continuation: CheckedContinuation<[Outcome], Never>) {
+        self.count = count
         self.continuation = continuation
         outcomes = Array(repeating: .unknown, count: count)
         missing = count
     }
 
-    func end(_ index: Int, _ outcome: Outcome) {
+    /// - Returns: Whether it was the last one.
+    func end(_ index: Int, _ outcome: Outcome) -> Bool {
         outcomes[index] = outcome
         missing -= 1
         if missing == 0 { continuation.resume(returning: outcomes) }
+        return missing == 0
     }
 }

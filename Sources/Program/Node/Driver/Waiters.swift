@@ -1,0 +1,28 @@
+import Replication
+
+/// Who waits for which request of the replica's. A request's number says whose it is, and which of those handed in together.
+struct Waiters {
+    private static let indexBits: UInt64 = 24
+
+    private var waiters: [UInt64: Waiter] = [:]
+    private var last: UInt64 = 0
+
+    var isEmpty: Bool { waiters.isEmpty }
+
+    /// - Returns: The number of its first request; those of the others follow it. Never 0, which is the replica's own.
+    mutating func add(_ waiter: Waiter) -> UInt64 {
+        precondition(waiter.count <= 1 << Self.indexBits, "orders are handed in by parts")
+        last = last % (.max >> Self.indexBits) + 1
+        waiters[last] = waiter
+        return last << Self.indexBits
+    }
+
+    mutating func end(_ endings: [Effects.Ending]) {
+        var present: (number: UInt64, waiter: Waiter?) = (0, nil)
+        for ending in endings {
+            let (number, index) = ending.request.quotientAndRemainder(dividingBy: 1 << Self.indexBits)
+            if number != present.number { present = (number, waiters[number]) }
+            if present.waiter?.end(Int(index), ending.outcome) ?? false { waiters[number] = nil }
+        }
+    }
+}
