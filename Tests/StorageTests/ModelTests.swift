@@ -81,7 +81,8 @@ struct ModelTests {
         var model = Model()
         for _ in 0..<3 {
             let rules = IndexRules { _, version in [version.content] }
-            let options = StoreOptions(markLimit: markLimit)
+            // The feed is read from the disk, from memory, and from either.
+            let options = StoreOptions(markLimit: markLimit, feedTail: [1, 17, 1_000][Int(seed % 3)])
             let driver = try StoreDriver(in: directory, options: options, rules: rules)
             let recovered = driver.store.recover()
             #expect(recovered.unsettled == model.unsettled)
@@ -97,6 +98,25 @@ struct ModelTests {
             }
             driver.close()
         }
+    }
+
+    @Test("Many registers at once are what each is alone", arguments: 0..<4 as Range<UInt64>)
+    func many(seed: UInt64) throws {
+        var random = SplitMix64(seed: seed)
+        let directory = try TemporaryDirectory()
+        let driver = try StoreDriver(in: directory)
+        // Neighbours across two ranges, longer numbers and whole codes between them, and some that stand alone.
+        var keys = (9_900..<10_100).flatMap { ["n1212\(5_540_000 + $0)", "n1212\(5_540_000 + $0)7"] }
+        keys += (2_000..<2_060).map { "b1212\($0 / 10)-\($0 % 10)" } + ["b1212203", "o9104", "n13125550000"]
+        for (place, key) in keys.enumerated() where random.next() % 4 > seed {
+            let row = sampleRow(sampleVersion(1, mark: UInt64(place)), at: UInt64(place + 1))
+            driver.enqueue(.accept(RegisterKey(key), row, replacing: 0, settledBase: nil))
+        }
+        driver.write()
+        let some = keys.filter { $0.count != 13 || random.next() % 50 == 0 }
+        let asked = (some + some.prefix(30)).shuffled(using: &random).map { RegisterKey($0) }
+        #expect(driver.store.registers(asked) == asked.map(driver.store.register))
+        withExtendedLifetime(directory) { driver.close() }
     }
 
     private func compare(_ store: Store, _ model: Model) {
@@ -118,6 +138,16 @@ struct ModelTests {
             .sorted { $0.value.row.feedSequence < $1.value.row.feedSequence }
         #expect(page.entries.map(\.key) == expected.map(\.key))
         #expect(page.entries.map(\.version) == expected.map(\.value.row.accepted.version))
+        for after in 0...model.settledThrough {
+            let part = store.feed(
+                FeedRange(after: after, through: .max, withVersions: false),
+                limit: 3,
+                limitBytes: 1_000
+            )
+            let rest = expected.map(\.value.row.feedSequence).filter { $0 > after }
+            #expect(part.entries.map(\.sequence) == Array(rest.prefix(3)))
+            #expect(part.next < rest.dropFirst(3).first ?? model.settledThrough + 1)
+        }
 
         let indexed = Set(store.indexScan(prefix: [], limit: 10_000))
         #expect(shown.values.allSatisfy { indexed.contains($0.chosen.last?.content ?? []) })

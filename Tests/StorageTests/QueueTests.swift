@@ -116,6 +116,43 @@ struct QueueTests {
         #expect(driver.store.chosenVersion(key)?.isPending == false)
     }
 
+    @Test("An index row that goes and comes again within one batch is there, and the last of a register's rows")
+    func orderWithinBatch() throws {
+        let driver = try StoreDriver(in: directory, rules: IndexRules { _, version in [version.content] })
+        let key = RegisterKey("n12125551000")
+        driver.hold()
+        var last: Version?
+        for number in 1...101 as ClosedRange<UInt64> {
+            let version = sampleVersion(number, after: last, content: [UInt8(number % 2)])
+            let row = sampleRow(version, round: number, at: number)
+            driver.enqueue(
+                .accept(key, row, replacing: number - 1, settledBase: last),
+                .chosen(key, row, previous: last)
+            )
+            last = version
+        }
+        driver.release()
+        driver.write()
+        #expect(driver.store.counters.batches == 1)
+        #expect(driver.store.indexScan(prefix: [], limit: 10) == [[1]])
+        #expect(driver.store.chosenVersion(key)?.version == last)
+    }
+
+    @Test("A mark alone is reported at once, but never before a write that came before it")
+    func marksWaitTheirTurn() throws {
+        let driver = try StoreDriver(in: directory)
+        let rows = [1, 2].map { (key: RegisterKey("k\($0)"), row: sampleRow(sampleVersion(1), at: $0)) }
+        driver.write(.accept(rows[0].key, rows[0].row, replacing: 0, settledBase: nil))
+        driver.enqueue(.chosen(rows[0].key, rows[0].row, previous: nil))
+        #expect(driver.durable == [1, 2])
+        driver.hold()
+        for write in chosenAtOnce(rows[1].key, rows[1].row) { driver.enqueue(write) }
+        #expect(driver.durable == [1, 2, 3])
+        driver.release()
+        driver.close()
+        #expect(driver.durable == [1, 2, 3, 5])
+    }
+
     @Test("The feed does not pass over an acceptance that is not yet on disk")
     func feedWaitsForDisk() throws {
         let driver = try StoreDriver(in: directory)

@@ -12,6 +12,7 @@ public final class Store: StoreReader, Sendable {
     let layout: StoreLayout
     let database: Database
     let overlay = ChosenOverlay()
+    let tail: FeedTail
     let applied: AppliedPositions
     /// What this store once held and lacks now, as the witness beside the database knows; `nil` if it lacks nothing. Then
     /// the log lost its end, and the node may not vote (safety rule 15).
@@ -35,6 +36,7 @@ public final class Store: StoreReader, Sendable {
         self.onFatal = onFatal
         database = Database(opened.database)
         applied = AppliedPositions(settledThrough: opened.settledThrough, last: opened.lastPosition)
+        tail = FeedTail(limit: options.feedTail)
         space = DiskSpace(path: layout.path, reserveBytes: options.diskReserveBytes)
         compactionPause = CompactionPause(path: layout.path, database: database, isPaused: opened.pausesCompactions)
         let limit = options.queueOverflow
@@ -42,6 +44,7 @@ public final class Store: StoreReader, Sendable {
             database: database,
             rules: indexRules,
             overlay: overlay,
+            tail: tail,
             applied: applied,
             commitSequence: opened.commitSequence,
             witness: opened.witness,
@@ -77,7 +80,7 @@ public final class Store: StoreReader, Sendable {
     /// Says whom to tell about durable commits. Once, before the first write.
     ///
     /// - Parameter onDurable: Called on the storage thread after each batch, with the commit sequence of its last
-    ///   write. Must return soon and must not close the store.
+    ///   write; by `enqueue` itself where that leaves nothing to write. Must return soon and must not close the store.
     public func start(onDurable: @escaping @Sendable (_ through: UInt64) -> Void) {
         queue.start(onDurable)
     }

@@ -11,6 +11,8 @@ public struct StoreOptions: Hashable, Sendable {
     public var queueLimit: Int
     /// How many acceptances may be known to be chosen without a row that says so; after a crash they are settled anew.
     public var markLimit: Int
+    /// How many of the feed's newest positions are kept in memory too: what a full load brings between two pulls of a neighbour.
+    public var feedTail: Int
     /// Free space below which the disk counts as nearly full, in bytes.
     public var diskReserveBytes: UInt64
 
@@ -20,6 +22,7 @@ public struct StoreOptions: Hashable, Sendable {
         writeBuffersBytes: Int = 64 << 20,
         queueLimit: Int = 65_536,
         markLimit: Int = 8_192,
+        feedTail: Int = 65_536,
         diskReserveBytes: UInt64 = 256 << 20
     ) {
         precondition(queueLimit > 0, "a queue without room stops the node")
@@ -28,6 +31,7 @@ public struct StoreOptions: Hashable, Sendable {
         self.writeBuffersBytes = writeBuffersBytes
         self.queueLimit = queueLimit
         self.markLimit = markLimit
+        self.feedTail = feedTail
         self.diskReserveBytes = diskReserveBytes
     }
 

@@ -77,13 +77,13 @@ struct DatabaseOptions: ~Copyable {
         rocksdb_options_set_max_background_jobs(options, 2)
         // Levels sized from the last one: about 1.1 times the data on disk instead of up to twice.
         rocksdb_options_set_level_compaction_dynamic_level_bytes(options, 1)
-        // LZ4 costs little and halves records; the first two levels are rewritten too soon to be worth it.
-        var levels = [Int32](repeating: Int32(rocksdb_lz4_compression), count: 7)
-        levels[0] = Int32(rocksdb_no_compression)
-        levels[1] = Int32(rocksdb_no_compression)
-        rocksdb_options_set_compression_per_level(options, &levels, levels.count)
+        // LZ4 costs little and halves records. At every level, for only then does a file that overlaps no other go down a level
+        // as it is, instead of being written anew: those of the feed, and of imports and copies in the order of their numbers.
+        rocksdb_options_set_compression(options, Int32(rocksdb_lz4_compression))
         // The system writes files out as they grow, so that the sync at the end of one does not hold up the log's.
         rocksdb_options_set_bytes_per_sync(options, 1 << 20)
+        // The system may read ahead: the records of one page of a search lie near each other, and each would wait for the disk.
+        rocksdb_options_set_advise_random_on_open(options, 0)
         // Old log files go in time: a restart replays at most this much, at some 70 MB a second.
         rocksdb_options_set_max_total_wal_size(options, 64 << 20)
         // Forked children (there should be none) must not keep the files.
@@ -108,9 +108,18 @@ struct DatabaseOptions: ~Copyable {
         rocksdb_block_based_options_set_cache_index_and_filter_blocks_with_high_priority(table, 1)
         // Level 0 is asked on every read; its indexes stay.
         rocksdb_block_based_options_set_pin_l0_filter_and_index_blocks_in_cache(table, 1)
+        // In parts of a block's size. Those of a whole file have a megabyte, which one look would have to read when the cache
+        // has no room for all.
+        rocksdb_block_based_options_set_index_type(
+            table,
+            Int32(rocksdb_block_based_table_index_type_two_level_index_search)
+        )
+        rocksdb_block_based_options_set_partition_filters(table, 1)
         // About 12 records a block: twice RocksDB's default, half the index.
         rocksdb_block_based_options_set_block_size(table, 8 << 10)
         rocksdb_block_based_options_set_format_version(table, 5)
+        // XXH3: as Debian builds it, RocksDB computes CRC32C without the processor's instruction for it.
+        rocksdb_block_based_options_set_checksum(table, 4)
         if let filterBitsPerKey {
             // 1 % of reads of absent keys touch the disk for nothing. The table takes the policy over.
             let filter = rocksdb_filterpolicy_create_bloom_full(filterBitsPerKey)

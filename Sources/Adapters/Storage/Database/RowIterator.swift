@@ -10,8 +10,16 @@ struct RowIterator: ~Copyable {
     private let database: OpenDatabase
 
     /// Begins at the first row that is not before `first`, and stops before `end`, if there is one.
-    init(_ database: OpenDatabase, _ family: ColumnFamily, from first: [UInt8], to end: [UInt8]?) {
-        self.init(database, family, to: end)
+    ///
+    /// `isPassing`: what is read won't be asked for again soon, and must not push other blocks out of the cache.
+    init(
+        _ database: OpenDatabase,
+        _ family: ColumnFamily,
+        from first: [UInt8],
+        to end: [UInt8]?,
+        isPassing: Bool = false
+    ) {
+        self.init(database, family, to: end, isPassing: isPassing)
         seek(first)
     }
 
@@ -30,9 +38,10 @@ struct RowIterator: ~Copyable {
     }
 
     /// Stands nowhere before the first `seek`.
-    init(_ database: OpenDatabase, _ family: ColumnFamily, to end: [UInt8]?) {
+    init(_ database: OpenDatabase, _ family: ColumnFamily, to end: [UInt8]?, isPassing: Bool = false) {
         self.database = database
         options = OpenDatabase.makeReadOptions()
+        if isPassing { rocksdb_readoptions_set_fill_cache(options, 0) }
         if let end {
             let copy = UnsafeMutableRawBufferPointer.allocate(byteCount: end.count, alignment: 1)
             copy.copyBytes(from: end)

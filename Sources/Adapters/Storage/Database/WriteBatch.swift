@@ -18,17 +18,19 @@ struct WriteBatch: ~Copyable {
     var isEmpty: Bool { rocksdb_writebatch_count(handle) == 0 }
 
     func put(_ family: ColumnFamily, _ key: [UInt8], _ value: [UInt8]) {
-        key.withUnsafeBytes { key in
-            value.withUnsafeBytes { value in
-                rocksdb_writebatch_put_cf(
-                    handle,
-                    database.handle(family),
-                    key.baseAddress?.assumingMemoryBound(to: CChar.self),
-                    key.count,
-                    value.baseAddress?.assumingMemoryBound(to: CChar.self),
-                    value.count
-                )
-            }
+        key.withUnsafeBytes { put(family, $0, value) }
+    }
+
+    func put(_ family: ColumnFamily, _ key: UnsafeRawBufferPointer, _ value: [UInt8]) {
+        value.withUnsafeBytes { value in
+            rocksdb_writebatch_put_cf(
+                handle,
+                database.handle(family),
+                key.baseAddress?.assumingMemoryBound(to: CChar.self),
+                key.count,
+                value.baseAddress?.assumingMemoryBound(to: CChar.self),
+                value.count
+            )
         }
     }
 

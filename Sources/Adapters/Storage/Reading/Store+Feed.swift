@@ -26,18 +26,16 @@ extension Store {
         limit: Int,
         limitBytes: Int
     ) -> (entries: [FeedEntry], next: UInt64) {
-        // Both before the iterator: it sees at least that much.
+        // Both before the rows: they show at least that much.
         let through = min(range.through, applied.lastPosition)
         let settledThrough = applied.settledThrough
         guard range.after < through else { return ([], range.after) }
         return reading { database in
+            let rows = try feedRows(at: range.after + 1...through, limit: limit, database)
             var found: [FeedEntry] = []
+            found.reserveCapacity(rows.count)
             var next = range.after
-            let rows = RowIterator(database, .feed, from: [UInt8](ordered: range.after + 1), to: nil)
-            walk: while rows.isValid, found.count < limit {
-                let position = try FeedRow.position(rows.key)
-                if position > through { break }
-                let row = try FeedRow(rows.value)
+            walk: for (position, row) in rows {
                 switch row.isChosen ? .chosen : try standing(at: position, settledThrough: settledThrough, database) {
                 case .chosen:
                     found.append(FeedEntry(sequence: position, key: row.key, ballot: row.ballot, version: nil))
@@ -45,10 +43,8 @@ extension Store {
                 case .pending, .settledMeanwhile: break walk
                 }
                 next = position
-                rows.next()
             }
-            try rows.check()
-            if try !rows.isValid || FeedRow.position(rows.key) > through { next = through }
+            if rows.count < limit, next == rows.last?.position ?? next { next = through }
             guard range.withVersions else { return (found, next) }
             let page = try versions(at: found, limitBytes: limitBytes, database) { place, register in
                 // Otherwise the register has moved on.
@@ -57,11 +53,30 @@ extension Store {
                     sequence: place.sequence,
                     key: place.key,
                     ballot: place.ballot,
-                    version: register.version
+                    version: register.accepted.version
                 )
             }
             return (page.entries, page.end ?? next)
         }
+    }
+
+    /// The first rows at positions that have all been written.
+    private func feedRows(
+        at positions: ClosedRange<UInt64>,
+        limit: Int,
+        _ database: OpenDatabase
+    ) throws -> [(position: UInt64, row: FeedRow)] {
+        if let newest = tail.rows(at: positions, limit: limit) { return newest }
+        var found: [(position: UInt64, row: FeedRow)] = []
+        let rows = RowIterator(database, .feed, from: [UInt8](ordered: positions.lowerBound), to: nil, isPassing: true)
+        while rows.isValid, found.count < limit {
+            let position = try FeedRow.position(rows.key)
+            guard position <= positions.upperBound else { break }
+            found.append((position, try FeedRow(rows.value)))
+            rows.next()
+        }
+        try rows.check()
+        return found
     }
 
     /// What `make` makes of the registers at these places, as far as it fits.
@@ -71,18 +86,17 @@ extension Store {
         at places: [FeedEntry],
         limitBytes: Int,
         _ database: OpenDatabase,
-        _ make: (FeedEntry, RegisterRow) -> FeedEntry?
+        _ make: (FeedEntry, StoredRegister) -> FeedEntry?
     ) throws -> (entries: [FeedEntry], end: UInt64?) {
         var entries: [FeedEntry] = []
         var bytes = 0
         for start in stride(from: 0, to: places.count, by: Store.versionsAtOnce) {
-            let part = Array(places[start..<min(start + Store.versionsAtOnce, places.count)])
+            let part = places[start..<min(start + Store.versionsAtOnce, places.count)]
             var end: UInt64?
-            try database.get(.register, part.map(\.key.bytes)) { index, row in
+            for (place, row) in zip(part, try registers(part.map(\.key), database)) where bytes < limitBytes {
                 guard let row else { throw MalformedRow(what: "feed") }
-                guard bytes < limitBytes else { return }
-                end = part[index].sequence
-                guard let entry = make(part[index], try RegisterRow(row)) else { return }
+                end = place.sequence
+                guard let entry = make(place, row) else { continue }
                 entries.append(entry)
                 bytes += Store.entryBytes + (entry.version?.content.count ?? 0)
             }
@@ -113,7 +127,8 @@ extension Store {
             try rows.check()
             let isComplete = !rows.isValid
             let page = try versions(at: found, limitBytes: limitBytes, database) { place, register in
-                FeedEntry(sequence: place.sequence, key: place.key, ballot: register.ballot, version: register.version)
+                let held = register.accepted
+                return FeedEntry(sequence: place.sequence, key: place.key, ballot: held.ballot, version: held.version)
             }
             return (page.entries, page.end ?? found.last?.sequence ?? position, isComplete && page.end == nil)
         }

@@ -8,17 +8,6 @@ extension Store {
         }
     }
 
-    public func registers(_ keys: [RegisterKey]) -> [StoredRegister?] {
-        reading { database in
-            var found: [StoredRegister?] = []
-            found.reserveCapacity(keys.count)
-            try database.get(.register, keys.map(\.bytes)) { _, row in
-                found.append(try row.map { try RegisterRow($0).stored })
-            }
-            return found
-        }
-    }
-
     public func touched(in range: RegisterRange) -> RangeMap {
         var touched = RangeMap()
         reading { database in

@@ -22,7 +22,7 @@ extension Store {
         if let end, !first.lexicographicallyPrecedes(end) { return [] }
         return reading { database in
             var found: [RegisterSummary] = []
-            let rows = RowIterator(database, .register, from: first, to: end)
+            let rows = RowIterator(database, .register, from: first, to: end, isPassing: true)
             while rows.isValid, found.count < limit {
                 guard let key = RegisterKey(checking: rows.key) else { throw MalformedRow(what: "register key") }
                 let row = try RegisterRow(rows.value)

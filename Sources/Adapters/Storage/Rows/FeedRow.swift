@@ -8,10 +8,17 @@ import Replication
 ///     state                        one byte; 0: not known to be chosen, 1: chosen
 ///     epoch, round, node           the ballot, variable-length integers
 ///     key                          the register key's text, the rest
-package struct FeedRow {
+package struct FeedRow: Sendable {
     package let isChosen: Bool
     package let ballot: Ballot
     package let key: RegisterKey
+
+    /// As an acceptance writes it.
+    init(_ key: RegisterKey, _ ballot: Ballot) {
+        isChosen = false
+        self.ballot = ballot
+        self.key = key
+    }
 
     package init(_ bytes: UnsafeRawBufferPointer) throws(MalformedRow) {
         var reader = RowReader(bytes, "feed")

@@ -13,7 +13,7 @@ extension [UInt8] {
 
     /// Eight bytes whose order is the numbers' order.
     mutating func appendOrdered(_ value: UInt64) {
-        for shift in stride(from: 56, through: 0, by: -8) { append(UInt8(truncatingIfNeeded: value >> UInt64(shift))) }
+        Swift.withUnsafeBytes(of: value.bigEndian) { append(contentsOf: $0) }
     }
 
     mutating func append(_ hash: ValueHash) {

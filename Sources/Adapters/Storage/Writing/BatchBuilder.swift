@@ -1,10 +1,14 @@
 import Paxos
 import Replication
 
-/// Turns store writes into the rows of one batch, in their order (safety rule 24).
+/// Turns store writes into the rows of one batch (safety rule 24).
+///
+/// Registers and index rows go in the order of their keys: RocksDB finds the place behind the row before at once, and any other
+/// by a search that costs three times as much. What is about the same row keeps the order of the writes.
 struct BatchBuilder {
     private let rules: IndexRules
-    private let marks: ChosenMarks
+    private var registers: [(key: RegisterKey, write: Int)] = []
+    private var index = IndexChanges()
     // Reused from row to row.
     private var key: [UInt8] = []
     private var value: [UInt8] = []
@@ -18,12 +22,22 @@ struct BatchBuilder {
     /// The last settled position in the batch, 0 if there is none.
     private(set) var settledThrough: UInt64 = 0
 
-    init(rules: IndexRules, marks: ChosenMarks) {
+    init(rules: IndexRules) {
         self.rules = rules
-        self.marks = marks
     }
 
-    mutating func add(_ write: StoreWrite, to batch: borrowing WriteBatch) {
+    /// Once for a batch.
+    mutating func add(_ writes: [StoreWrite], to batch: borrowing WriteBatch) {
+        registers.reserveCapacity(writes.count)
+        for place in writes.indices { add(writes[place], at: place, to: batch) }
+        registers.sort { $0.key < $1.key }
+        for (key, place) in registers {
+            if case .accept(_, let row, _, _) = writes[place] { putRegister(key, row, to: batch) }
+        }
+        index.write(to: batch)
+    }
+
+    private mutating func add(_ write: StoreWrite, at place: Int, to batch: borrowing WriteBatch) {
         if write.mustSync { mustSync = true }
         switch write {
         case .roundBound(let bound):
@@ -32,30 +46,24 @@ struct BatchBuilder {
         case .accept(let key, let row, let replacing, let settledBase):
             precondition(row.feedSequence > max(lastPosition, replacing), "feed positions rise")
             lastPosition = row.feedSequence
-            putRegister(key, row, to: batch)
+            registers.append((key, place))
             putFeed(key, row.accepted.ballot, at: row.feedSequence, isChosen: false, to: batch)
-            if replacing != 0 {
-                batch.delete(.feed, [UInt8](ordered: replacing))
-                marks.supersede(replacing)
-            }
+            if replacing != 0 { batch.delete(.feed, [UInt8](ordered: replacing)) }
             let rows = rules.rows(key, row.accepted.version)
-            for index in rows { batch.put(.index, index, []) }
+            for row in rows { index.put(row) }
             if let settledBase {
                 putHistory(key, settledBase, to: batch)
                 if !rules.keepsHistory(key) {
                     batch.delete(.history, from: HistoryRow.key(key, 0), to: HistoryRow.key(key, settledBase.number))
                 }
                 let past = rules.rows(key, settledBase).filter { !rows.contains($0) }
-                for index in rules.lasting(past) { batch.put(.index, index, []) }
+                for row in rules.lasting(past) { index.put(row) }
             }
         case .chosen(let key, let row, let previous):
-            // The replica says so only while this acceptance is its current one. Writes keep their order, so the
-            // feed row is still there; a later acceptance, which deletes it, comes later in the queue.
-            marks.note(ChosenMarks.Mark(position: row.feedSequence, key: key, ballot: row.accepted.ballot))
-            if let previous { deleteIndexes(key, of: previous, exceptOf: row.accepted.version, from: batch) }
+            if let previous { deleteIndexes(key, of: previous, exceptOf: row.accepted.version) }
         case .history(let key, let version):
             putHistory(key, version, to: batch)
-            for index in rules.lasting(rules.rows(key, version)) { batch.put(.index, index, []) }
+            for row in rules.lasting(rules.rows(key, version)) { index.put(row) }
         case .cursor(let store, let position):
             batch.put(.meta, MetaKey.cursor(store), [UInt8](ordered: position))
         case .witness(let store, let witness):
@@ -70,23 +78,19 @@ struct BatchBuilder {
             batch.put(.meta, MetaKey.membership, membership.content)
         case .settledThrough(let position):
             settledThrough = max(settledThrough, position)
-            marks.settle(through: position)
             batch.put(.meta, MetaKey.settledThrough, [UInt8](ordered: position))
         }
     }
 
-    /// Writes marks into their rows: those that have become too many, or all.
-    mutating func addMarks(all: Bool = false, to batch: borrowing WriteBatch) {
-        for mark in marks.overflowing(all: all) {
-            putFeed(mark.key, mark.ballot, at: mark.position, isChosen: true, to: batch)
-        }
+    /// Has a feed row that is on disk say that its acceptance is chosen.
+    mutating func mark(_ row: FeedRow, at position: UInt64, in batch: borrowing WriteBatch) {
+        putFeed(row.key, row.ballot, at: position, isChosen: true, to: batch)
     }
 
     private mutating func putRegister(_ key: RegisterKey, _ row: StoredRegister, to batch: borrowing WriteBatch) {
         startRow()
-        key.withBytes { self.key.append(contentsOf: $0) }
         RegisterRow.encode(row, into: &value)
-        batch.put(.register, self.key, value)
+        key.withBytes { [value] in batch.put(.register, $0, value) }
     }
 
     private mutating func putFeed(
@@ -97,9 +101,8 @@ struct BatchBuilder {
         to batch: borrowing WriteBatch
     ) {
         startRow()
-        self.key.appendOrdered(position)
         FeedRow.encode(key, ballot, isChosen: isChosen, into: &value)
-        batch.put(.feed, self.key, value)
+        withUnsafeBytes(of: position.bigEndian) { [value] in batch.put(.feed, $0, value) }
     }
 
     private mutating func putHistory(_ key: RegisterKey, _ version: Version, to batch: borrowing WriteBatch) {
@@ -109,17 +112,12 @@ struct BatchBuilder {
         batch.put(.history, self.key, value)
     }
 
-    private func deleteIndexes(
-        _ key: RegisterKey,
-        of previous: Version,
-        exceptOf current: Version,
-        from batch: borrowing WriteBatch
-    ) {
+    private mutating func deleteIndexes(_ key: RegisterKey, of previous: Version, exceptOf current: Version) {
         let old = rules.rows(key, previous)
         guard !old.isEmpty else { return }
         // A row can be one of those that stay as it is.
         let kept = rules.rows(key, current) + rules.lasting(old)
-        for index in old where !kept.contains(index) { batch.delete(.index, index) }
+        for row in old where !kept.contains(row) { index.delete(row) }
     }
 
     private mutating func startRow() {

@@ -3,24 +3,55 @@ import Synchronization
 /// Feed positions that are known to be chosen although neither the settled position nor their row says so yet, so that a
 /// change that was acknowledged shows in the next local read.
 ///
-/// A reader asks here *before* it reads the feed row: if the mark is written in between, the row says so. And it looks at
-/// the settled position once more after it: that is raised before positions go from here.
+/// The settled position says the same of nearly all of them a moment later, so most feed rows are written once instead
+/// of twice. A reader asks here *before* it reads the feed row: if the mark is written in between, the row says so. And it
+/// looks at the settled position once more after it: that is raised before positions go from here.
 final class ChosenOverlay: Sendable {
-    private let positions = Mutex<Set<UInt64>>([])
+    /// A bit for each position, 64 in a word: they come in rows.
+    private let words = Mutex<[UInt64: UInt64]>([:])
 
-    func insert(_ writes: [Position]) {
-        guard !writes.isEmpty else { return }
-        positions.withLock { $0.formUnion(writes) }
+    func insert(_ positions: [UInt64]) {
+        guard let first = positions.first else { return }
+        words.withLock { words in
+            var word = (index: first / 64, bits: UInt64(0))
+            for position in positions {
+                if position / 64 != word.index {
+                    words[word.index, default: 0] |= word.bits
+                    word = (position / 64, 0)
+                }
+                word.bits |= Self.bit(position)
+            }
+            words[word.index, default: 0] |= word.bits
+        }
     }
 
-    func remove(_ writes: [Position]) {
-        guard !writes.isEmpty else { return }
-        positions.withLock { $0.subtract(writes) }
+    func remove(_ positions: [UInt64]) {
+        words.withLock { words in
+            for position in positions { words[position / 64]? &= ~Self.bit(position) }
+            words = words.filter { $0.value != 0 }
+        }
     }
 
-    func contains(_ position: Position) -> Bool { positions.withLock { $0.contains(position) } }
+    func remove(through position: UInt64) {
+        words.withLock { words in
+            words[position / 64]? &= UInt64.max << (position % 64 + 1)
+            words = words.filter { $0.key >= position / 64 && $0.value != 0 }
+        }
+    }
 
-    var count: Int { positions.withLock { $0.count } }
+    func contains(_ position: UInt64) -> Bool {
+        words.withLock { $0[position / 64, default: 0] & Self.bit(position) != 0 }
+    }
 
-    typealias Position = UInt64
+    var count: Int { words.withLock { $0.values.reduce(0) { $0 + $1.nonzeroBitCount } } }
+
+    /// Ascending.
+    func positions(through last: UInt64) -> [UInt64] {
+        let words = words.withLock { $0.filter { $0.key <= last / 64 } }
+        return words.sorted { $0.key < $1.key }.flatMap { index, bits in
+            (index * 64...min(index * 64 + 63, last)).filter { bits & Self.bit($0) != 0 }
+        }
+    }
+
+    private static func bit(_ position: UInt64) -> UInt64 { 1 << (position % 64) }
 }

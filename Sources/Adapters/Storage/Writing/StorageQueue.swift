@@ -15,6 +15,8 @@ final class StorageQueue: Sendable {
         /// Writes handed to the database and not yet done.
         var inHand = 0
         var isWoken = false
+        /// A batch is being written, and has not been reported.
+        var isWriting = false
         var isClosed = false
         var onDurable: (@Sendable (UInt64) -> Void)?
         var counters = StoreCounters()
@@ -23,10 +25,11 @@ final class StorageQueue: Sendable {
     private let database: Database
     private let rules: IndexRules
     private let overlay: ChosenOverlay
+    private let tail: FeedTail
     private let applied: AppliedPositions
-    // Both are touched on `thread` only, and so need no lock.
+    // Touched on `thread` only, and so needs no lock.
     private nonisolated(unsafe) let witness: TailWitness
-    private nonisolated(unsafe) let marks: ChosenMarks
+    private let markLimit: Int
     private let overflow: Int
     private let fail: @Sendable (StorageQueueFailure) -> Never
     private let state: Mutex<State>
@@ -36,6 +39,7 @@ final class StorageQueue: Sendable {
         database: Database,
         rules: IndexRules,
         overlay: ChosenOverlay,
+        tail: FeedTail,
         applied: AppliedPositions,
         commitSequence: UInt64,
         witness: TailWitness,
@@ -46,9 +50,10 @@ final class StorageQueue: Sendable {
         self.database = database
         self.rules = rules
         self.overlay = overlay
+        self.tail = tail
         self.applied = applied
         self.witness = witness
-        marks = ChosenMarks(settledThrough: applied.settledThrough, limit: markLimit)
+        self.markLimit = markLimit
         self.overflow = overflow
         self.fail = fail
         var state = State()
@@ -64,19 +69,36 @@ final class StorageQueue: Sendable {
     }
 
     func enqueue(_ writes: [StoreWrite], through: UInt64) {
-        // First the overlay, so that no reader can see the mark neither there nor in the feed.
-        overlay.insert(writes.compactMap(\.chosenPosition))
+        var marks: [UInt64] = []
+        var rows: [StoreWrite] = []
+        for write in writes {
+            if case .chosen(_, let row, let previous) = write {
+                marks.append(row.feedSequence)
+                // Without a version before there are no index rows to take away.
+                if previous == nil { continue }
+            }
+            if rows.isEmpty { rows.reserveCapacity(writes.count) }
+            rows.append(write)
+        }
+        overlay.insert(marks)
+        let isDone = rows.isEmpty && !marks.isEmpty && overlay.count <= markLimit
+        var report: (@Sendable (UInt64) -> Void)?
         let (mustWake, count) = state.withLock { state in
             precondition(!state.isClosed, "the store is closed")
             precondition(state.onDurable != nil, "a store is started before the first write")
             precondition(through >= state.through ?? 0, "commit sequences rise")
-            state.writes.append(contentsOf: writes)
+            if isDone, !state.isWoken, !state.isWriting {
+                report = state.onDurable
+                return (false, 0)
+            }
+            if state.writes.isEmpty { swap(&state.writes, &rows) } else { state.writes.append(contentsOf: rows) }
             state.through = through
             defer { state.isWoken = true }
             return (!state.isWoken, state.writes.count)
         }
         if count > overflow { fail(.overflow) }
         if mustWake { thread.async { self.drain() } }
+        report?(through)
     }
 
     /// Writes that are not yet done.
@@ -95,7 +117,7 @@ final class StorageQueue: Sendable {
         guard !wasClosed else { return }
         thread.sync {
             drain()
-            if writesMarks { write([], marksAll: true) }
+            if writesMarks { writeMarks(beyond: 0) }
         }
         // It may hold whoever holds the store.
         state.withLock { $0.onDurable = nil }
@@ -107,6 +129,7 @@ final class StorageQueue: Sendable {
         let (writes, through, sequence, onDurable) = state.withLock { state in
             defer {
                 state.inHand = state.writes.count
+                state.isWriting = state.through != nil
                 state.writes = []
                 state.through = nil
                 state.isWoken = false
@@ -115,8 +138,10 @@ final class StorageQueue: Sendable {
         }
         guard let through else { return }
         let synced = writes.isEmpty ? nil : write(writes, sequence: sequence + 1)
+        writeMarks(beyond: markLimit)
         state.withLock { state in
             state.inHand = 0
+            state.isWriting = false
             state.counters.add(writes: writes.count, wasSynced: synced != nil)
         }
         onDurable?(through)
@@ -128,13 +153,11 @@ final class StorageQueue: Sendable {
     }
 
     /// - Returns: What a synced batch holds, for the witness; `nil` for one without a sync.
-    @discardableResult
-    private func write(_ writes: [StoreWrite], sequence: UInt64 = 0, marksAll: Bool = false) -> StoreWitness? {
+    private func write(_ writes: [StoreWrite], sequence: UInt64) -> StoreWitness? {
         let database = database.open
         let batch = WriteBatch(database)
-        var builder = BatchBuilder(rules: rules, marks: marks)
-        for write in writes { builder.add(write, to: batch) }
-        builder.addMarks(all: marksAll, to: batch)
+        var builder = BatchBuilder(rules: rules)
+        builder.add(writes, to: batch)
         if builder.mustSync { batch.put(.meta, MetaKey.commitSequence, [UInt8](ordered: sequence)) }
         do {
             if !batch.isEmpty { try database.write(batch, synced: builder.mustSync) }
@@ -143,10 +166,32 @@ final class StorageQueue: Sendable {
             fail(.write(error.text))
         }
         // In this order: who does not find a position in the overlay any more looks at the settled one again.
+        tail.note(writes)
         applied.raise(settledThrough: builder.settledThrough, last: builder.lastPosition)
-        overlay.remove(marks.takeDone())
+        if builder.settledThrough > 0 { overlay.remove(through: builder.settledThrough) }
         guard builder.mustSync else { return nil }
         return StoreWitness(feedSequence: builder.lastPosition, roundBound: builder.roundBound)
+    }
+
+    /// Has the feed rows say what only the overlay knows, when that is too much: an older acceptance stays open, so that the
+    /// settled position stands still. That bounds the overlay, and what a restart has to settle anew.
+    private func writeMarks(beyond limit: Int) {
+        guard overlay.count > limit else { return }
+        let positions = overlay.positions(through: applied.lastPosition)
+        guard positions.count > limit else { return }
+        let database = database.open
+        let batch = WriteBatch(database)
+        var builder = BatchBuilder(rules: rules)
+        do {
+            // A row that is gone was superseded, and stays gone: nobody else writes meanwhile.
+            try database.get(.feed, positions.map { [UInt8](ordered: $0) }) { index, row in
+                if let row { builder.mark(try FeedRow(row), at: positions[index], in: batch) }
+            }
+            try database.write(batch, synced: false)
+        } catch {
+            fail(.write((error as? DatabaseError)?.text ?? "a feed row makes no sense"))
+        }
+        overlay.remove(positions)
     }
 }
 
@@ -154,12 +199,4 @@ final class StorageQueue: Sendable {
 enum StorageQueueFailure: Sendable {
     case write(String)
     case overflow
-}
-
-extension StoreWrite {
-    /// The feed position that this write marks as chosen.
-    fileprivate var chosenPosition: UInt64? {
-        guard case .chosen(_, let row, _) = self else { return nil }
-        return row.feedSequence
-    }
 }

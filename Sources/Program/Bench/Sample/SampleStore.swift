@@ -25,7 +25,7 @@ struct SampleStore: Sendable {
     ///   - path: A node's configuration; its store must be new, and it must be the cluster's only node.
     ///   - records: Number records to make.
     ///   - seed: Of the draws.
-    ///   - progress: Called now and then with the count of records that are on disk.
+    ///   - progress: Called now and then with the count of records that are made.
     /// - Returns: What there is to search for.
     /// - Throws: `ConfigurationError`, `StoreError`.
     static func fill(
@@ -57,7 +57,7 @@ struct SampleStore: Sendable {
             filler.add(key, [version])
             count += 1
             if count.isMultiple(of: batchSize) {
-                filler.flush()
+                filler.handOver()
                 progress(count)
             }
         }

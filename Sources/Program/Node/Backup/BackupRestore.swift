@@ -123,7 +123,7 @@ public enum BackupRestore {
         let size = Double(max(reader.size, 1))
         try reader.forEach(progress: { progress(Double($0) / size) }) { key, versions, isLast in
             filler.add(key, versions, isLast: isLast)
-            if filler.count >= batchSize { filler.flush() }
+            if filler.count >= batchSize { filler.handOver() }
         }
         // They hold the same at the same positions, so none need read the others' from the beginning.
         filler.end(knowing: others)

@@ -11,6 +11,8 @@ package final class StoreFiller {
     private var writes: [StoreWrite] = []
     private var position: UInt64 = 0
     private var commit: UInt64 = 0
+    /// Whether the store has a batch that it has not reported.
+    private var isWriting = false
 
     /// - Parameters:
     ///   - store: Open, new and not yet started.
@@ -25,7 +27,7 @@ package final class StoreFiller {
         writes.append(.roundBound(1 << 20))
     }
 
-    /// Writes that wait for `flush`.
+    /// Writes that wait for `handOver` or `flush`.
     package var count: Int { writes.count }
 
     /// Adds versions of a register, ascending.
@@ -40,14 +42,26 @@ package final class StoreFiller {
         writes.append(.accept(key, row, replacing: 0, settledBase: nil))
     }
 
-    /// Waits until everything is on disk.
-    package func flush() {
+    /// Has the store write what was added, while the next is made.
+    package func handOver() {
         guard !writes.isEmpty else { return }
+        waitForDisk()
         writes.append(.settledThrough(position))
         commit += UInt64(writes.count)
         store.enqueue(writes, through: commit)
         writes = []
-        durable.wait()
+        isWriting = true
+    }
+
+    private func waitForDisk() {
+        if isWriting { durable.wait() }
+        isWriting = false
+    }
+
+    /// Waits until everything is on disk.
+    package func flush() {
+        handOver()
+        waitForDisk()
     }
 
     /// The same, when nothing follows and these stores hold the same at the same positions.

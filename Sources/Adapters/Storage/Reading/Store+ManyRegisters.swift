@@ -1,0 +1,67 @@
+public import Replication
+
+/// Many registers in one look, as pages of a feed name them.
+extension Store {
+    /// From so many neighbours on, walking their rows costs less than finding each.
+    private static let shortestWalk = 16
+    /// How far apart two registers of a range may be to count as neighbours.
+    private static let widestGap = 16
+
+    public func registers(_ keys: [RegisterKey]) -> [StoredRegister?] {
+        reading { try registers(keys, $0) }
+    }
+
+    func registers(_ keys: [RegisterKey], _ database: OpenDatabase) throws -> [StoredRegister?] {
+        var found = [StoredRegister?](repeating: nil, count: keys.count)
+        let places = keys.map(\.place)
+        var single = keys.indices.filter { places[$0] == nil }
+        var rest = keys.indices.filter { places[$0] != nil }.sorted { keys[$0] < keys[$1] }[...]
+        while !rest.isEmpty {
+            var end = rest.startIndex + 1
+            while end < rest.endIndex, Store.areNeighbours(places[rest[end - 1]], places[rest[end]]) { end += 1 }
+            if end - rest.startIndex < Store.shortestWalk {
+                single += rest[..<end]
+            } else {
+                try walk(rest[..<end], of: keys, into: &found, database)
+            }
+            rest = rest[end...]
+        }
+        guard !single.isEmpty else { return found }
+        try database.get(.register, single.map { keys[$0].bytes }) { index, row in
+            found[single[index]] = try row.map { try RegisterRow($0).stored }
+        }
+        return found
+    }
+
+    private static func areNeighbours(_ first: RegisterPlace?, _ second: RegisterPlace?) -> Bool {
+        guard let first, let second else { return false }
+        return first.range == second.range && second.index - first.index <= widestGap
+    }
+
+    /// `indices`: of keys in ascending order.
+    private func walk(
+        _ indices: ArraySlice<Int>,
+        of keys: [RegisterKey],
+        into found: inout [StoredRegister?],
+        _ database: OpenDatabase
+    ) throws {
+        guard let first = indices.first, let last = indices.last else { return }
+        let rows = RowIterator(
+            database,
+            .register,
+            from: keys[first].bytes,
+            to: keys[last].bytes + [0],
+            isPassing: true
+        )
+        var next = indices.startIndex
+        while rows.isValid {
+            guard let key = RegisterKey(checking: rows.key) else { throw MalformedRow(what: "register key") }
+            while next < indices.endIndex, keys[indices[next]] <= key {
+                if keys[indices[next]] == key { found[indices[next]] = try RegisterRow(rows.value).stored }
+                next += 1
+            }
+            rows.next()
+        }
+        try rows.check()
+    }
+}

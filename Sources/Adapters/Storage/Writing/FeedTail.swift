@@ -1,0 +1,57 @@
+import Paxos
+import Replication
+import Synchronization
+
+/// The newest rows of the feed, as they are on disk: every neighbour asks for each of them a moment after it was written.
+///
+/// It hears of a batch before `AppliedPositions` does, so that it is as new as the database for whoever took those first.
+final class FeedTail: Sendable {
+    private struct State {
+        /// The position that the ring began with.
+        var origin: UInt64 = 1
+        var last: UInt64 = 0
+        /// `nil` where the register has moved on.
+        var ring: [FeedRow?] = []
+
+        func has(_ position: UInt64) -> Bool { position <= last && last - position < ring.count }
+    }
+
+    private let limit: Int
+    private let state = Mutex(State())
+
+    /// - Parameter limit: How many positions are kept.
+    init(limit: Int) {
+        precondition(limit > 0, "a ring has a place")
+        self.limit = limit
+    }
+
+    /// These are on disk now.
+    func note(_ writes: [StoreWrite]) {
+        state.withLock { state in
+            for case .accept(let key, let row, let replacing, _) in writes {
+                let position = row.feedSequence
+                if position - 1 != state.last { state = State(origin: position) }
+                if state.has(replacing) { state.ring[place(replacing, state.origin)] = nil }
+                if state.ring.count < limit { state.ring.append(nil) }
+                state.ring[place(position, state.origin)] = FeedRow(key, row.accepted.ballot)
+                state.last = position
+            }
+        }
+    }
+
+    /// The first rows at these positions, which have all been written; `nil` if only the database has them.
+    func rows(at positions: ClosedRange<UInt64>, limit: Int) -> [(position: UInt64, row: FeedRow)]? {
+        state.withLock { state in
+            guard state.has(positions.lowerBound) else { return nil }
+            var found: [(position: UInt64, row: FeedRow)] = []
+            found.reserveCapacity(min(limit, positions.count))
+            for position in positions {
+                guard found.count < limit else { break }
+                if let row = state.ring[place(position, state.origin)] { found.append((position, row)) }
+            }
+            return found
+        }
+    }
+
+    private func place(_ position: UInt64, _ origin: UInt64) -> Int { Int(position - origin) % limit }
+}

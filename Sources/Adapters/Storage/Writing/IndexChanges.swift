@@ -1,0 +1,38 @@
+import Glibc
+
+/// The index rows that one batch adds and takes away, gathered to be written in byte order.
+struct IndexChanges {
+    private struct Change {
+        /// In `bytes`.
+        let row: Range<Int>
+        let isDeletion: Bool
+    }
+
+    private var bytes: [UInt8] = []
+    private var changes: [Change] = []
+
+    mutating func put(_ row: [UInt8]) { add(row, isDeletion: false) }
+
+    mutating func delete(_ row: [UInt8]) { add(row, isDeletion: true) }
+
+    /// Changes of one row keep their order: sorting is stable.
+    func write(to batch: borrowing WriteBatch) {
+        bytes.withUnsafeBytes { bytes in
+            guard let start = bytes.baseAddress else { return }
+            let sorted = changes.sorted { one, other in
+                let (one, other) = (one.row, other.row)
+                let order = memcmp(start + one.lowerBound, start + other.lowerBound, min(one.count, other.count))
+                return order == 0 ? one.count < other.count : order < 0
+            }
+            for change in sorted {
+                let row = UnsafeRawBufferPointer(rebasing: bytes[change.row])
+                if change.isDeletion { batch.delete(.index, [UInt8](row)) } else { batch.put(.index, row, []) }
+            }
+        }
+    }
+
+    private mutating func add(_ row: [UInt8], isDeletion: Bool) {
+        changes.append(Change(row: bytes.count..<bytes.count + row.count, isDeletion: isDeletion))
+        bytes.append(contentsOf: row)
+    }
+}
