@@ -39,7 +39,12 @@ public enum RegisterKind: Character, CaseIterable, Sendable {
 public enum RegisterKeys {
     // MARK: - To keys
 
-    public static func key(_ number: TelephoneNumber) -> RegisterKey { RegisterKey("n" + number.digits) }
+    public static func key(_ number: TelephoneNumber) -> RegisterKey {
+        guard let key = number.withDigits(after: UInt8(ascii: "n"), { RegisterKey(checking: $0) }) else {
+            preconditionFailure("digits are printable")
+        }
+        return key
+    }
 
     public static func key(_ block: BlockPrefix) -> RegisterKey { RegisterKey("b" + block.description) }
 

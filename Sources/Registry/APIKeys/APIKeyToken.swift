@@ -26,16 +26,17 @@ public struct APIKeyToken: Sendable {
     /// Takes a token apart; `nil` when it does not look like one.
     public init?(_ text: Substring) {
         // On every request's way, so by bytes: comparing as Unicode costs more than the hash.
-        let bytes = text.utf8
-        guard bytes.count <= Self.maximumLength, bytes.starts(with: Self.prefix.utf8) else { return nil }
-        let rest = bytes.dropFirst(Self.prefix.utf8.count)
-        guard let bar = rest.firstIndex(of: UInt8(ascii: "_")) else { return nil }
-        let secret = rest[rest.index(after: bar)...]
-        guard (4...32).contains(rest[..<bar].count), !secret.isEmpty, !secret.contains(UInt8(ascii: "_")) else {
-            return nil
+        var text = text
+        let parts: (id: String, secret: String)? = text.withUTF8 { bytes in
+            guard bytes.count <= Self.maximumLength, bytes.starts(with: Self.prefix.utf8) else { return nil }
+            let rest = bytes.dropFirst(Self.prefix.utf8.count)
+            guard let bar = rest.firstIndex(of: UInt8(ascii: "_")) else { return nil }
+            let (id, secret) = (rest[..<bar], rest[(bar + 1)...])
+            guard (4...32).contains(id.count), !secret.isEmpty, !secret.contains(UInt8(ascii: "_")) else { return nil }
+            return (String(decoding: id, as: UTF8.self), String(decoding: secret, as: UTF8.self))
         }
-        id = String(text[rest.startIndex..<bar])
-        self.secret = String(text[secret.startIndex...])
+        guard let parts else { return nil }
+        (id, secret) = parts
     }
 
     /// The whole token. A secret: for whoever asked for the key, and nobody and nothing else.
@@ -49,7 +50,9 @@ public struct APIKeyToken: Sendable {
     /// Whether the record was made from this token. Takes the same time whatever the difference.
     func matches(_ record: APIKeyRecord) -> Bool {
         var difference: UInt8 = record.secretHash.count == SHA256.byteCount ? 0 : 1
-        for (mine, stored) in zip(digest(salt: record.salt), record.secretHash) { difference |= mine ^ stored }
+        digest(salt: record.salt).withUnsafeBytes { digest in
+            for (mine, stored) in zip(digest, record.secretHash) { difference |= mine ^ stored }
+        }
         return difference == 0
     }
 

@@ -140,7 +140,12 @@ public enum RegistryIndex {
 
     /// Of an OCN's number with a word; the row itself where all digits are given.
     static func words(of ocn: OCN, _ word: [UInt8], digits: String) -> [UInt8] {
-        words(of: ocn, beginningWith: word) + [stop] + digits.utf8
+        var row = row(self.word, ocn, "")
+        row.reserveCapacity(row.count + word.count + 1 + digits.utf8.count)
+        row += word
+        row.append(stop)
+        row += digits.utf8
+        return row
     }
 
     /// Of an OCN's numbers with a reference that start with `digits`.
@@ -171,11 +176,12 @@ public enum RegistryIndex {
     }
 
     private static func row(_ kind: UInt8, _ ocn: OCN, _ rest: String) -> [UInt8] {
+        var rest = rest
         var row: [UInt8] = []
         row.reserveCapacity(8 + rest.utf8.count)
         row.append(kind)
-        row.append(contentsOf: ocn.description.utf8)
-        row.append(contentsOf: rest.utf8)
+        withUnsafeBytes(of: ocn.packed.bigEndian) { row.append(contentsOf: $0) }
+        rest.withUTF8 { row.append(contentsOf: $0) }
         return row
     }
 

@@ -10,7 +10,12 @@ extension Numbers {
         var facts: [BlockPrefix: CodeFacts] = [:]
         var grounds: Set<RegisterKey> = []
         for ocn in others { grounds.formUnion(records.grounds(against: ocn)) }
+        var last: (block: BlockPrefix?, ocn: OCN?) = (nil, nil)
         for (number, ocn) in claims {
+            // The tables say the same of all numbers of a block.
+            let block = BlockPrefix.thousandsBlock(of: number)
+            guard block == nil || (block, ocn) != last else { continue }
+            last = (block, ocn)
             if let ocn { grounds.formUnion(records.grounds(against: ocn)) }
             let facts = self.facts(about: number, knowing: &facts)
             if facts.areaCode?.status != .open { grounds.formUnion(number.areaCodeKeys) }

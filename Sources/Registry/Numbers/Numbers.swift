@@ -123,29 +123,25 @@ public final class Numbers: Sendable {
             return .rejected(denial)
         }
         let key = RegisterKeys.key(number)
-        let command = Command<NumberRecord>(key: key) { current, _ in
-            current.map { .repeated($0) } ?? .refuse(.notAssigned)
-        }
-        let answer: Answer<Versioned<NumberRecord>> =
+        let answer: Answer<Versioned<NumberRecord>?> =
             switch consistency {
-            case .local: command.answer(.unchanged(records.registers.local(key)))
-            case .linearizable:
-                command.answer(await records.registers.read(key, timeout: records.limits.commandTimeout))
+            case .local: Records.record(in: .unchanged(records.registers.local(key)))
+            case .linearizable: await records.latest(key)
             }
         switch answer {
-        case .done(let entry, _):
+        case .done(let entry?, _):
             if consistency == .linearizable, records.isTimeCertain, entry.record.port?.isOpen ?? false {
                 // Whoever touches a number whose port is due completes it.
                 return await completed(entry).map { .held($0) }
             }
             guard entry.record.isAvailable(at: records.now) else { return .done(.held(entry), isRepetition: false) }
             return await available(number, version: entry.version, consistency)
-        case .rejected(.notAssigned):
+        case .done(nil, _):
             return await available(number, version: 0, consistency)
         case .rejected, .unknown, .unavailable, .unreadable:
             // A read changed nothing, so it was at worst not answered.
             if case .unknown = answer { return .unavailable(.noQuorum) }
-            return answer.map { .held($0) }
+            return answer.withoutValue() ?? .unreadable
         }
     }
 
@@ -206,7 +202,8 @@ public final class Numbers: Sendable {
     /// `nil` when the record must be asked, as for a request that this node knows to have been carried out before the
     /// reason arose.
     func earlyRefusal(_ allocate: AllocateNumber) -> Refusal? {
-        earlyRefusal(allocate.refusalWithoutRecord ?? refusal(of: allocate.changes), of: Self.command(allocate))
+        guard let refusal = allocate.refusalWithoutRecord ?? refusal(of: allocate.changes) else { return nil }
+        return earlyRefusal(refusal, of: Self.command(allocate))
     }
 
     /// Why values are refused that refer to other records: an alternative provider has to be in the OCN table.

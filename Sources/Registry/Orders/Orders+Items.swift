@@ -72,23 +72,7 @@ extension Orders {
         }
         switch order.operation {
         case .allocate:
-            let ocn = try holder(order, request)
-            var facts: [BlockPrefix: CodeFacts] = [:]
-            return numbers.map { number in
-                let allocate = self.numbers.allocation(
-                    of: number,
-                    to: ocn,
-                    changes: order.changes,
-                    context: context,
-                    facts: self.numbers.facts(about: number, knowing: &facts)
-                )
-                return Item(
-                    number: number,
-                    command: Numbers.command(allocate),
-                    refusal: self.numbers.earlyRefusal(allocate),
-                    countedFor: self.numbers.quotaHolder(number, ocn, allocate.facts, request.caller)
-                )
-            }
+            return allocations(of: numbers, to: try holder(order, request), order.changes, context)
         case .release:
             return numbers.map { Item(number: $0, command: self.numbers.releaseCommand($0, context: context)) }
         case .update:
@@ -100,6 +84,45 @@ extension Orders {
             }
         case .lock, .unlock, .suspend, .resume:
             return numbers.map { Item(number: $0, command: Self.command(order, $0, context)) }
+        }
+    }
+
+    /// What the numbers have in common is looked up once, and kept once while they wait for their turn.
+    private func allocations(
+        of list: [TelephoneNumber],
+        to ocn: OCN,
+        _ changes: NumberChanges,
+        _ context: CommandContext
+    ) -> [Item] {
+        guard let first = list.first else { return [] }
+        var known: [BlockPrefix: CodeFacts] = [:]
+        let facts = numbers.facts(about: first, knowing: &known)
+        let common = SharedAllocation(
+            numbers.allocation(of: first, to: ocn, changes: changes, context: context, facts: facts)
+        )
+        var probe = common.allocate
+        return list.map { number in
+            let facts = numbers.facts(about: number, knowing: &known)
+            let (id, gusi) = (records.identifiers.recordID(at: context.now), records.identifiers.gusi())
+            (probe.number, probe.facts) = (number, facts)
+            return Item(
+                number: number,
+                command: Command(key: RegisterKeys.key(number)) { current, version in
+                    var allocate = common.allocate
+                    (allocate.number, allocate.facts, allocate.id, allocate.gusi) = (number, facts, id, gusi)
+                    return allocate.decide(current: current, version: version)
+                },
+                refusal: numbers.earlyRefusal(probe),
+                countedFor: numbers.quotaHolder(number, ocn, facts, context.caller)
+            )
+        }
+    }
+
+    private final class SharedAllocation: Sendable {
+        let allocate: AllocateNumber
+
+        init(_ allocate: AllocateNumber) {
+            self.allocate = allocate
         }
     }
 

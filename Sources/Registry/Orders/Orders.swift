@@ -51,7 +51,8 @@ public final class Orders: Sendable {
     }
 
     private static func withoutRepetitions(_ numbers: [TelephoneNumber]) -> [TelephoneNumber] {
-        var seen: Set<TelephoneNumber> = []
+        if zip(numbers, numbers.dropFirst()).allSatisfy({ $0 < $1 }) { return numbers }
+        var seen = Set<TelephoneNumber>(minimumCapacity: numbers.count)
         return numbers.filter { seen.insert($0).inserted }
     }
 

@@ -4,7 +4,9 @@ import Replication
 /// How a request to the registry ended.
 public enum Answer<Value: Sendable>: Sendable {
     /// It holds. `isRepetition`: the request took effect before, and nothing was written now.
-    case done(Value, isRepetition: Bool)
+    ///
+    /// A record is large, and an answer passes through many hands.
+    indirect case done(Value, isRepetition: Bool)
     /// A rule or a record forbids it. Nothing was written; for a record, a quorum said so.
     case rejected(Refusal)
     /// It may take effect, now or later. The same request id, at any node, tells.

@@ -94,7 +94,12 @@ extension Records {
         _ key: RegisterKey,
         as type: Record.Type = Record.self
     ) async -> Answer<Versioned<Record>?> {
-        switch await registers.read(key, timeout: limits.commandTimeout) {
+        Self.record(in: await registers.read(key, timeout: limits.commandTimeout))
+    }
+
+    /// What a read found.
+    static func record<Record: StoredRecord>(in outcome: Outcome) -> Answer<Versioned<Record>?> {
+        switch outcome {
         case .chosen(let accepted), .unchanged(.some(let accepted)):
             guard let record = Record(content: accepted.version.content) else { return .unreadable }
             return .done(Versioned(record, version: accepted.version.number), isRepetition: false)

@@ -59,6 +59,7 @@ public final class Sessions: Sendable {
     }
 
     private func keyHolder(_ token: Substring) async throws(AuthenticationError) -> Caller {
+        if let caller = try? apiKeys.authenticate(token) { return caller }
         if let key = APIKeyToken(token).flatMap({ RegisterKeys.key(apiKey: $0.id) }), !records.knows(key) {
             _ = await records.ask(for: [key])
         }

@@ -29,7 +29,15 @@ struct ProtobufReader {
         return ProtobufTag(rawValue: tag)
     }
 
+    @inline(__always)
     mutating func varint() throws(WireError) -> UInt64 {
+        // Nearly all tags and lengths.
+        guard position < source.count, source[position] < 0x80 else { return try longVarint() }
+        position += 1
+        return UInt64(source[position - 1])
+    }
+
+    private mutating func longVarint() throws(WireError) -> UInt64 {
         var value: UInt64 = 0
         var shift: UInt64 = 0
         while position < source.count {
@@ -76,7 +84,10 @@ struct ProtobufReader {
     }
 
     mutating func string() throws(WireError) -> String {
-        guard let text = String(validating: try bytes(), as: UTF8.self) else { throw .malformed }
+        let bytes = try bytes()
+        // Validating takes ten times as long.
+        if bytes.allSatisfy({ $0 < 0x80 }) { return String(decoding: bytes, as: UTF8.self) }
+        guard let text = String(validating: bytes, as: UTF8.self) else { throw .malformed }
         return text
     }
 

@@ -100,13 +100,13 @@ private struct NumberFields {
     var gainingRoutingNumber: TelephoneNumber?
     var customer: CustomerID?
     var pin: PortingPIN?
-    var portProtection = PortProtection.none
+    var portProtection: PortProtection?
     var port: NumberPort?
     var password: [UInt8]?
     var accessCode: OneTimeCode?
     var passwordAttempts = AttemptCounter.none
     var sessionGeneration: UInt32 = 0
-    var contacts = SubscriberContacts.none
+    var contacts: SubscriberContacts?
 
     /// Takes one of the fields that nearly every record has.
     ///
@@ -188,7 +188,7 @@ private struct NumberFields {
         record.originalOCN = originalOCN ?? ocn
         record.allocatedBy = allocatedByPlace == 0 ? allocatedBy : try head.request(at: allocatedByPlace)
         record.cnam = cnam
-        record.certificate = certificate
+        if let certificate { record.certificate = certificate }
         record.locationZIP = locationZIP
         record.location = location
         record.otc = otc
@@ -206,14 +206,14 @@ private struct NumberFields {
         record.routingNumber = routingNumber
         record.gainingRoutingNumber = gainingRoutingNumber
         record.customer = customer
-        record.pin = pin
+        if let pin { record.pin = pin }
         record.password = password
-        record.accessCode = accessCode
+        if let accessCode { record.accessCode = accessCode }
         record.passwordAttempts = passwordAttempts
         record.sessionGeneration = sessionGeneration
-        record.contacts = contacts
-        record.portProtection = portProtection
-        record.port = port
+        if let contacts { record.contacts = contacts }
+        if let portProtection { record.portProtection = portProtection }
+        if let port { record.port = port }
         return record
     }
 }

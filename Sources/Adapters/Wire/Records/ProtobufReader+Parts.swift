@@ -143,7 +143,7 @@ extension ProtobufReader {
 
     private mutating func requestUUID(_ name: String) throws(WireError) -> RequestID {
         let id = try identifier(name)
-        guard let request = RequestID(UUIDText.text(high: id.high, low: id.low)) else { throw .invalid(name) }
+        guard let request = RequestID(id.uuid) else { throw .invalid(name) }
         return request
     }
 

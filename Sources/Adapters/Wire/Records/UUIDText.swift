@@ -1,4 +1,4 @@
-/// The text of a UUID in lower case, `0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10`, as its 16 bytes and back.
+/// The text of a UUID in lower case, `0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10`, as its 16 bytes.
 ///
 /// Most request ids are such texts, and they are most of a small record.
 enum UUIDText {
@@ -22,23 +22,6 @@ enum UUIDText {
             }
         }
         return (high, low)
-    }
-
-    static func text(high: UInt64, low: UInt64) -> String {
-        String(unsafeUninitializedCapacity: 36) { buffer in
-            var index = 0
-            for position in 0..<32 {
-                if position == 8 || position == 12 || position == 16 || position == 20 {
-                    buffer.initializeElement(at: index, to: 0x2d)
-                    index += 1
-                }
-                let half = position < 16 ? high : low
-                let digit = UInt8(truncatingIfNeeded: half >> UInt64(60 - 4 * (position % 16)) & 0xf)
-                buffer.initializeElement(at: index, to: digit < 10 ? 0x30 + digit : 0x57 + digit)
-                index += 1
-            }
-            return index
-        }
     }
 
     private static func value(_ byte: UInt8) -> UInt64? {

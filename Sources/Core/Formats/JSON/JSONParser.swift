@@ -62,12 +62,16 @@ public struct JSONParser {
         try enter(depth)
         var members: [JSONValue.Member] = []
         if try isClosed(by: "}") { return .object([]) }
+        members.reserveCapacity(8)
+        var marks: UInt64 = 0
         while true {
             skipSpace()
             guard peek == UInt8(ascii: "\"") else { throw error("a member's name belongs here") }
             let start = index
             let name = try string()
-            guard !members.contains(where: { $0.name == name }) else {
+            let mark = mark(from: start)
+            defer { marks |= mark }
+            guard marks & mark == 0 || !members.contains(where: { $0.name == name }) else {
                 index = start
                 throw error("this name occurs twice in one object")
             }
@@ -76,6 +80,17 @@ public struct JSONParser {
             guard members.count <= 1_000 else { throw error("an object may have 1,000 members") }
             if try isEnd(of: "}") { return .object(members) }
         }
+    }
+
+    /// Bits that the name up to here shares with every name that equals it, so that few have to be compared: one for plain ASCII,
+    /// and all for a name that can be written in several ways.
+    private func mark(from start: Int) -> UInt64 {
+        var sum: UInt64 = 0
+        for byte in bytes[start..<index] {
+            guard byte < 0x80, byte != UInt8(ascii: "\\") else { return .max }
+            sum = sum &* 5 &+ UInt64(byte)
+        }
+        return 1 << (sum % 64)
     }
 
     private mutating func array(depth: Int) throws(JSONError) -> JSONValue {
@@ -159,7 +174,7 @@ public struct JSONParser {
         while let byte = peek, byte != UInt8(ascii: "\""), byte != UInt8(ascii: "\\"), byte >= 0x20 { index += 1 }
         guard peek != UInt8(ascii: "\"") else {
             // The common case: nothing is escaped.
-            guard let text = String(validating: bytes[start..<index], as: UTF8.self) else {
+            guard let text = text(from: start) else {
                 index = start
                 throw error("the text is not UTF-8")
             }
@@ -168,6 +183,14 @@ public struct JSONParser {
         }
         index = start
         return try escapedString()
+    }
+
+    /// The bytes up to here; `nil` unless they are UTF-8.
+    private func text(from start: Int) -> String? {
+        let part = UnsafeBufferPointer(rebasing: bytes[start..<index])
+        // Validating takes ten times as long.
+        return part.allSatisfy { $0 < 0x80 }
+            ? String(decoding: part, as: UTF8.self) : String(validating: part, as: UTF8.self)
     }
 
     private mutating func escapedString() throws(JSONError) -> String {

@@ -8,7 +8,7 @@ public struct AllocateNumber: Sendable {
     /// The carrier that gets the number.
     public var ocn: OCN
     /// The carrier's entry in the OCN table; `nil` when it has none.
-    public var ocnRecord: OCNRecord?
+    @Seldom public var ocnRecord: OCNRecord?
     public var facts: CodeFacts
     public var policy: NumberingPolicy
     /// Values for the new record.
@@ -34,12 +34,12 @@ public struct AllocateNumber: Sendable {
         self.context = context
         self.number = number
         self.ocn = ocn
-        self.ocnRecord = ocnRecord
         self.facts = facts
         self.policy = policy
         self.changes = changes
         self.id = id
         self.gusi = gusi
+        self.ocnRecord = ocnRecord
     }
 
     /// Decides from the number's present record and its version; without a record they are `nil` and 0.
@@ -67,7 +67,9 @@ public struct AllocateNumber: Sendable {
         record.originalOCN = facts.blockHolder ?? current?.originalOCN ?? ocn
         record.allocatedBy = RequestMark(id: context.requestID, digest: digest.value)
         changes.apply(to: &record)
-        record.contacts.mail = contact.map { SubscriberContact(address: .mail($0), verifiedAt: provenance.time) }
+        if let contact {
+            record.contacts.mail = SubscriberContact(address: .mail(contact), verifiedAt: provenance.time)
+        }
         context.sign(
             &record,
             operation: .allocateNumber,
@@ -109,7 +111,9 @@ public struct AllocateNumber: Sendable {
     }
 
     private var claim: NumberClaim {
-        NumberClaim(number: number, ocn: ocn, ocnRecord: ocnRecord, facts: facts, policy: policy)
+        var claim = NumberClaim(number: number, ocn: ocn, ocnRecord: nil, facts: facts, policy: policy)
+        claim.$ocnRecord = $ocnRecord
+        return claim
     }
 
     private func refusal(by current: NumberRecord?) -> Refusal? {

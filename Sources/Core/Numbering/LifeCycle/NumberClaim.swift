@@ -7,7 +7,7 @@ public struct NumberClaim: Sendable {
     /// The carrier; `nil` for the registry itself, which uses numbers administratively.
     public var ocn: OCN?
     /// The carrier's entry in the OCN table; `nil` when it has none.
-    public var ocnRecord: OCNRecord?
+    @Seldom public var ocnRecord: OCNRecord?
     public var facts: CodeFacts
     public var policy: NumberingPolicy
 
@@ -20,9 +20,9 @@ public struct NumberClaim: Sendable {
     ) {
         self.number = number
         self.ocn = ocn
-        self.ocnRecord = ocnRecord
         self.facts = facts
         self.policy = policy
+        if let ocnRecord { self.ocnRecord = ocnRecord }
     }
 
     /// Why the carrier gets no numbers, or nobody gets this one.

@@ -14,16 +14,19 @@ public struct Identifier: Hashable, Sendable {
 
     /// The form of a UUID in lower case, as `"0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10"`: how an `id` is written.
     public var uuid: String {
-        let hexadecimal = Array("0123456789abcdef".utf8)
-        var text: [UInt8] = []
-        text.reserveCapacity(36)
-        for index in 0..<32 {
-            if index == 8 || index == 12 || index == 16 || index == 20 {
-                text.append(0x2D)
+        String(unsafeUninitializedCapacity: 36) { text in
+            var position = 128
+            for index in 0..<36 {
+                guard index != 8, index != 13, index != 18, index != 23 else {
+                    text[index] = 0x2D
+                    continue
+                }
+                position -= 4
+                let digit = UInt8(bits(at: position, count: 4))
+                text[index] = digit < 10 ? 0x30 + digit : 0x57 + digit
             }
-            text.append(hexadecimal[Int(bits(at: 124 - 4 * index, count: 4))])
+            return 36
         }
-        return String(decoding: text, as: UTF8.self)
     }
 
     /// Reads what `uuid` writes, in capital letters too; `nil` for any other text.
@@ -44,12 +47,10 @@ public struct Identifier: Hashable, Sendable {
     /// Source: Crockford, "Base 32": no I, L, O and U, so that it can be read aloud.
     public var base32: String {
         let alphabet = CrockfordBase32.alphabet
-        var text: [UInt8] = []
-        text.reserveCapacity(26)
-        for index in 0..<26 {
-            text.append(alphabet[Int(bits(at: 125 - 5 * index, count: 5))])
+        return String(unsafeUninitializedCapacity: 26) { text in
+            for index in 0..<26 { text[index] = alphabet[Int(bits(at: 125 - 5 * index, count: 5))] }
+            return 26
         }
-        return String(decoding: text, as: UTF8.self)
     }
 
     /// Reads what `base32` writes, in small letters too; `nil` for any other text.

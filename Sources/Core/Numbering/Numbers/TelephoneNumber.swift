@@ -68,6 +68,22 @@ public struct TelephoneNumber: Hashable, Sendable {
         String(value)
     }
 
+    /// Lends one byte and the digits behind it, in ASCII: every key, index row and answer has them.
+    @inlinable
+    public func withDigits<Result>(after first: UInt8, _ body: (UnsafeRawBufferPointer) -> Result) -> Result {
+        withUnsafeTemporaryAllocation(byteCount: 16, alignment: 1) { text in
+            var start = 15
+            var rest = value
+            while rest > 0 {
+                text[start] = 0x30 + UInt8(truncatingIfNeeded: rest % 10)
+                rest /= 10
+                start -= 1
+            }
+            text[start] = first
+            return body(UnsafeRawBufferPointer(rebasing: text[start..<16]))
+        }
+    }
+
     /// The number `count` places later, or `nil` when it would have another count of digits.
     public func advanced(by count: Int) -> TelephoneNumber? {
         let (sum, overflow) = Int64(value).addingReportingOverflow(Int64(count))
@@ -88,6 +104,6 @@ extension TelephoneNumber: Comparable {
 extension TelephoneNumber: CustomStringConvertible {
     /// The canonical form, as `"+12125550123"`.
     public var description: String {
-        "+" + digits
+        withDigits(after: UInt8(ascii: "+")) { String(decoding: $0, as: UTF8.self) }
     }
 }

@@ -7,7 +7,7 @@ extension Optional: Emptiable where Wrapped: Equatable {}
 extension SubscriberContacts: Emptiable {}
 extension PortProtection: Emptiable {}
 
-/// Keeps a large part of a record that few records have apart from the rest, which is copied at every step of a change.
+/// Keeps a large part that is seldom there, or seldom looked at, apart from the rest, which is copied at every step of a change.
 @propertyWrapper
 public struct Seldom<Value: Emptiable & Sendable>: Equatable, Sendable {
     private indirect enum Storage: Equatable, Sendable {
@@ -18,6 +18,16 @@ public struct Seldom<Value: Emptiable & Sendable>: Equatable, Sendable {
     private var storage = Storage.empty
 
     public init() {}
+
+    /// For handing the part on as it lies.
+    public var projectedValue: Self {
+        get { self }
+        set { self = newValue }
+    }
+
+    public var isEmpty: Bool {
+        if case .empty = storage { true } else { false }
+    }
 
     public var wrappedValue: Value {
         get {
