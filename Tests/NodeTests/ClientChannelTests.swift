@@ -99,6 +99,57 @@ struct ClientChannelTests {
         #expect(written < 1 << 28)
     }
 
+    @Test("No header of one request shows in the next")
+    func headers() async throws {
+        let answer: ClientChannel.Answer = { request, _ in
+            let fields = request.headers.map { "\($0.name.canonicalName)=\($0.value)" }
+            let text = ([request.head.authority ?? "-", request.uri.path] + fields).joined(separator: " ")
+            return Response(status: .ok, body: ResponseBody(byteBuffer: ByteBuffer(string: text)))
+        }
+        let requests = [
+            ["/1", "Host: a", "Authorization: one"], ["/2", "Host: a", "Authorization: two"], ["/3", "Host: b"],
+            ["/4", "Accept: b", "HOST: c", "Accept: d"], ["http://e/5", "Host: e"], ["/6"],
+        ]
+        let text = try await conversation(answer) { client in
+            for request in requests {
+                let lines = ["GET \(request[0]) HTTP/1.1"] + request.dropFirst() + ["", ""]
+                try await client.outbound.write(ByteBuffer(string: lines.joined(separator: "\r\n")))
+            }
+            client.outbound.finish()
+        }
+        let expected = [
+            "a /1 authorization=one", "a /2 authorization=two", "b /3", "c /4 accept=b accept=d", "e /5", "- /6",
+        ]
+        #expect(Self.bodies(text) == expected)
+    }
+
+    @Test(
+        "The last answer arrives whole, and a header's text stays in its line",
+        arguments: [0, 65_536, 65_537, 8 << 20]
+    )
+    func lastAnswer(size: Int) async throws {
+        let answer: ClientChannel.Answer = { _, _ in
+            let body = ResponseBody(byteBuffer: ByteBuffer(repeating: 0x78, count: size))
+            return Response(status: .created, headers: [.location: "/é\r\nA: b"], body: body)
+        }
+        let text = try await conversation(answer) {
+            try await $0.outbound.write(ByteBuffer(string: Self.get("/", "close")))
+        }
+        let head = "HTTP/1.1 201 Created\r\nLocation: /é  A: b\r\nContent-Length: \(size)\r\n\r\n"
+        #expect(String(text.prefix(head.count)) == head)
+        #expect(text.utf8.count == head.utf8.count + size)
+    }
+
+    @Test("A server that stops answers what has begun, and then closes the connection")
+    func stopping() async throws {
+        let answer: ClientChannel.Answer = { [echo] request, channel in
+            channel.pipeline.fireUserInboundEventTriggered(ChannelShouldQuiesceEvent())
+            return await echo(request, channel)
+        }
+        let text = try await conversation(answer) { try await $0.outbound.write(ByteBuffer(string: Self.get("/1"))) }
+        #expect(Self.bodies(text) == ["/1 0"])
+    }
+
     // MARK: A server, and a client that writes what a test says
 
     /// Answers with the path and the size of the request's body.

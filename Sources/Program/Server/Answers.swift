@@ -3,11 +3,11 @@ import HTTPTypes
 import Hummingbird
 import Logging
 import NIOCore
+import RegistryAPI
 import Synchronization
 
-/// What Hummingbird's `Application` does around a responder: an id for each request, a date for each answer.
-struct Answers<Responder: HTTPResponder>: Sendable
-where Responder.Context: InitializableFromSource<ApplicationRequestContextSource> {
+/// What Hummingbird's `Application` does around a responder: a context for each request, a date for each answer.
+final class Answers<Responder: HTTPResponder<APIRequestContext>>: Sendable {
     let responder: Responder
     let logger: Logger
     private let clock = HeaderClock()
@@ -18,14 +18,12 @@ where Responder.Context: InitializableFromSource<ApplicationRequestContextSource
     }
 
     @Sendable func answer(_ request: Request, _ channel: any Channel) async -> Response {
-        var logger = logger
-        logger[metadataKey: "hb.request.id"] = "\(RequestID())"
+        let context = APIRequestContext(source: ApplicationRequestContextSource(channel: channel, logger: logger))
         var response: Response
         do {
-            let context = Responder.Context(source: ApplicationRequestContextSource(channel: channel, logger: logger))
             response = try await responder.respond(to: request, context: context)
         } catch {
-            logger.error("Request failed unexpectedly", metadata: ["error": "\(error)"])
+            logger.error("Request failed unexpectedly", metadata: context.metadata(["error": "\(error)"]))
             response = Response(status: .internalServerError)
         }
         response.headers[.date] = clock.text

@@ -40,7 +40,7 @@ struct Call: Sendable {
     }
 
     private func expectedVersion() throws(Problem) -> UInt64? {
-        guard let header = request.headers[.ifMatch], header != "*" else { return nil }
+        guard let header = request.headers.value(.ifMatch), header != "*" else { return nil }
         var text = header[...]
         if text.hasPrefix("W/") { text = text.dropFirst(2) }
         // RFC 9110 section 8.8.3: an entity tag stands in quotes. Signs are no part of a version.
@@ -115,11 +115,13 @@ struct Call: Sendable {
     /// `types`: media types that the route reads; a body without a type is taken for the first.
     private func body(limit: Int, types: [String]) async throws(Problem) -> ByteBuffer {
         let headers = request.headers
-        let length = headers[.contentLength]
+        let length = headers.value(.contentLength)
         // Nothing to wait for: the common case of a bare POST.
-        if length == "0" || (length == nil && headers[.transferEncoding] == nil) { return ByteBuffer() }
+        if length == "0" || (length == nil && headers.value(.transferEncoding) == nil) { return ByteBuffer() }
         try check(headers, types)
-        let tooLarge = Problem(.bodyTooLarge, "at most \(limit) bytes", [.init("limit", .number("\(limit)"))])
+        var tooLarge: Problem {
+            Problem(.bodyTooLarge, "at most \(limit) bytes", [.init("limit", .number("\(limit)"))])
+        }
         if let length, let length = Int(length), length > limit { throw tooLarge }
         do {
             return try await request.body.collect(upTo: limit)
@@ -131,10 +133,10 @@ struct Call: Sendable {
     }
 
     private func check(_ headers: HTTPFields, _ types: [String]) throws(Problem) {
-        if let coding = headers[.contentEncoding], coding != "identity" {
+        if let coding = headers.value(.contentEncoding), coding != "identity" {
             throw Problem(.unsupportedMediaType, "send the body without Content-Encoding")
         }
-        guard let type = headers[.contentType] else { return }
+        guard let type = headers.value(.contentType), type != types[0] else { return }
         let essence = type.prefix { $0 != ";" && $0 != " " }.lowercased()
         guard types.contains(essence) else {
             throw Problem(.unsupportedMediaType, "send " + types[0])

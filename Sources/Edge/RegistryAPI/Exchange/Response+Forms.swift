@@ -3,6 +3,9 @@ import Hummingbird
 import NIOCore
 
 extension Response {
+    /// Whatever is shown may have changed a moment later.
+    private static let jsonHeaders: HTTPFields = [.contentType: "application/json", .cacheControl: "no-store"]
+
     static func json(
         _ status: HTTPResponse.Status = .ok,
         version: UInt64? = nil,
@@ -11,13 +14,14 @@ extension Response {
     ) -> Response {
         var writer = JSONWriter()
         write(&writer)
-        var headers = HTTPFields()
-        headers[.contentType] = "application/json"
-        // Whatever is shown may have changed a moment later.
-        headers[.cacheControl] = "no-store"
-        if let version { headers[.eTag] = "\"\(version)\"" }
+        var headers = jsonHeaders
+        // For those that follow on its way out too.
+        headers.reserveCapacity(8)
+        if let version { headers[.eTag] = "\"" + String(version) + "\"" }
         if isRepetition { headers[.idempotencyReplayed] = "true" }
-        return Response(status: status, headers: headers, body: .init(byteBuffer: writer.buffer))
+        let body = writer.buffer
+        headers[.contentLength] = String(body.readableBytes)
+        return Response(status: status, headers: headers, body: .init(byteBuffer: body))
     }
 
     static func text(_ text: String, type: String = "text/plain; charset=utf-8", version: UInt64? = nil) -> Response {

@@ -6,89 +6,70 @@ import Numbering
 ///
 /// The caller keeps to the grammar: each member's name is followed by one value. Commas come by themselves.
 public struct JSONWriter {
-    /// An array, as single bytes cost little there.
-    private var bytes: [UInt8] = []
+    /// With room behind `count`, which is made once for a name or a value, not for each of its parts.
+    private var bytes: [UInt8]
+    private var count = 0
     /// Something stands before, in the array or object that is open.
     private var needsComma = false
 
     public init(capacity: Int = 1_024) {
-        bytes.reserveCapacity(capacity)
+        bytes = [UInt8](repeating: 0, count: capacity)
     }
 
     /// What was written until now.
-    public var buffer: ByteBuffer { ByteBuffer(bytes: bytes) }
+    public var buffer: ByteBuffer { ByteBuffer(bytes: bytes[..<count]) }
 
     // MARK: - Structure
 
     public mutating func beginObject() {
-        open(UInt8(ascii: "{"))
+        open("{")
     }
 
     public mutating func endObject() {
-        close(UInt8(ascii: "}"))
+        close("}")
     }
 
     public mutating func beginArray() {
-        open(UInt8(ascii: "["))
+        open("[")
     }
 
     public mutating func endArray() {
-        close(UInt8(ascii: "]"))
+        close("]")
     }
 
     /// A member's name; plain ASCII.
     public mutating func name(_ name: StaticString) {
-        separate()
-        bytes.append(UInt8(ascii: "\""))
-        append(name)
-        bytes.append(UInt8(ascii: "\""))
-        bytes.append(UInt8(ascii: ":"))
+        put("\"", Self.bytes(of: name), "\":")
         needsComma = false
     }
 
     /// A member's name that is not known beforehand.
     public mutating func name(_ name: String) {
-        string(name)
-        bytes.append(UInt8(ascii: ":"))
+        quote(name, end: "\":")
         needsComma = false
     }
 
     // MARK: - Values
 
     public mutating func null() {
-        separate()
-        append("null")
+        put("null")
     }
 
     public mutating func bool(_ value: Bool) {
-        separate()
-        append(value ? "true" : "false")
+        put(value ? "true" : "false")
     }
 
     public mutating func number(_ value: some BinaryInteger) {
-        separate()
-        bytes.append(contentsOf: String(value).utf8)
+        var text = String(value)
+        text.withUTF8 { put("", $0) }
     }
 
     public mutating func string(_ text: String) {
-        separate()
-        bytes.append(UInt8(ascii: "\""))
-        var text = text
-        text.withUTF8 { source in
-            var start = 0
-            for (index, byte) in source.enumerated() where JSONEscape.isNeeded(byte) {
-                bytes.append(contentsOf: UnsafeBufferPointer(rebasing: source[start..<index]))
-                bytes.append(contentsOf: JSONEscape.sequence(byte))
-                start = index + 1
-            }
-            bytes.append(contentsOf: UnsafeBufferPointer(rebasing: source[start...]))
-        }
-        bytes.append(UInt8(ascii: "\""))
+        quote(text, end: "\"")
     }
 
     public mutating func value(_ value: JSONValue) {
-        separate()
-        bytes.append(contentsOf: value.bytes)
+        value.bytes.withUnsafeBufferPointer { put("", $0) }
     }
 
     // MARK: - Members
@@ -124,27 +105,56 @@ public struct JSONWriter {
 
     /// A line's end between values of newline-delimited JSON.
     public mutating func endLine() {
-        bytes.append(UInt8(ascii: "\n"))
+        close("\n")
         needsComma = false
     }
 
-    private mutating func open(_ byte: UInt8) {
-        separate()
-        bytes.append(byte)
+    private mutating func open(_ bracket: StaticString) {
+        put(bracket)
         needsComma = false
     }
 
-    private mutating func close(_ byte: UInt8) {
-        bytes.append(byte)
+    private mutating func close(_ bracket: StaticString) {
+        needsComma = false
+        put(bracket)
+    }
+
+    private mutating func quote(_ text: String, end: StaticString) {
+        var text = text
+        text.withUTF8 { source in
+            guard source.contains(where: JSONEscape.isNeeded) else { return put("\"", source, end) }
+            var escaped: [UInt8] = []
+            for byte in source {
+                if JSONEscape.isNeeded(byte) { escaped += JSONEscape.sequence(byte) } else { escaped.append(byte) }
+            }
+            escaped.withUnsafeBufferPointer { put("\"", $0, end) }
+        }
+    }
+
+    /// Writes the three, behind a comma if one is due.
+    private mutating func put(
+        _ start: StaticString,
+        _ middle: UnsafeBufferPointer<UInt8> = UnsafeBufferPointer(start: nil, count: 0),
+        _ end: StaticString = ""
+    ) {
+        let needed = count + 1 + start.utf8CodeUnitCount + middle.count + end.utf8CodeUnitCount
+        if needed > bytes.count { bytes.append(contentsOf: [UInt8](repeating: 0, count: needed)) }
+        var place = count
+        bytes.withUnsafeMutableBufferPointer { [needsComma] room in
+            func put(_ byte: UInt8) {
+                room[place] = byte
+                place += 1
+            }
+            if needsComma { put(UInt8(ascii: ",")) }
+            for byte in Self.bytes(of: start) { put(byte) }
+            for byte in middle { put(byte) }
+            for byte in Self.bytes(of: end) { put(byte) }
+        }
+        count = place
         needsComma = true
     }
 
-    private mutating func separate() {
-        if needsComma { bytes.append(UInt8(ascii: ",")) }
-        needsComma = true
-    }
-
-    private mutating func append(_ text: StaticString) {
-        bytes.append(contentsOf: UnsafeBufferPointer(start: text.utf8Start, count: text.utf8CodeUnitCount))
+    private static func bytes(of text: StaticString) -> UnsafeBufferPointer<UInt8> {
+        UnsafeBufferPointer(start: text.utf8Start, count: text.utf8CodeUnitCount)
     }
 }

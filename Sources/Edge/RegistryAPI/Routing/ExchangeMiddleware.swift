@@ -20,23 +20,18 @@ public struct ExchangeMiddleware: RouterMiddleware {
         } catch {
             response = Self.problem(error, request: request, context: context).response()
         }
-        response.headers[.requestID] = Self.id(context)
+        response.headers[.requestID] = context.id
         let route = context.endpointPath ?? ""
         metrics.count(request.method, route: route, status: response.status.code, duration: .now - start)
         context.logger.debug(
             "Request answered",
-            metadata: [
+            metadata: context.metadata([
                 "http.method": "\(request.method.rawValue)",
                 "http.route": "\(route)",
                 "http.status": "\(response.status.code)",
-            ]
+            ])
         )
         return response
-    }
-
-    /// The id under which Hummingbird logs the request; a log handler may keep no metadata.
-    private static func id(_ context: APIRequestContext) -> String {
-        context.logger[metadataKey: "hb.request.id"]?.description ?? Hummingbird.RequestID().description
     }
 
     private static func problem(_ error: any Error, request: Request, context: APIRequestContext) -> Problem {
@@ -51,11 +46,11 @@ public struct ExchangeMiddleware: RouterMiddleware {
         }
         context.logger.error(
             "Request failed unexpectedly",
-            metadata: [
+            metadata: context.metadata([
                 "http.method": "\(request.method.rawValue)",
                 "http.route": "\(context.endpointPath ?? "")",
                 "error": "\(error)",
-            ]
+            ])
         )
         return Problem(.internal, "it was logged under the Request-Id")
     }

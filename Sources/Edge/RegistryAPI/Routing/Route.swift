@@ -3,7 +3,7 @@ import Hummingbird
 import NIOCore
 
 /// One row of the API's table: what is answered where, and what it takes.
-struct Route: Sendable {
+final class Route: Sendable {
     /// Who can use it at all; the registry decides about the rest.
     enum Access: Sendable {
         /// Anybody. An API key or a session shows more.

@@ -66,7 +66,7 @@ struct RouteResponder: HTTPResponder {
 
     private func authentication(_ request: Request) async throws(Problem) -> Authentication? {
         guard route.access != .unchecked else { return nil }
-        guard let header = request.headers[.authorization] else {
+        guard let header = request.headers.value(.authorization) else {
             guard route.access == .anybody else {
                 throw Problem(.unauthorised, "send Authorization: Bearer <API key or session token>")
             }
@@ -95,7 +95,7 @@ struct RouteResponder: HTTPResponder {
     }
 
     private func idempotencyKey(_ request: Request) throws(Problem) -> Numbering.RequestID? {
-        guard route.isWrite, let header = request.headers[.idempotencyKey] else { return nil }
+        guard route.isWrite, let header = request.headers.value(.idempotencyKey) else { return nil }
         guard let id = Numbering.RequestID(header) else {
             throw Problem(
                 .malformedHeader,

@@ -54,10 +54,6 @@ package struct Visit: Sendable {
         formToken = FormToken.make(sessionToken ?? visitor ?? made)
     }
 
-    static func requestID(_ context: APIRequestContext) -> String {
-        context.logger[metadataKey: "hb.request.id"]?.description ?? "-"
-    }
-
     /// The most ports that are counted for a page's left side.
     static let countedPorts = 50
 
@@ -228,7 +224,7 @@ package struct Visit: Sendable {
             "advice": explanation.isUnknown ? "" : explanation.advice,
             "status": "\(explanation.status.code)",
             "code": explanation.code,
-            "requestID": Self.requestID(context),
+            "requestID": context.id,
             "isUnknown": explanation.isUnknown,
         ]
         if explanation.isUnknown {

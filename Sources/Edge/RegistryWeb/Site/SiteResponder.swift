@@ -33,7 +33,7 @@ public struct SiteResponder: HTTPResponder {
         response.headers[.known("Cross-Origin-Opener-Policy")] = "same-origin"
         response.headers[.known("X-Frame-Options")] = "DENY"
         response.headers[.known("Permissions-Policy")] = "camera=(), microphone=(), geolocation=(self)"
-        response.headers[.known("Request-Id")] = Visit.requestID(context)
+        response.headers[.known("Request-Id")] = context.id
         if site.isSecure(request, context) {
             response.headers[.strictTransportSecurity] = "max-age=31536000"
         }
@@ -66,7 +66,7 @@ struct ErrorPages: RouterMiddleware {
         if let error = error as? any HTTPResponseError, error.status == .notFound {
             return visit.errorPage(.notFound)
         }
-        context.logger.error("Page failed unexpectedly", metadata: ["error": "\(error)"])
+        context.logger.error("Page failed unexpectedly", metadata: context.metadata(["error": "\(error)"]))
         return visit.errorPage(
             Explanation(
                 .internalServerError,

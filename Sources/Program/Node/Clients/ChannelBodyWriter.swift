@@ -1,7 +1,8 @@
 import HTTPTypes
 import HummingbirdCore
 import NIOCore
-import NIOHTTPTypes
+import NIOHTTP1
+import NIOHTTPTypesHTTP1
 
 /// Writes an answer's body into a client's connection.
 struct ChannelBodyWriter: ResponseBodyWriter {
@@ -10,15 +11,15 @@ struct ChannelBodyWriter: ResponseBodyWriter {
     let isWhole: Bool
 
     mutating func write(_ buffer: ByteBuffer) async throws {
-        try await write(.body(buffer), isLast: !isWhole)
+        try await write(.body(.byteBuffer(buffer)), isLast: !isWhole)
     }
 
     consuming func finish(_ trailingHeaders: HTTPFields?) async throws {
-        try await write(.end(trailingHeaders), isLast: true)
+        try await write(.end(trailingHeaders.map { HTTPHeaders($0) }), isLast: true)
     }
 
     /// Waits only for a client that reads more slowly than the node writes.
-    private func write(_ part: HTTPResponsePart, isLast: Bool) async throws {
+    private func write(_ part: HTTPServerResponsePart, isLast: Bool) async throws {
         guard channel.isWritable else { return try await channel.writeAndFlush(part) }
         channel.write(part, promise: nil)
         if isLast { channel.flush() }

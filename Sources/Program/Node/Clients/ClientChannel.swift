@@ -3,7 +3,6 @@ import HummingbirdCore
 import Logging
 import NIOCore
 import NIOHTTP1
-import NIOHTTPTypes
 import NIOHTTPTypesHTTP1
 
 /// Serves the requests of a client's connection, on the event loop that owns its socket.
@@ -40,10 +39,8 @@ package struct ClientChannel: ServerChildChannel {
                 withErrorHandling: false,
                 withOutboundHeaderValidation: false
             )
-            let requests = RequestCollector()
-            try pipeline.addHandlers([
-                HTTP1ToHTTPServerCodec(secure: false), HTTPConnectionStateHandler(logger: logger), requests,
-            ])
+            let requests = RequestCollector(encoder: try pipeline.context(handlerType: HTTPResponseEncoder.self))
+            try pipeline.addHandler(requests)
             return Value(channel: channel, requests: NIOLoopBound(requests, eventLoop: channel.eventLoop))
         }
     }
@@ -69,27 +66,31 @@ package struct ClientChannel: ServerChildChannel {
         requests: while true {
             switch await RequestCollector.next(connection.requests) {
             case .request(let request):
-                try await send(await answer(request, channel), to: channel)
+                try await send(await answer(request, channel), to: connection)
                 if request.headers[.connection] == "close" { break requests }
             case .long:
-                let stream = try connection.requests.value.handOver(channel)
+                let stream = try connection.requests.value.handOver(channel, logger)
                 return await streaming.handle(value: stream, logger: logger)
             case .malformed:
                 let headers: HTTPFields = [.connection: "close", .contentLength: "0"]
-                try await send(Response(status: .badRequest, headers: headers), to: channel)
+                try await send(Response(status: .badRequest, headers: headers), to: connection)
                 break requests
             case .end:
                 break requests
             }
         }
         // The client reads the last answer in peace, and closes its side.
-        try await channel.close(mode: .output)
+        connection.requests.value.finish()
         try await channel.closeFuture.get()
     }
 
-    private func send(_ response: Response, to channel: any Channel) async throws {
-        channel.write(HTTPResponsePart.head(response.head), promise: nil)
-        let body = response.body
+    private func send(_ response: Response, to connection: Value) async throws {
+        let (channel, body) = (connection.channel, response.body)
+        if channel.isWritable, let whole = WholeAnswer(response) {
+            try await body.write(whole)
+            return connection.requests.value.send(whole.bytes)
+        }
+        channel.write(HTTPServerResponsePart.head(HTTPResponseHead(response.head)), promise: nil)
         try await body.write(ChannelBodyWriter(channel: channel, isWhole: body.contentLength != nil))
     }
 }

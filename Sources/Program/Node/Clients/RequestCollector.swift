@@ -1,22 +1,25 @@
 import HTTPTypes
 import HummingbirdCore
+import Logging
 import NIOCore
 import NIOHTTP1
 import NIOHTTPTypes
+import NIOHTTPTypesHTTP1
 
 /// Gathers the parts of short requests, and hands over one whole request after another to the connection's task.
 ///
 /// Lives on the connection's event loop, as the task does.
 final class RequestCollector: ChannelDuplexHandler {
-    typealias InboundIn = HTTPRequestPart
-    typealias InboundOut = HTTPRequestPart
-    typealias OutboundIn = HTTPResponsePart
+    typealias InboundIn = HTTPServerRequestPart
+    typealias InboundOut = HTTPServerRequestPart
+    typealias OutboundIn = HTTPServerResponsePart
 
     enum Arrival {
         case request(Request)
         /// A request with a body that is long, or of unknown length: `handOver` comes next.
         case long
         case malformed
+        /// The client sends nothing more; or the server stops, and every request that has begun is answered.
         case end
     }
 
@@ -24,8 +27,11 @@ final class RequestCollector: ChannelDuplexHandler {
     private static let longest = 1 << 16
 
     private var context: ChannelHandlerContext?
+    /// Whole answers go out below the HTTP encoder: they are bytes already.
+    private var encoder: ChannelHandlerContext?
+    private var heads = RequestHeads()
     /// What has arrived and wasn't asked for yet.
-    private var parts = CircularBuffer<HTTPRequestPart>()
+    private var parts = CircularBuffer<HTTPServerRequestPart>()
     private var head: HTTPRequest?
     private var body = ByteBuffer()
     private var waiting: CheckedContinuation<Arrival, Never>?
@@ -33,6 +39,14 @@ final class RequestCollector: ChannelDuplexHandler {
     private var ending: Arrival?
     private var isHandedOver = false
     private var owesRead = false
+    private var isStopping = false
+    private var isFinished = false
+    /// The socket has taken the last answer.
+    private var isSent = false
+
+    init(encoder: ChannelHandlerContext) {
+        self.encoder = encoder
+    }
 
     /// The next request; waits for it.
     static func next(_ collector: NIOLoopBound<RequestCollector>) async -> Arrival {
@@ -40,8 +54,33 @@ final class RequestCollector: ChannelDuplexHandler {
         return await withCheckedContinuation { collector.value.waiting = $0 }
     }
 
+    /// It leaves when the event loop has made the other answers that are due: the code that makes them, and then the kernel's,
+    /// stays in the processor's cache from one to the next.
+    func send(_ answer: ByteBuffer) {
+        encoder?.write(NIOAny(answer), promise: nil)
+        encoder?.eventLoop.assumeIsolated().execute { self.encoder?.flush() }
+    }
+
+    /// The last answer is given: what else comes is dropped, and a server that stops does not wait for the client to leave.
+    func finish() {
+        isFinished = true
+        parts.removeAll()
+        readOn()
+        // Behind all that was written: closing would drop what the socket has not taken yet.
+        encoder?.writeAndFlush(NIOAny(ByteBuffer())).assumeIsolated().whenComplete { _ in
+            self.isSent = true
+            self.context?.close(mode: self.isStopping ? .all : .output, promise: nil)
+        }
+    }
+
     /// Leaves this and all further requests of the connection to Hummingbird's way of reading them.
-    func handOver(_ channel: any Channel) throws -> NIOAsyncChannel<HTTPRequestPart, HTTPResponsePart> {
+    func handOver(
+        _ channel: any Channel,
+        _ logger: Logger
+    ) throws -> NIOAsyncChannel<HTTPRequestPart, HTTPResponsePart> {
+        try channel.pipeline.syncOperations.addHandlers([
+            HTTP1ToHTTPServerCodec(secure: false), HTTPConnectionStateHandler(logger: logger),
+        ])
         let stream = try NIOAsyncChannel<HTTPRequestPart, HTTPResponsePart>(
             wrappingChannelSynchronously: channel,
             configuration: .init(isOutboundHalfClosureEnabled: true)
@@ -51,6 +90,7 @@ final class RequestCollector: ChannelDuplexHandler {
         while let part = parts.popFirst() { context.fireChannelRead(wrapInboundOut(part)) }
         context.fireChannelReadComplete()
         if ending != nil { context.fireUserInboundEventTriggered(ChannelEvent.inputClosed) }
+        if isStopping { context.fireUserInboundEventTriggered(ChannelShouldQuiesceEvent()) }
         readOn()
         return stream
     }
@@ -59,7 +99,8 @@ final class RequestCollector: ChannelDuplexHandler {
         defer { readOn() }
         while let part = parts.popFirst() {
             switch part {
-            case .head(let head):
+            case .head(let sent):
+                guard let head = try? heads.request(sent) else { return .malformed }
                 guard Self.isShort(head) else {
                     parts.prepend(part)
                     return .long
@@ -69,16 +110,16 @@ final class RequestCollector: ChannelDuplexHandler {
             case .body(var more):
                 if body.readableBytes == 0 { body = more } else { body.writeBuffer(&more) }
             case .end:
-                guard let head else { return .malformed }
+                guard let head = head.take() else { return .malformed }
                 return .request(Request(head: head, body: RequestBody(buffer: body)))
             }
         }
-        return ending
+        return isStopping && head == nil ? .end : ending
     }
 
     private static func isShort(_ head: HTTPRequest) -> Bool {
         let fields = head.headerFields
-        guard fields[.transferEncoding] == nil, fields[.expect] == nil else { return false }
+        guard !fields.contains(.transferEncoding), !fields.contains(.expect) else { return false }
         guard let length = fields[.contentLength] else { return true }
         return Int(length).map { $0 <= longest } ?? false
     }
@@ -107,12 +148,13 @@ final class RequestCollector: ChannelDuplexHandler {
 
     func handlerRemoved(context: ChannelHandlerContext) {
         self.context = nil
+        encoder = nil
         end(.end)
     }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         guard !isHandedOver else { return context.fireChannelRead(data) }
-        parts.append(unwrapInboundIn(data))
+        if !isFinished { parts.append(unwrapInboundIn(data)) }
     }
 
     func channelReadComplete(context: ChannelHandlerContext) {
@@ -126,6 +168,10 @@ final class RequestCollector: ChannelDuplexHandler {
 
     func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
         if !isHandedOver, case ChannelEvent.inputClosed = event { end(.end) }
+        if !isHandedOver, event is ChannelShouldQuiesceEvent {
+            isStopping = true
+            if isSent { context.close(promise: nil) } else { deliver() }
+        }
         context.fireUserInboundEventTriggered(event)
     }
 

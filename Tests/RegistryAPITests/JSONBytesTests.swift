@@ -1,0 +1,31 @@
+import Formats
+import NIOCore
+import RegistryAPI
+import Testing
+
+struct JSONBytesTests {
+    @Test("What is written is the same however little room there was", arguments: 0..<40)
+    func room(capacity: Int) {
+        var writer = JSONWriter(capacity: capacity)
+        writer.beginObject()
+        writer.member("a", ["", "é\"\n"])
+        writer.name(String("b\\"))
+        writer.number(-12)
+        writer.member("c", nil as String?)
+        writer.endObject()
+        writer.endLine()
+        writer.bool(true)
+        #expect(String(buffer: writer.buffer) == #"{"a":["","é\"\n"],"b\\":-12,"c":null}"# + "\ntrue")
+    }
+
+    @Test(
+        "A name that is there twice is refused however it is written",
+        arguments: [
+            #"{"K":1,"b":1,"K":2}"#, #"{"K":1,"\u004b":2}"#, #"{"\u004b":1,"K":2}"#, "{\"K\":1,\"\u{212a}\":2}",
+        ]
+    )
+    func twice(text: String) {
+        let error = #expect(throws: JSONError.self) { try JSONParser.parse(text) }
+        #expect(error?.detail == "this name occurs twice in one object")
+    }
+}
