@@ -9,6 +9,7 @@ import re
 import shutil
 import signal
 import socket
+import statistics
 import subprocess
 import sys
 import time
@@ -23,8 +24,26 @@ DOCUMENT = ROOT / "docs" / "PERFORMANCE.md"
 MARK, END = "<!-- Benchmarks/{} --write -->\n", "<!-- end -->\n"
 # Records in one request. etcd's largest transaction has 128 operations.
 BULK = {"e164": 1000, "etcd": 100, "Galera": 1000}
-AREA_CODES = """201 202 203 205 206 207 208 209 210 212 213 214 215 216 217 218 219 224 225 228 229 231 234 239 240 248
-251 252 253 254 256 260 262 267""".split()
+# Rows of the tables: name, connections, how many records per request, how many of 100 requests read.
+# The first one leaves what the last one reads.
+WORKLOADS = [
+    ("one client after another", 1, 1, 0),
+    ("single, 16 connections", 16, 1, 0),
+    ("single, 64 connections", 64, 1, 0),
+    ("single, 256 connections", 256, 1, 0),
+    ("bulk, 4 connections", 4, None, 0),
+    ("9 of 10 read, 64 connections", 64, 1, 90),
+]
+# For a closer look. Name, connections, numbers in one request, how many of 100 requests read.
+LOADS = [
+    ("1 client", 1, 1, 0),
+    ("64 connections", 64, 1, 0),
+    ("bulk, 4 connections", 4, BULK["e164"], 0),
+    ("reads, 64 connections", 64, 1, 100),
+]
+# None that sample records lie in.
+AREA_CODES = """209 210 212 213 214 215 216 217 218 219 224 225 228 229 231 234 239 240 248
+251 252 253 254 256 260 262 267 269 270 272 274 276 279 281""".split()
 
 # A script that is told to stop stops what it started, as after Ctrl-C.
 signal.signal(signal.SIGTERM, lambda *_: sys.exit(128 + signal.SIGTERM))
@@ -131,6 +150,17 @@ def wrk(script, url, connections, seconds, *arguments):
     return json.loads(lines[-1])
 
 
+def load_table(rows, column):
+    """Rows of `E164.workloads`, each load's together; `column` names what they differ in."""
+    lines = [f"| load | {column} | a second | p50 ms | p99 ms | CPU us for one, at the node that is asked | at each other node |",
+             "|---|---|---|---|---|---|---|"]
+    for name, *_ in WORKLOADS:
+        lines += [f"| {name} | {row[column]:g} | {row['perSecond']:,} | {row['p50']:.2f} | {row['p99']:.2f} | {row['work'][0]:.0f} "
+                  f"| {format(statistics.mean(row['work'][1:]), '.0f') if row['work'][1:] else '-'} |"
+                  for row in rows if row["load"] == name]
+    return lines
+
+
 class Cluster:
     """Processes in a directory of their own."""
 
@@ -157,18 +187,22 @@ class Cluster:
         return [resident(process.pid) for process in self.processes]
 
     def processor_seconds(self):
-        """What each process has had of the processors so far."""
-        return [sum(int(task.read_text().split()[0]) for task in pathlib.Path(f"/proc/{process.pid}/task").glob("*/schedstat"))
-                / 1e9 for process in self.processes]
+        """What each process has had of the processors so far, with its threads that have ended."""
+        fields = [pathlib.Path(f"/proc/{process.pid}/stat").read_text().rpartition(")")[2].split() for process in self.processes]
+        return [(int(one[11]) + int(one[12])) / os.sysconf("SC_CLK_TCK") for one in fields]
 
 
 class E164(Cluster):
     name = "e164"
 
-    def __init__(self, directory, binary, nodes=3):
+    def __init__(self, directory, binary, nodes=3, existing=None):
+        """`existing`: address and key of a cluster of one node that lies in `directory`/cluster already."""
         super().__init__(directory)
         self.binary = binary
         self.runs = 0
+        if existing:
+            self.api, self.key = [existing[0]], existing[1]
+            return
         ports = free_ports(2 * nodes)
         self.api = [f"http://127.0.0.1:{port}" for port in ports[nodes:]]
         nodes = [f"--node=127.0.0.1:{peer}:{api}" for peer, api in zip(ports, ports[nodes:])]
@@ -193,6 +227,21 @@ class E164(Cluster):
     def run(self, connections, batch, seconds, reads=0, known=0):
         self.runs += 1
         return wrk("allocate.lua", self.api[0], connections, seconds, self.key, "9104", self.runs, batch, reads, known)
+
+    def workloads(self, seconds):
+        """The rows that goals are set for, each with the nodes' work for one number or read, in us. For a cluster's first runs."""
+        rows = []
+        for name, connections, batch, reads in WORKLOADS:
+            if connections == 16:
+                continue
+            say(f"{name} ...")
+            before = self.processor_seconds()
+            done = self.run(connections, batch or BULK["e164"], seconds, reads, rows[0]["accepted"] if rows else 0)
+            if done["refused"]:
+                sys.exit(f"WRONG: {done['refused']} requests were refused")
+            work = [1e6 * (now - then) / seconds / done["perSecond"] for now, then in zip(self.processor_seconds(), before)]
+            rows.append({**done, "load": name, "work": work})
+        return rows
 
     def check(self, accepted, nodes=None):
         """How many allocations are there, at every node or at these: in the end as many as were acknowledged."""

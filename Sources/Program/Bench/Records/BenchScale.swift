@@ -30,6 +30,9 @@ struct BenchScale: AsyncParsableCommand {
     @Option(help: "The same seed makes the same records and asks the same questions.")
     var seed: UInt64 = 42
 
+    @Flag(help: "Keep the directory, and print the node's address and API key too: for further measurements.")
+    var keep = false
+
     @OptionGroup var options: SampleNodeOptions
 
     private var load: MixedLoad { MixedLoad(connections: connections, seconds: seconds, seed: seed) }
@@ -37,7 +40,7 @@ struct BenchScale: AsyncParsableCommand {
     func validate() throws { try SampleNodeOptions.check(records: records, upTo: 200_000_000, load) }
 
     func run() async throws {
-        try await SampleNode.lend(in: options.directory, records: records, seed: seed) { node, start in
+        try await SampleNode.lend(in: options.directory, records: records, seed: seed, isKept: keep) { node, start in
             try await node.settle()
             let search = try await node.search(MixedLoad(connections: 2, seconds: seconds, seed: seed))
             let medians = search.map(\.p50).sorted()
@@ -47,11 +50,12 @@ struct BenchScale: AsyncParsableCommand {
                 seconds: seconds,
                 seed: seed
             ).run()
+            let access: [String] = keep ? [node.address, node.key] : []
             MeasuredTable(
                 columns: [
                     "records", "fill_s", "disk_MB", "ready_s", "memory_MB", "search_p50_ms", "slowest_search_p50_ms",
                     "allocations", "allocation_us", "allocation_p50_ms", "allocation_p99_ms",
-                ],
+                ] + (keep ? ["address", "api_key"] : []),
                 rows: [
                     [
                         "\(node.sample.records)", String(format: "%.1f", node.fillTime / .seconds(1)),
@@ -61,7 +65,7 @@ struct BenchScale: AsyncParsableCommand {
                         String(format: "%.1f", allocation.microseconds),
                         MeasuredTable.quantile(0.5, of: allocation.times),
                         MeasuredTable.quantile(0.99, of: allocation.times),
-                    ]
+                    ] + access
                 ]
             ).write(as: options.format)
         }
