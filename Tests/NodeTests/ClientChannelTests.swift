@@ -150,6 +150,22 @@ struct ClientChannelTests {
         #expect(Self.bodies(text) == ["/1 0"])
     }
 
+    @Test("A connection that takes nothing does not keep a server from stopping", .timeLimit(.minutes(1)))
+    func stuck() async throws {
+        final class Stuck: ChannelOutboundHandler, Sendable {
+            typealias OutboundIn = IOData
+
+            func flush(context: ChannelHandlerContext) {}
+        }
+        let answer: ClientChannel.Answer = { [echo] request, channel in
+            try? await channel.pipeline.addHandler(Stuck(), position: .first)
+            channel.pipeline.fireUserInboundEventTriggered(ChannelShouldQuiesceEvent())
+            return await echo(request, channel)
+        }
+        let text = try await conversation(answer) { try await $0.outbound.write(ByteBuffer(string: Self.get("/1"))) }
+        #expect(text.isEmpty)
+    }
+
     // MARK: A server, and a client that writes what a test says
 
     /// Answers with the path and the size of the request's body.

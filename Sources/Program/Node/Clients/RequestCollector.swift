@@ -25,6 +25,8 @@ final class RequestCollector: ChannelDuplexHandler {
 
     /// Up to here a body is gathered in memory.
     private static let longest = 1 << 16
+    /// How long a server that stops waits for a last answer to leave. To a client that never ends its TLS handshake nothing does.
+    private static let patience = TimeAmount.seconds(1)
 
     private var context: ChannelHandlerContext?
     /// Whole answers go out below the HTTP encoder: they are bytes already.
@@ -70,6 +72,13 @@ final class RequestCollector: ChannelDuplexHandler {
         encoder?.writeAndFlush(NIOAny(ByteBuffer())).assumeIsolated().whenComplete { _ in
             self.isSent = true
             self.context?.close(mode: self.isStopping ? .all : .output, promise: nil)
+        }
+        if isStopping, !isSent { closeSoon() }
+    }
+
+    private func closeSoon() {
+        context?.eventLoop.assumeIsolated().scheduleTask(in: isSent ? .zero : Self.patience) {
+            self.context?.close(promise: nil)
         }
     }
 
@@ -170,7 +179,7 @@ final class RequestCollector: ChannelDuplexHandler {
         if !isHandedOver, case ChannelEvent.inputClosed = event { end(.end) }
         if !isHandedOver, event is ChannelShouldQuiesceEvent {
             isStopping = true
-            if isSent { context.close(promise: nil) } else { deliver() }
+            if isFinished { closeSoon() } else { deliver() }
         }
         context.fireUserInboundEventTriggered(event)
     }
