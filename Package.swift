@@ -316,7 +316,7 @@ let program: [Target] = [
             logging, nioCore, nioPosix,
         ]
     ),
-    tests("BenchTests", ["Bench", logging]),
+    tests("BenchTests", ["Bench", "Formats", logging]),
     tests("ProcessTests", ["Paxos", "Replication", "Storage", "Wire", asyncHTTPClient, nioCore, nioHTTP1]),
     tests("TidyTests", []),
 ]

@@ -3,18 +3,30 @@ import Formats
 import Foundation
 import RegistryClient
 
-/// A table of measurements, in whichever format was asked for; the first column is a text, the others are figures.
-struct MeasuredTable {
+/// A table of measurements, in whichever format was asked for; the first column is a text, and so is what is no figure.
+package struct MeasuredTable {
     let columns: [String]
     let rows: [[String]]
 
-    func write(as format: OutputFormat) {
+    package init(columns: [String], rows: [[String]]) {
+        self.columns = columns
+        self.rows = rows
+    }
+
+    package var json: JSONValue {
         let objects = rows.map { row in
             JSONValue.object(
-                zip(columns, row).map { JSONValue.Member($0, $0 == columns[0] ? .string($1) : .number($1)) }
+                zip(columns, row).map { column, cell in
+                    let isFigure = column != columns[0] && (try? JSONParser.parse(cell)) == .number(cell)
+                    return JSONValue.Member(column, isFigure ? .number(cell) : .string(cell))
+                }
             )
         }
-        PrintedRows(columns: columns, rows: rows).write(as: format, json: .array(objects))
+        return .array(objects)
+    }
+
+    func write(as format: OutputFormat) {
+        PrintedRows(columns: columns, rows: rows).write(as: format, json: json)
     }
 
     /// A quantile of times in ascending order, in milliseconds as they are printed; 0 of none.
