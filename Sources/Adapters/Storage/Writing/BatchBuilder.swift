@@ -4,7 +4,7 @@ import Replication
 /// Turns store writes into the rows of one batch (safety rule 24).
 ///
 /// Registers and index rows go in the order of their keys: RocksDB finds the place behind the row before at once, and any other
-/// by a search that costs three times as much. What is about the same row keeps the order of the writes.
+/// by a search. What is about the same row keeps the order of the writes.
 struct BatchBuilder {
     private let rules: IndexRules
     private var registers: [(key: RegisterKey, write: Int)] = []

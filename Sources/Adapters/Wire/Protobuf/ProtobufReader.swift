@@ -85,7 +85,7 @@ struct ProtobufReader {
 
     mutating func string() throws(WireError) -> String {
         let bytes = try bytes()
-        // Validating takes ten times as long.
+        // Validating takes longer.
         if bytes.allSatisfy({ $0 < 0x80 }) { return String(decoding: bytes, as: UTF8.self) }
         guard let text = String(validating: bytes, as: UTF8.self) else { throw .malformed }
         return text

@@ -188,7 +188,7 @@ public struct JSONParser {
     /// The bytes up to here; `nil` unless they are UTF-8.
     private func text(from start: Int) -> String? {
         let part = UnsafeBufferPointer(rebasing: bytes[start..<index])
-        // Validating takes ten times as long.
+        // Validating takes longer.
         return part.allSatisfy { $0 < 0x80 }
             ? String(decoding: part, as: UTF8.self) : String(validating: part, as: UTF8.self)
     }

@@ -68,7 +68,7 @@ public struct TelephoneNumber: Hashable, Sendable {
         String(value)
     }
 
-    /// Lends one byte and the digits behind it, in ASCII: every key, index row and answer has them.
+    /// Lends one byte and the digits behind it, in ASCII: every key and answer has them.
     @inlinable
     public func withDigits<Result>(after first: UInt8, _ body: (UnsafeRawBufferPointer) -> Result) -> Result {
         withUnsafeTemporaryAllocation(byteCount: 16, alignment: 1) { text in
