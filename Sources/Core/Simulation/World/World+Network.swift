@@ -7,14 +7,19 @@ extension World {
 
     /// Puts a message into the batch that leaves the node next.
     mutating func stage(_ message: PeerMessage, from node: Int, to: Int) {
+        stage(checked: checked(message, from: node), from: node, to: to)
+    }
+
+    /// A message as it leaves a replica, with what a planted bug makes of it.
+    private mutating func checked(_ message: PeerMessage, from node: Int) -> PeerMessage {
         let message = options.plantedBug == .witnessNotSynced ? boast(message, node) : message
         check(message, from: node)
-        stage(checked: message, from: node, to: to)
+        return message
     }
 
     /// As production's driver does it: what can wait may stay until a tick, and is lost with its node.
     mutating func sendInBatches(_ sends: [Effects.Send], from node: Int, isTick: Bool) {
-        for send in sends { check(send.message, from: node) }
+        let sends = sends.map { Effects.Send(to: $0.to, message: checked($0.message, from: node), canWait: $0.canWait) }
         var due: [(messages: [PeerMessage], to: NodeID)] = []
         let moment = nodes[node].clock.reading(at: now)
         nodes[node].batches.send(sends, now: moment) { due.append(($0, $1)) }
