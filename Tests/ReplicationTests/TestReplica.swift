@@ -12,8 +12,12 @@ struct TestReplica {
         var roundBound: UInt64 = 0
         var membership: Membership?
         var sealed: Membership?
+        private(set) var lookUps = 0
 
-        func register(_ key: RegisterKey) -> StoredRegister? { rows[key] }
+        func register(_ key: RegisterKey) -> StoredRegister? {
+            lookUps += 1
+            return rows[key]
+        }
 
         func touched(in range: RegisterRange) -> RangeMap { RangeMap(of: rows.keys, in: range) }
 
@@ -60,8 +64,14 @@ struct TestReplica {
     private var unsynced: [StoreWrite] = []
     private var commit: UInt64 = 0
 
-    /// Node 1 of 1 to `voters`; it hears from all others, or from these. It remembers so many promises.
-    init(voters: UInt16, hears: [NodeID]? = nil, rows: Rows = Rows(), promises: Int = ReplicaLimits().promises) {
+    /// Node 1 of 1 to `voters`; it hears from all others, or from these. It remembers so many promises and recent ballots.
+    init(
+        voters: UInt16,
+        hears: [NodeID]? = nil,
+        rows: Rows = Rows(),
+        promises: Int = ReplicaLimits().promises,
+        recent: Int = ReplicaLimits().recent
+    ) {
         self.rows = rows
         let ids = (1...voters).map(NodeID.init)
         var configuration = ReplicaConfiguration(
@@ -77,6 +87,7 @@ struct TestReplica {
             }
         )
         configuration.limits.promises = promises
+        configuration.limits.recent = recent
         replica = ReplicaBox(Replica(configuration: configuration, recovered: rows.recovered, reader: rows, now: now))
         for node in ids.dropFirst() {
             step(.linkUp(node))

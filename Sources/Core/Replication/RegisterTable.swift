@@ -65,6 +65,7 @@ package struct RegisterTable<Value> {
     @discardableResult
     package mutating func with<Result>(_ key: RegisterKey, _ body: (inout Value) -> Result) -> Result? {
         guard let bucket = bucket(of: key) else { return nil }
+        // A bucket always has a value, and any other way to unwrap it would copy it.
         // swift-format-ignore: NeverForceUnwrap
         return body(&values[Int(buckets[bucket].place)]!)
     }

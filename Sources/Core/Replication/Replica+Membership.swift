@@ -180,6 +180,7 @@ extension Replica {
         let wasVoter = configuration.quorum.isVoter(configuration.node)
         configuration.membership = membership
         succession = nil
+        quickest = nil
         // Should this store have been here before and forgotten it, its promises of then lie below the round bound that it
         // started with.
         floor = .floor(epoch: membership.epoch, round: floor.round)

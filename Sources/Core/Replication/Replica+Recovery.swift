@@ -191,7 +191,7 @@ extension Replica {
     private mutating func compare(_ entries: [FeedEntry]) -> Int {
         // One look at the disk for all that this node does not remember to hold.
         var doubtful: [FeedEntry] = []
-        for entry in entries {
+        for entry in entries where !settledRanges.contains(entry.key, entry.ballot) {
             if let held = rememberedBallot(entry.key), held >= entry.ballot {
                 markChosen(entry.key, entry.ballot)
             } else {

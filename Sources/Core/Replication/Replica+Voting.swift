@@ -19,7 +19,9 @@ extension Replica {
             ballots.promised == ballots.accepted || ballots.promised <= floor(of: key)
         else { return }
         live.remove(key)
-        if let accepted = ballots.accepted { recent.note(key, accepted) }
+        guard let accepted = ballots.accepted else { return }
+        recent.note(key, accepted)
+        settledRanges.note(key, accepted)
     }
 
     mutating func prepare(_ key: RegisterKey, _ ballot: Ballot, from node: NodeID) {

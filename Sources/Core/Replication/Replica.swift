@@ -26,6 +26,7 @@ public struct Replica: ~Copyable {
     var promiseOrder = FIFO<RegisterKey>()
     /// What came to rest lately.
     var recent: RecentBallots
+    var settledRanges: SettledRanges
     /// Ranges whose registers all count as promised, by their prefix; and in the order of their first promise.
     var rangePromises: RegisterTable<RangePromise>
     var rangeOrder = FIFO<RegisterRange>()
@@ -160,6 +161,7 @@ public struct Replica: ~Copyable {
         contests = RegisterTable(seed: seeds.next())
         recent = RecentBallots(limit: configuration.limits.recent, seed: seeds.next())
         rangePromises = RegisterTable(seed: seeds.next())
+        settledRanges = SettledRanges(limit: max(1, configuration.limits.ranges / 8), seed: seeds.next())
         durableFeedSequence = recovered.feedSequence
         witnesses = recovered.witnesses
         let latest = recovered.sealed.map { $0.epoch > configuration.epoch ? $0 : configuration.membership }

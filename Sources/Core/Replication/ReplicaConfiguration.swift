@@ -74,7 +74,7 @@ public struct ReplicaLimits: Hashable, Sendable {
     public var recent = 1 << 16
     /// First requests for registers of one range before this node asks for the range.
     public var rangeThreshold = 4
-    /// Promises of ranges remembered, as acceptor and as proposer.
+    /// Promises of ranges remembered, as acceptor and as proposer; and an eighth as many ranges of what is settled.
     public var ranges = 1 << 14
     /// Registers that several nodes want, as far as this node remembers who waits; 0: it waits for nobody's turn.
     public var lines = 1_024
