@@ -77,6 +77,12 @@ struct DatabaseOptions: ~Copyable {
         rocksdb_options_set_max_background_jobs(options, 2)
         // Levels sized from the last one: about 1.1 times the data on disk instead of up to twice.
         rocksdb_options_set_level_compaction_dynamic_level_bytes(options, 1)
+        // The first level is as large as what level 0 gathers, and its files are small. New rows lie all over the keys, so each
+        // merge writes that level anew: at RocksDB's 256 MB that is the whole index of ten million records.
+        rocksdb_options_set_max_bytes_for_level_base(options, 32 << 20)
+        rocksdb_options_set_target_file_size_base(options, 8 << 20)
+        // Further down they are larger: every file is kept open.
+        rocksdb_options_set_target_file_size_multiplier(options, 2)
         // LZ4 costs little and halves records. At every level, for only then does a file that overlaps no other go down a level
         // as it is, instead of being written anew: those of the feed, and of imports and copies in the order of their numbers.
         rocksdb_options_set_compression(options, Int32(rocksdb_lz4_compression))
