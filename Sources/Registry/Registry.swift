@@ -240,6 +240,7 @@ public final class Registry: Sendable {
     /// jobs that nobody works on, this node's own from before and those of nodes that are away. Forgets certificates that are over.
     public func work() async {
         await withTaskGroup { group in
+            group.addTask { [blockHolders, records] in await blockHolders.loadAll(from: records.registers) }
             group.addTask { [orders] in await orders.resumeJobs(every: .seconds(5)) }
             group.addTask { [ports] in await ports.completeWhenDue() }
             group.addTask { [portOrders] in await portOrders.work() }

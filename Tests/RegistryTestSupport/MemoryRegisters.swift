@@ -51,6 +51,7 @@ public final class MemoryRegisters: Registers {
         var proposals = 0
         var lookUps = 0
         var reads = 0
+        var scans: [String: Int] = [:]
     }
 
     /// A node by itself.
@@ -192,6 +193,9 @@ public final class MemoryRegisters: Registers {
     /// How many registers were looked up locally.
     public var lookUpCount: Int { state.withLock { $0.lookUps } }
 
+    /// How often the registers whose keys begin so were scanned.
+    public func scanCount(prefix: String) -> Int { state.withLock { $0.scans[prefix, default: 0] } }
+
     // MARK: - Registers
 
     public func propose(_ key: RegisterKey, _ change: Change, timeout: Duration) async -> Outcome {
@@ -285,6 +289,7 @@ public final class MemoryRegisters: Registers {
 
     fileprivate func scanned(prefix: String, after: RegisterKey?, limit: Int) -> [ScannedRegister] {
         state.withLock { state in
+            state.scans[prefix, default: 0] += 1
             let rows = state.keys.rows(
                 prefix: Array(prefix.utf8),
                 after: after.map { Array($0.text.utf8) },

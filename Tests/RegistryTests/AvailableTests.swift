@@ -31,6 +31,28 @@ struct AvailableTests {
         #expect(page.next == nil)
     }
 
+    @Test("Block holders are loaded before anybody searches, and later grants count too")
+    func loadedAhead() async throws {
+        let fixture = try await RegistryFixture()
+        func grant(_ code: String) async {
+            let request = RegistryFixture.request(code, fixture.administrator)
+            _ = await fixture.registry.blocks.change(
+                RegistryFixture.block(code),
+                .correct(RegistryFixture.telnyx),
+                request
+            )
+        }
+        await grant("1212200")
+        let work = Task { [registry = fixture.registry] in await registry.work() }
+        defer { work.cancel() }
+        await fixture.wait { fixture.registers.scanCount(prefix: "b1213") > 0 }
+        await grant("1212201")
+        let scans = fixture.registers.scanCount(prefix: "b1212")
+        let page = try await find(fixture, AvailableQuery(place: .areaCode(212), limit: 1), caller: nil)
+        #expect(page.items == [RegistryFixture.number("+12122020000")])
+        #expect(fixture.registers.scanCount(prefix: "b1212") == scans)
+    }
+
     @Test("Pages join without gap or repetition", arguments: [1, 7, 100])
     func pages(limit: Int) async throws {
         let fixture = try await RegistryFixture()

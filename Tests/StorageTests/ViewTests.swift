@@ -103,11 +103,14 @@ struct ViewTests {
         #expect(again.store.recover().unsettled.isEmpty)
     }
 
-    @Test("Many registers at once look as they do one by one")
-    func manyAtOnce() {
+    @Test(
+        "Many registers at once look as they do one by one, neighbours in a range too",
+        arguments: [0, 12_125_550_100]
+    )
+    func manyAtOnce(from start: Int) {
         var keys: [RegisterKey] = []
         for index in 0..<100 {
-            let key = RegisterKey("n\(index * 7 % 100)")
+            let key = RegisterKey("n\(start + index * 7 % 100)")
             keys.append(key)
             // Some are untouched, some pending, some have a version before the pending one.
             guard index % 5 > 0 else { continue }

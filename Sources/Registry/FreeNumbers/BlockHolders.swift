@@ -7,14 +7,15 @@ import Wire
 /// Who holds which block, in memory, for searches: an area code's 8,800 blocks are looked at in the time of a few
 /// look-ups in the store.
 ///
-/// An area code is loaded when it is first searched, some ten milliseconds, and kept fresh from then on. 88 kB each.
+/// They are loaded after the start, and kept fresh: 88 kB for an area code that has any. A search that comes before loads its own
+/// area code, in some ten milliseconds.
 /// Commands don't use this: they look the one block up that they need.
 final class BlockHolders: Sendable {
     /// One area code's blocks, as they were when somebody asked.
     struct Area: Sendable {
         /// By place: 0 without a record, 1 for the open pool, else the holder; with `changing` while it changes hands.
-        fileprivate var holders = [UInt32](repeating: 0, count: Area.count)
-        fileprivate var versions = [UInt32](repeating: 0, count: Area.count)
+        fileprivate var holders = Area.zeros
+        fileprivate var versions = Area.zeros
         fileprivate var isLoaded = false
 
         /// No character of an OCN has this bit.
@@ -22,6 +23,8 @@ final class BlockHolders: Sendable {
 
         /// A whole code and its ten thousands-blocks for each of a thousand codes.
         private static let count = 11_000
+        /// Shared by all area codes without blocks.
+        private static let zeros = [UInt32](repeating: 0, count: count)
 
         fileprivate static func place(_ block: BlockPrefix) -> Int {
             Int(block.exchange) * 11 + (block.thousandsDigit.map { Int($0) + 1 } ?? 0)
@@ -75,14 +78,19 @@ final class BlockHolders: Sendable {
 
     private let areas = Mutex<[UInt16: Area]>([:])
 
+    /// Loads all area codes, one after another, so that no search has to wait for one. Ends early when its task is cancelled.
+    func loadAll(from registers: any Registers) async {
+        for code: UInt16 in 200...999 where !Task.isCancelled { _ = await area(code, from: registers) }
+    }
+
     /// The blocks of an area code, loaded if need be.
     func area(_ code: UInt16, from registers: any Registers) async -> Area {
         // It is there before it is loaded, so that no change is missed meanwhile.
-        let known = areas.withLock { areas in
+        let loaded = areas.withLock { areas in
             if areas[code] == nil { areas[code] = Area() }
-            return areas[code]
+            return areas[code].flatMap { $0.isLoaded ? $0 : nil }
         }
-        if let known, known.isLoaded { return known }
+        if let loaded { return loaded }
         var last: RegisterKey?
         while true {
             let page = await registers.scan(
@@ -90,12 +98,12 @@ final class BlockHolders: Sendable {
                 after: last,
                 limit: Self.pageSize
             )
+            // Read outside of the lock, which the replica's thread takes too.
+            let blocks = page.map(\.accepted.version).compactMap { version in
+                (try? RecordCodec.decodeBlockListing(version.content)).map { ($0, version.number) }
+            }
             areas.withLock { areas in
-                for entry in page {
-                    let version = entry.accepted.version
-                    guard let block = try? RecordCodec.decodeBlockListing(version.content) else { continue }
-                    areas[code]?.note(block, version: version.number)
-                }
+                for (block, version) in blocks { areas[code]?.note(block, version: version) }
             }
             guard page.count == Self.pageSize, let end = page.last?.key else { break }
             last = end

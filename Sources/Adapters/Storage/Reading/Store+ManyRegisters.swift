@@ -1,6 +1,6 @@
 public import Replication
 
-/// Many registers in one look, as pages of a feed name them.
+/// Many registers in one look, as pages of a feed and of a search name them.
 extension Store {
     /// From so many neighbours on, walking their rows costs less than finding each.
     private static let shortestWalk = 16
@@ -13,6 +13,17 @@ extension Store {
 
     func registers(_ keys: [RegisterKey], _ database: OpenDatabase) throws -> [StoredRegister?] {
         var found = [StoredRegister?](repeating: nil, count: keys.count)
+        try rows(of: keys, isPassing: true, database) { index, row in found[index] = row.stored }
+        return found
+    }
+
+    /// Lends the rows that there are to `body`, in any order, each with the index of its key.
+    func rows(
+        of keys: [RegisterKey],
+        isPassing: Bool,
+        _ database: OpenDatabase,
+        _ body: (_ index: Int, _ row: RegisterRow) throws -> Void
+    ) throws {
         let places = keys.map(\.place)
         var single = keys.indices.filter { places[$0] == nil }
         var rest = keys.indices.filter { places[$0] != nil }.sorted { keys[$0] < keys[$1] }[...]
@@ -22,15 +33,14 @@ extension Store {
             if end - rest.startIndex < Store.shortestWalk {
                 single += rest[..<end]
             } else {
-                try walk(rest[..<end], of: keys, into: &found, database)
+                try walk(rest[..<end], of: keys, isPassing: isPassing, database, body)
             }
             rest = rest[end...]
         }
-        guard !single.isEmpty else { return found }
+        guard !single.isEmpty else { return }
         try database.get(.register, single.map { keys[$0].bytes }) { index, row in
-            found[single[index]] = try row.map { try RegisterRow($0).stored }
+            if let row { try body(single[index], RegisterRow(row)) }
         }
-        return found
     }
 
     private static func areNeighbours(_ first: RegisterPlace?, _ second: RegisterPlace?) -> Bool {
@@ -42,8 +52,9 @@ extension Store {
     private func walk(
         _ indices: ArraySlice<Int>,
         of keys: [RegisterKey],
-        into found: inout [StoredRegister?],
-        _ database: OpenDatabase
+        isPassing: Bool,
+        _ database: OpenDatabase,
+        _ body: (_ index: Int, _ row: RegisterRow) throws -> Void
     ) throws {
         guard let first = indices.first, let last = indices.last else { return }
         let rows = RowIterator(
@@ -51,13 +62,13 @@ extension Store {
             .register,
             from: keys[first].bytes,
             to: keys[last].bytes + [0],
-            isPassing: true
+            isPassing: isPassing
         )
         var next = indices.startIndex
         while rows.isValid {
             guard let key = RegisterKey(checking: rows.key) else { throw MalformedRow(what: "register key") }
             while next < indices.endIndex, keys[indices[next]] <= key {
-                if keys[indices[next]] == key { found[indices[next]] = try RegisterRow(rows.value).stored }
+                if keys[indices[next]] == key { try body(indices[next], RegisterRow(rows.value)) }
                 next += 1
             }
             rows.next()

@@ -37,14 +37,11 @@ extension Store {
         guard keys.count > 1 else { return keys.map(chosenVersion) }
         return reading { database in
             let settledThrough = applied.settledThrough
-            var found: [ChosenVersion?] = []
-            found.reserveCapacity(keys.count)
-            try database.get(.register, keys.map(\.bytes)) { place, bytes in
-                let key = keys[place]
-                switch try bytes.map({ try view(RegisterRow($0), of: key, settledThrough: settledThrough, database) }) {
-                case nil: found.append(nil)
-                case .version(let version): found.append(version)
-                case .movedOn: found.append(try chosenVersion(key, database))
+            var found = [ChosenVersion?](repeating: nil, count: keys.count)
+            try rows(of: keys, isPassing: false, database) { index, row in
+                switch try view(row, of: keys[index], settledThrough: settledThrough, database) {
+                case .version(let version): found[index] = version
+                case .movedOn: found[index] = try chosenVersion(keys[index], database)
                 }
             }
             return found

@@ -14,7 +14,9 @@ package final class RegisterAudit: ClusterAudit {
     /// Between two passes in the background.
     private static let pause = Duration.seconds(60)
     /// Between two stretches of such a pass.
-    private static let pace = Duration.milliseconds(250)
+    private static let pace = Duration.milliseconds(30)
+    /// Registers in such a stretch: few, for a search may wait for the processor meanwhile.
+    private static let shortStretch = 256
     /// After this, what is under way has come to rest: longer than it takes to settle a register that was left open.
     private static let rest = Duration.seconds(4)
     /// Findings of a pass, at most; a node that lacks more is better replaced.
@@ -109,9 +111,10 @@ package final class RegisterAudit: ClusterAudit {
         var report = AuditReport()
         var suspicions: [Suspicion] = []
         var after: RegisterKey?
+        let stretch = isAsked ? ReplicaDriver.stretch : Self.shortStretch
         while isPresent(pass) {
-            let own = await driver.summaries(after: after, through: nil, limit: ReplicaDriver.stretch)
-            let through = own.count < ReplicaDriver.stretch ? nil : own.last?.key
+            let own = await driver.summaries(after: after, through: nil, limit: stretch)
+            let through = own.count < stretch ? nil : own.last?.key
             for neighbour in neighbours {
                 let found = await driver.differences(with: neighbour, after: after, through: through, own)
                 guard let found else {
