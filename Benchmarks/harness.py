@@ -196,12 +196,12 @@ class E164(Cluster):
     name = "e164"
 
     def __init__(self, directory, binary, nodes=3, existing=None):
-        """`existing`: address and key of a cluster of one node that lies in `directory`/cluster already."""
+        """`existing`: addresses and key of a cluster that lies in `directory`/cluster already."""
         super().__init__(directory)
         self.binary = binary
         self.runs = 0
         if existing:
-            self.api, self.key = [existing[0]], existing[1]
+            self.api, self.key = existing
             return
         ports = free_ports(2 * nodes)
         self.api = [f"http://127.0.0.1:{port}" for port in ports[nodes:]]
@@ -217,7 +217,7 @@ class E164(Cluster):
         for number in range(1, len(self.api) + 1):
             self.spawn_node(number)
         for url in self.api:
-            wait_for(url + "/readyz")
+            wait_for(url + "/readyz", 120)
         for code in AREA_CODES:
             post(self.api[0] + "/v1/area-codes", self.key,
                  {"areaCode": code, "kind": "geographic", "status": "open"})

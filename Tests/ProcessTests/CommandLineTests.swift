@@ -36,6 +36,14 @@ struct CommandLineTests {
         #expect(status == 0 && isVersion, "\(text)")
     }
 
+    @Test("Three nodes that were filled with the same sample records decide together", .timeLimit(.minutes(2)))
+    func sampleCluster() throws {
+        let words = ["bench", "scale", "--records", "5000", "--nodes", "3", "--seconds", "0.5", "--format", "json"]
+        let (status, text) = try ProgramHelp.run(words)
+        let hasAllocated = text.contains(/"allocations": ?[1-9]/)
+        #expect(status == 0 && hasAllocated, "\(text)")
+    }
+
     @Test("What prints records prints them as a table, as JSON and as CSV; what changes one can be tried")
     func options() throws {
         // They print no records, or make a secret, or run for ever.

@@ -94,6 +94,13 @@ struct OpenedStore {
 }
 
 extension OpenDatabase {
+    /// Has it say whose it is.
+    func write(_ identity: StoreIdentity) throws(DatabaseError) {
+        let batch = WriteBatch(self)
+        batch.put(.meta, MetaKey.identity, [UInt8](identity.text.utf8))
+        try write(batch, synced: true)
+    }
+
     /// A number in `meta`, 0 if it was never written.
     func number(_ key: [UInt8]) throws -> UInt64 {
         try get(.meta, key) { row in try row.map(MetaKey.number) ?? 0 }

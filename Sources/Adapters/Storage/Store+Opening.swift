@@ -12,9 +12,7 @@ extension Store {
         try layout.checkRoom()
         do {
             let database = try OpenDatabase(path: layout.database, options: StoreOptions(), creating: true)
-            let batch = WriteBatch(database)
-            batch.put(.meta, MetaKey.identity, [UInt8](identity.text.utf8))
-            try database.write(batch, synced: true)
+            try database.write(identity)
         } catch {
             throw OpenedStore.refusal(error, layout)
         }

@@ -181,6 +181,16 @@ final class OpenDatabase: @unchecked Sendable {
         return iterator
     }
 
+    /// Puts a copy in the place of a database that is closed. Table files are linked where they can be.
+    func copy(over path: String) throws(DatabaseError) {
+        let options = rocksdb_options_create()
+        defer { rocksdb_options_destroy(options) }
+        try DatabaseError.checked { rocksdb_destroy_db(options, path, $0) }
+        let checkpoint = try DatabaseError.checked { rocksdb_checkpoint_object_create(database, $0) }
+        defer { rocksdb_checkpoint_object_destroy(checkpoint) }
+        try DatabaseError.checked { rocksdb_checkpoint_create(checkpoint, path, 0, $0) }
+    }
+
     /// Table files on disk, in bytes, without logs.
     var fileBytes: UInt64 {
         ColumnFamily.allCases.reduce(0) { $0 + property("rocksdb.total-sst-files-size", of: $1) }

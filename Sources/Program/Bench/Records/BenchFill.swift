@@ -35,7 +35,7 @@ struct BenchFill: ParsableCommand {
     func run() throws {
         var bar = ProgressBar(noun: "records")
         do {
-            let sample = try SampleStore.fill(configuration: configuration, records: records, seed: seed) { count in
+            let sample = try SampleStore.fill(configurations: [configuration], records: records, seed: seed) { count in
                 bar.show(count: count, countHere: count, fraction: Double(count) / Double(records))
             }
             bar.end()

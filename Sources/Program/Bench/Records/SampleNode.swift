@@ -3,35 +3,38 @@ import Foundation
 import Node
 import RegistryClient
 
-/// A node with sample records, as a process of its own.
+/// A node with sample records, as a process of its own; and its neighbours, which have the same.
 final class SampleNode {
     let sample: SampleStore
     let key: String
-    let address: String
+    /// Of all nodes; the first is the one that is measured.
+    let addresses: [String]
+    var address: String { addresses[0] }
     /// Where it answers PowerDNS.
     var socket: String { directory + "/node-1/data/enum.sock" }
     /// How long writing the records took.
     let fillTime: Duration
     private let directory: String
-    private let configuration: String
-    private var process: NodeProcess?
+    private let configurations: [String]
+    private var processes: [NodeProcess] = []
+    private var process: NodeProcess? { processes.first }
 
     /// Makes the node and its records; this takes the time of some ten thousand records a second and more.
-    init(directory: String, records: Int, seed: UInt64) throws {
-        let ports = try SampleNode.freePorts()
-        var plan = ClusterPlan(
-            nodes: [ClusterPlan.Node(number: 1, host: "127.0.0.1", peerPort: ports.peer, apiPort: ports.api)],
-            usesPlainHTTP: true
-        )
+    init(directory: String, records: Int, nodes count: Int, seed: UInt64) throws {
+        let port = try SampleNode.firstOfFreePorts(2 * count)
+        let nodes = (0..<count).map {
+            ClusterPlan.Node(number: $0 + 1, host: "127.0.0.1", peerPort: port + $0, apiPort: port + count + $0)
+        }
+        var plan = ClusterPlan(nodes: nodes, usesPlainHTTP: true)
         plan.servesENUM = true
         let created = try ClusterFiles.create(in: directory, plan)
         self.directory = directory
         key = created.firstKey
-        configuration = created.configurations[0]
-        address = "http://127.0.0.1:\(ports.api)"
+        configurations = created.configurations
+        addresses = nodes.map { "http://127.0.0.1:\($0.apiPort)" }
         let begin = ContinuousClock.now
         var bar = ProgressBar(noun: "records")
-        sample = try SampleStore.fill(configuration: configuration, records: records, seed: seed) { count in
+        sample = try SampleStore.fill(configurations: configurations, records: records, seed: seed) { count in
             bar.show(count: count, countHere: count, fraction: Double(count) / Double(records))
         }
         bar.end()
@@ -47,6 +50,7 @@ final class SampleNode {
     /// - Parameters:
     ///   - directory: Must be empty or not exist; `nil` for one among the temporary ones.
     ///   - records: How many.
+    ///   - nodes: How many have them, with this one.
     ///   - seed: Of their draws.
     ///   - isKept: Whether the directory stays.
     ///   - measure: Gets the node, and how long it took until it was ready.
@@ -54,16 +58,17 @@ final class SampleNode {
     static func lend(
         in directory: String?,
         records: Int,
+        nodes: Int = 1,
         seed: UInt64,
         isKept: Bool = false,
         _ measure: (_ node: SampleNode, _ start: Duration) async throws -> Void
     ) async throws {
         let path = directory ?? FileManager.default.temporaryDirectory.path + "/e164-bench-\(UUID().uuidString)"
         do {
-            let node = try SampleNode(directory: path, records: records, seed: seed)
+            let node = try SampleNode(directory: path, records: records, nodes: nodes, seed: seed)
             defer { if !isKept { try? FileManager.default.removeItem(atPath: path) } }
-            let start = try await node.start()
             defer { node.stop() }
+            let start = try await node.start()
             try await measure(node, start)
         } catch {
             Terminal.complain("\(error)")
@@ -71,10 +76,10 @@ final class SampleNode {
         }
     }
 
-    private static func freePorts() throws -> (peer: Int, api: Int) {
+    private static func firstOfFreePorts(_ count: Int) throws -> Int {
         for _ in 0..<200 {
             let port = Int.random(in: 20_000..<32_000)
-            if LocalPort.isFree(port), LocalPort.isFree(port + 1) { return (port, port + 1) }
+            if (port..<port + count).allSatisfy({ LocalPort.isFree($0) }) { return port }
         }
         throw UsageProblem("no port is free")
     }
@@ -84,15 +89,20 @@ final class SampleNode {
     /// - Returns: How long it took until it was ready.
     func start() async throws -> Duration {
         let begin = ContinuousClock.now
-        let process = try NodeProcess.start(configuration: configuration, log: directory + "/node.log")
-        self.process = process
+        for (place, configuration) in configurations.enumerated() {
+            let log = directory + (place == 0 ? "/node.log" : "/node-\(place + 1).log")
+            processes.append(try NodeProcess.start(configuration: configuration, log: log))
+        }
         let client = try makeClient()
         while ContinuousClock.now - begin < .seconds(60) {
             if await client.isReady(0) {
                 await client.shutdown()
                 return ContinuousClock.now - begin
             }
-            if let end = process.reap() { throw UsageProblem("the node ended: \(end); see \(directory)/node.log") }
+            if let end = process?.reap() {
+                processes.removeFirst()
+                throw UsageProblem("the node ended: \(end); see \(directory)/node.log")
+            }
             try await Task.sleep(for: .milliseconds(20))
         }
         await client.shutdown()
@@ -120,7 +130,10 @@ final class SampleNode {
     }
 
     func stop() {
-        guard let process else { return }
+        while let process = processes.popLast() { Self.stop(process) }
+    }
+
+    private static func stop(_ process: NodeProcess) {
         NodeProcess.terminate(process.pid)
         let deadline = ContinuousClock.now + .seconds(10)
         var end = process.reap()
@@ -134,7 +147,6 @@ final class SampleNode {
             var status: Int32 = 0
             waitpid(process.pid, &status, 0)
         }
-        self.process = nil
     }
 
     /// What the node has of the machine's memory now.
@@ -172,7 +184,7 @@ final class SampleNode {
 
     /// The store's files.
     var diskMegabytes: Int {
-        let folder = (configuration as NSString).deletingLastPathComponent + "/data"
+        let folder = (configurations[0] as NSString).deletingLastPathComponent + "/data"
         guard let files = FileManager.default.enumerator(atPath: folder) else { return 0 }
         var bytes: UInt64 = 0
         while files.nextObject() != nil { bytes += files.fileAttributes?[.size] as? UInt64 ?? 0 }

@@ -4,7 +4,7 @@ import Numbering
 import Replication
 import Storage
 
-/// Fills the store of a new cluster of one node with records, without the consensus: for measurements.
+/// Fills the stores of a new cluster with records, without the consensus: for measurements.
 ///
 /// The records are like real ones: area codes whose codes and thousands-blocks carriers hold, seven of ten numbers
 /// taken in each, three of ten of them with a caller name, most of them assigned. The same seed makes the same records,
@@ -22,32 +22,25 @@ struct SampleStore: Sendable {
     private static let batchSize = 5_000
 
     /// - Parameters:
-    ///   - path: A node's configuration; its store must be new, and it must be the cluster's only node.
+    ///   - paths: The configurations of all nodes of a cluster; their stores must be new.
     ///   - records: Number records to make.
     ///   - seed: Of the draws.
     ///   - progress: Called now and then with the count of records that are made.
     /// - Returns: What there is to search for.
     /// - Throws: `ConfigurationError`, `StoreError`.
     static func fill(
-        configuration path: String,
+        configurations paths: [String],
         records: Int,
         seed: UInt64,
         progress: (Int) -> Void
     ) throws -> SampleStore {
-        let configuration = try NodeConfiguration.load(path)
-        guard configuration.members.count == 1 else {
+        let configuration = try NodeConfiguration.load(paths[0])
+        guard configuration.members.count == paths.count else {
             throw ConfigurationError("sample records are for a cluster of one node: others would not know them")
         }
-        let store = try Store.open(
-            at: configuration.resolve(configuration.data, beside: path),
-            expecting: (configuration.cluster, configuration.nodeID),
-            indexRules: .registry
-        )
-        guard store.recover().feedSequence == 0 else {
-            throw ConfigurationError("\(store.path) has records already")
-        }
-        let filler = StoreFiller(store, epoch: UInt32(configuration.epoch), proposer: configuration.nodeID)
-        defer { store.close() }
+        let stores = try paths.map(newStore)
+        defer { stores[0].close() }
+        let filler = StoreFiller(stores[0], epoch: UInt32(configuration.epoch), proposer: configuration.nodeID)
         let sample = SampleStore(records: records)
         var generator = SampleRecords(sample: sample, node: configuration.nodeID, now: WallClock.now, seed: seed)
         for (key, version) in generator.tables() { filler.add(key, [version]) }
@@ -61,9 +54,21 @@ struct SampleStore: Sendable {
                 progress(count)
             }
         }
-        filler.flush()
+        filler.end(knowing: stores.count > 1 ? stores.map(\.identity.store) : [])
+        for twin in stores.dropFirst() { try stores[0].copy(into: twin) }
         progress(count)
         return sample
+    }
+
+    private static func newStore(configuration path: String) throws -> Store {
+        let configuration = try NodeConfiguration.load(path)
+        let store = try Store.open(
+            at: configuration.resolve(configuration.data, beside: path),
+            expecting: (configuration.cluster, configuration.nodeID),
+            indexRules: .registry
+        )
+        guard store.recover().feedSequence == 0 else { throw ConfigurationError("\(store.path) has records already") }
+        return store
     }
 
     /// What there is to search for in a store that was filled with so many records.

@@ -65,7 +65,7 @@ package final class StoreFiller {
     }
 
     /// The same, when nothing follows and these stores hold the same at the same positions.
-    func end(knowing others: [StoreID]) {
+    package func end(knowing others: [StoreID]) {
         for other in others { writes.append(.cursor(other, position)) }
         flush()
     }
