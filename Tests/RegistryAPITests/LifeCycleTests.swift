@@ -80,6 +80,16 @@ struct LifeCycleTests {
         #expect(unknown["value"] == .string("padlock"))
     }
 
+    @Test("A list of texts may be as long as its limit, and not one longer", arguments: [(5, 200), (6, 422)])
+    func longestList(count: Int, status: Int) async throws {
+        let api = try await APIFixture()
+        let token = api.core.verizonToken
+        _ = try await api.ask(.post, path + "/allocate", as: token)
+        let names = repeatElement(#""carrier_port""#, count: count).joined(separator: ", ")
+        let reply = try await api.ask(.post, path + "/lock", as: token, #"{"locks": [\#(names)]}"#)
+        #expect(reply.status == status)
+    }
+
     @Test("A quarantine is the registry's, and so is its end")
     func quarantine() async throws {
         let api = try await APIFixture()

@@ -108,7 +108,7 @@ struct BodyObject {
         switch take(name) {
         case nil, .null: return nil
         case .array(let values):
-            let texts = values.prefix(limit + 1).compactMap(\.string)
+            let texts = values.prefix(limit).compactMap(\.string)
             guard texts.count == values.count else { throw .field(path + name, rule) }
             return texts
         case .some: throw .field(path + name, rule)
