@@ -177,7 +177,8 @@ final class SampleNode {
         while ContinuousClock.now < end {
             let before = processorTime
             try await Task.sleep(for: .seconds(2))
-            if processorTime - before < .milliseconds(100) { return }
+            // Comparing registers with the neighbours' never ends, and takes some 6 % of a processor.
+            if processorTime - before < .milliseconds(400) { return }
         }
         throw UsageProblem("the node has not come to rest within an hour")
     }
