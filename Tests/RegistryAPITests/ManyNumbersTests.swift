@@ -90,4 +90,13 @@ struct ManyNumbersTests {
             #expect(reply["field"] == .string(field), "\(reply.text)")
         }
     }
+
+    @Test("An order with too many numbers is called too large, however many they are", arguments: [10_001, 10_002])
+    func tooMany(count: Int) async throws {
+        let api = try await APIFixture()
+        let numbers = (0..<count).map { #""+\#(12_122_200_000 + $0)""# }.joined(separator: ",")
+        let body = #"{"operation": "allocate", "numbers": [\#(numbers)]}"#
+        let reply = try await api.ask(.post, "/v1/orders", as: api.core.verizonToken, body)
+        #expect(reply.status == 422 && reply.code == "order-too-large")
+    }
 }

@@ -35,6 +35,9 @@ struct BodyObject {
         }
     }
 
+    /// How long a list is that nobody has taken yet; `nil` for anything else.
+    func count(of name: String) -> Int? { members.first { $0.name == name }?.value.elements?.count }
+
     /// What nobody has taken.
     mutating func takeRest() -> [JSONValue.Member] {
         defer { members = [] }

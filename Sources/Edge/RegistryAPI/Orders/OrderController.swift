@@ -146,6 +146,7 @@ struct OrderController: Sendable {
         let limit = records.limits.orderSize
         let rangeLimit = records.limits.jobSize
         try body.refuseNull("numbers", "range", "block", "matching", "where")
+        if let count = body.count(of: "numbers"), count > limit { throw Self.tooLarge(count, limit: limit) }
         var selections: [Order.Selection] = []
         if let texts = try body.texts("numbers", limit: limit) {
             var numbers: [TelephoneNumber] = []
@@ -245,15 +246,18 @@ struct OrderController: Sendable {
         if isUnavailable, !report.results.isEmpty { throw .unavailable }
     }
 
+    private static func tooLarge(_ count: Int, limit: Int) -> Problem {
+        Problem(
+            .orderTooLarge,
+            "\(count) numbers; split the order, or name at most \(limit) at a time",
+            [.init("limit", .number("\(limit)"))]
+        )
+    }
+
     private static func problem(_ error: OrderError, _ command: RegistryRequest) -> Problem {
         switch error {
         case .refused(let refusal): Problem(refused: refusal)
-        case .tooLarge(let count, let limit):
-            Problem(
-                .orderTooLarge,
-                "\(count) numbers; split the order, or name at most \(limit) at a time",
-                [.init("limit", .number("\(limit)"))]
-            )
+        case .tooLarge(let count, let limit): tooLarge(count, limit: limit)
         case .unknown: .unknownOutcome(command.id)
         case .unavailable: Problem(.noQuorum, "nothing was written; another node may answer")
         }
