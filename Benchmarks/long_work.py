@@ -71,9 +71,9 @@ def miss_changes(cluster, changes):
     done = time.monotonic()
     wait_until_level(cluster)
     work = sum(cluster.processor_seconds()) - before
-    found = cluster.count(cluster.api[-1])
-    if found < max(expected, known + accepted):
-        sys.exit(f"WRONG: acknowledged {known + accepted}, the first node has {expected}, the last one {found}")
+    found = cluster.check(known + accepted)
+    if len(set(found)) > 1 or found[0] < max(expected, known + accepted):
+        sys.exit(f"WRONG: acknowledged {known + accepted}, the first node had {expected}, found {found}")
     return {"changes": accepted, "readySeconds": ready - began, "seconds": done - began, "workSeconds": work}
 
 
