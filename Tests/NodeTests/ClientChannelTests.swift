@@ -166,6 +166,40 @@ struct ClientChannelTests {
         #expect(text.isEmpty)
     }
 
+    @Test("A crowd of connections that waits is taken in one turn", .timeLimit(.minutes(1)))
+    func crowd() async throws {
+        final class Turns: ChannelInboundHandler, Sendable {
+            typealias InboundIn = any Channel
+
+            let taken = Atomic(0)
+            let ends = AsyncStream.makeStream(of: Int.self)
+
+            func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+                taken.add(1, ordering: .relaxed)
+                context.fireChannelRead(data)
+            }
+
+            func channelReadComplete(context: ChannelHandlerContext) {
+                ends.continuation.yield(taken.load(ordering: .relaxed))
+                context.fireChannelReadComplete()
+            }
+        }
+        let turns = Turns()
+        let first: Int? = try await serving(echo) { listener in
+            try await listener.setOption(.autoRead, value: false).get()
+            try await listener.pipeline.addHandler(turns, position: .first)
+            let address = try #require(listener.localAddress)
+            var clients: [any Channel] = []
+            defer { for client in clients { client.close(promise: nil) } }
+            for _ in 0..<50 {
+                clients.append(try await ClientBootstrap(group: listener.eventLoop).connect(to: address).get())
+            }
+            try await listener.setOption(.autoRead, value: true).get()
+            return await turns.ends.stream.first { _ in true }
+        }
+        #expect(first == 50)
+    }
+
     // MARK: A server, and a client that writes what a test says
 
     /// Answers with the path and the size of the request's body.
@@ -187,42 +221,51 @@ struct ClientChannelTests {
         _ send: @escaping @Sendable (Client) async throws -> Void,
         then: @escaping @Sendable () -> Void = {}
     ) async throws -> String {
-        let (ports, opened) = AsyncStream.makeStream(of: Int.self)
+        try await serving(answer) { listener in
+            let address = try #require(listener.localAddress)
+            let channel = try await ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
+                .connect(to: address) { channel in
+                    channel.eventLoop.makeCompletedFuture {
+                        try NIOAsyncChannel<ByteBuffer, ByteBuffer>(
+                            wrappingChannelSynchronously: channel,
+                            configuration: .init(isOutboundHalfClosureEnabled: true)
+                        )
+                    }
+                }
+            return try await channel.executeThenClose { inbound, outbound in
+                try await send((inbound, outbound))
+                var received = ""
+                var isAwaited = true
+                for try await part in inbound {
+                    received += String(buffer: part)
+                    guard isAwaited, received.contains(text) else { continue }
+                    isAwaited = false
+                    then()
+                    if leaves { break }
+                }
+                return received
+            }
+        }
+    }
+
+    private func serving<Result>(
+        _ answer: @escaping ClientChannel.Answer,
+        _ body: (_ listener: any Channel) async throws -> Result
+    ) async throws -> Result {
+        let (listeners, opened) = AsyncStream.makeStream(of: (any Channel).self)
         let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
-        let server = ClientChannel(answer: answer).server(
-            configuration: ServerConfiguration(address: .hostname("127.0.0.1", port: 0)),
-            onServerRunning: { opened.yield($0.localAddress?.port ?? 0) },
-            eventLoopGroup: MultiThreadedEventLoopGroup.singleton,
+        let server = ClientChannel(answer: answer).listening(
+            at: .hostname("127.0.0.1", port: 0),
+            on: MultiThreadedEventLoopGroup.singleton,
             logger: logger
-        )
+        ) { opened.yield($0) }
         let services = ServiceGroup(configuration: .init(services: [.init(service: server)], logger: logger))
         async let running: Void = services.run()
-        let port = try #require(await ports.first { _ in true })
-        let channel = try await ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
-            .connect(host: "127.0.0.1", port: port) { channel in
-                channel.eventLoop.makeCompletedFuture {
-                    try NIOAsyncChannel<ByteBuffer, ByteBuffer>(
-                        wrappingChannelSynchronously: channel,
-                        configuration: .init(isOutboundHalfClosureEnabled: true)
-                    )
-                }
-            }
-        let answers = try await channel.executeThenClose { inbound, outbound in
-            try await send((inbound, outbound))
-            var received = ""
-            var isAwaited = true
-            for try await part in inbound {
-                received += String(buffer: part)
-                guard isAwaited, received.contains(text) else { continue }
-                isAwaited = false
-                then()
-                if leaves { break }
-            }
-            return received
-        }
+        let listener = try #require(await listeners.first { _ in true })
+        let result = try await body(listener)
         await services.triggerGracefulShutdown()
         try await running
-        return answers
+        return result
     }
 
     private static func get(_ path: String, _ connection: String = "keep-alive") -> String {

@@ -43,27 +43,19 @@ extension NodeService {
         _ certificate: APICertificate?,
         on threads: any EventLoopGroup
     ) throws -> any Service {
-        let address = ServerConfiguration(
-            address: .hostname(ListeningHost.address(for: configuration.api.host), port: configuration.api.port)
+        let address = BindAddress.hostname(
+            ListeningHost.address(for: configuration.api.host),
+            port: configuration.api.port
         )
-        let onRunning: @Sendable (any Channel) async -> Void = { [logger] channel in
+        let onOpen: @Sendable (any Channel) -> Void = { [logger] channel in
             let address = PeerAddress(channel.localAddress).map { "\($0)" } ?? ""
             logger.notice("API open", metadata: ["address": "\(address)"])
         }
         guard let certificate else {
-            return clients.server(
-                configuration: address,
-                onServerRunning: onRunning,
-                eventLoopGroup: threads,
-                logger: logger
-            )
+            return clients.listening(at: address, on: threads, logger: logger, onOpen: onOpen)
         }
-        return try TLSChannel(clients, tlsConfiguration: certificate.tls()).server(
-            configuration: address,
-            onServerRunning: onRunning,
-            eventLoopGroup: threads,
-            logger: logger
-        )
+        return try TLSChannel(clients, tlsConfiguration: certificate.tls())
+            .listening(at: address, on: threads, logger: logger, onOpen: onOpen)
     }
 
     /// `nil` where the configuration has none, and clients come by plain HTTP.

@@ -40,12 +40,9 @@ enum HTTPBound {
         let server = ClientChannel { request, channel in
             let context = BasicRequestContext(source: ApplicationRequestContextSource(channel: channel, logger: logger))
             return (try? await responder.respond(to: request, context: context)) ?? Response(status: .notFound)
-        }.server(
-            configuration: ServerConfiguration(address: .hostname("127.0.0.1", port: port)),
-            onServerRunning: { channel in onReady(channel.localAddress?.port ?? port) },
-            eventLoopGroup: clients,
-            logger: logger
-        )
+        }.listening(at: .hostname("127.0.0.1", port: port), on: clients, logger: logger) { listener in
+            onReady(listener.localAddress?.port ?? port)
+        }
         let group = ServiceGroup(
             configuration: ServiceGroupConfiguration(
                 services: [.init(service: server, serviceName: "HTTP")],
