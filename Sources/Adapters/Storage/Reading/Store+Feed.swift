@@ -66,7 +66,15 @@ extension Store {
         limit: Int,
         _ database: OpenDatabase
     ) throws -> [(position: UInt64, row: FeedRow)] {
-        if let newest = tail.rows(at: positions, limit: limit) { return newest }
+        try tail.rows(at: positions, limit: limit) ?? storedFeedRows(at: positions, limit: limit, database).found
+    }
+
+    /// The first rows at these positions as the database has them, and whether it has none behind them.
+    private func storedFeedRows(
+        at positions: ClosedRange<UInt64>,
+        limit: Int,
+        _ database: OpenDatabase
+    ) throws -> (found: [(position: UInt64, row: FeedRow)], isEnd: Bool) {
         var found: [(position: UInt64, row: FeedRow)] = []
         let rows = RowIterator(database, .feed, from: [UInt8](ordered: positions.lowerBound), to: nil, isPassing: true)
         while rows.isValid, found.count < limit {
@@ -76,7 +84,7 @@ extension Store {
             rows.next()
         }
         try rows.check()
-        return found
+        return (found, !rows.isValid)
     }
 
     /// What `make` makes of the registers at these places, as far as it fits.
@@ -116,21 +124,13 @@ extension Store {
     ) -> (entries: [FeedEntry], next: UInt64, isComplete: Bool) {
         reading { database in
             guard position < .max else { return ([], position, true) }
-            var found: [FeedEntry] = []
-            let rows = RowIterator(database, .feed, from: [UInt8](ordered: position + 1), to: nil)
-            while rows.isValid, found.count < limit {
-                let row = try FeedRow(rows.value)
-                let position = try FeedRow.position(rows.key)
-                found.append(FeedEntry(sequence: position, key: row.key, ballot: row.ballot, version: nil))
-                rows.next()
-            }
-            try rows.check()
-            let isComplete = !rows.isValid
+            let rows = try storedFeedRows(at: position + 1...UInt64.max, limit: limit, database)
+            let found = rows.found.map { FeedEntry(sequence: $0, key: $1.key, ballot: $1.ballot, version: nil) }
             let page = try versions(at: found, limitBytes: limitBytes, database) { place, register in
                 let held = register.accepted
                 return FeedEntry(sequence: place.sequence, key: place.key, ballot: held.ballot, version: held.version)
             }
-            return (page.entries, page.end ?? found.last?.sequence ?? position, isComplete && page.end == nil)
+            return (page.entries, page.end ?? found.last?.sequence ?? position, rows.isEnd && page.end == nil)
         }
     }
 }
