@@ -105,9 +105,21 @@ public final class Store: StoreReader, Sendable {
             for row in rows { batch.delete(.index, row) }
             try open.write(batch, synced: false)
         } catch {
-            layout.markFailed(error.text)
-            onFatal(.writeFailed(path, cause: error.text))
+            failWriting(error)
         }
+    }
+
+    /// Writes the log's rows into table files, so that the next start need not read it again. For a node that stops.
+    ///
+    /// Does nothing where the disk may lack the room.
+    public func emptyLog() {
+        guard !isDiskNearlyFull, DiskSpace.freeBytes(at: path) ?? 0 > 2 * options.writeBuffersBytes else { return }
+        do throws(DatabaseError) { try database.open.flush() } catch { failWriting(error) }
+    }
+
+    private func failWriting(_ error: DatabaseError) -> Never {
+        layout.markFailed(error.text)
+        onFatal(.writeFailed(path, cause: error.text))
     }
 
     /// Writes that are not yet on disk.

@@ -9,6 +9,7 @@ struct StoreCloser: Service {
 
     func run() async throws {
         try await gracefulShutdown()
+        store.emptyLog()
         store.close()
     }
 }

@@ -4,8 +4,10 @@ import CRocksDB
 struct DatabaseOptions: ~Copyable {
     /// For the database and for the column families without points of their own.
     let general: OpaquePointer
-    /// For `register`: with a filter.
+    /// For `register`: with a filter, and files of one kind of key.
     let register: OpaquePointer
+    /// For `feed`: with a smaller first level.
+    let feed: OpaquePointer
 
     /// With `creating`, a new database is made; otherwise a missing one is an error, and so is a missing column family.
     ///
@@ -29,9 +31,8 @@ struct DatabaseOptions: ~Copyable {
         rocksdb_options_set_disable_auto_compactions(plain, pausesCompactions ? 1 : 0)
         DatabaseOptions.setDiagnosis(plain)
 
-        let general = try DatabaseOptions.withoutResume(plain)
-        let register = rocksdb_options_create_copy(general)
-        guard let register else { throw DatabaseError("out of memory") }
+        let general = try DatabaseOptions.copy(plain, with: [Self.noResume, Self.boundedMerges])
+        let register = try DatabaseOptions.copy(general, with: [Self.filesOfOneKind])
         // `meta` and `feed` are read where rows exist, `history` and `index` by scans: no filters there. Registers are
         // asked for when they don't exist (every first allocation), which a filter answers without a disk read.
         DatabaseOptions.setTable(general, cache: cache, filterBitsPerKey: nil)
@@ -39,6 +40,10 @@ struct DatabaseOptions: ~Copyable {
         // The same for what is still in memory: a sixteenth of the write buffer spares most walks through its list.
         rocksdb_options_set_memtable_whole_key_filtering(register, 1)
         rocksdb_options_set_memtable_prefix_bloom_size_ratio(register, 1.0 / 16)
+        guard let feed = rocksdb_options_create_copy(general) else { throw DatabaseError("out of memory") }
+        // Its rows take some ten bytes on disk, and one that is deleted far back has a merge write all of that level anew.
+        rocksdb_options_set_max_bytes_for_level_base(feed, 8 << 20)
+        self.feed = feed
         self.general = general
         self.register = register
     }
@@ -46,9 +51,16 @@ struct DatabaseOptions: ~Copyable {
     deinit {
         rocksdb_options_destroy(general)
         rocksdb_options_destroy(register)
+        rocksdb_options_destroy(feed)
     }
 
-    func forFamily(_ family: ColumnFamily) -> OpaquePointer { family == .register ? register : general }
+    func forFamily(_ family: ColumnFamily) -> OpaquePointer {
+        switch family {
+        case .register: register
+        case .feed: feed
+        case .default, .meta, .history, .index: general
+        }
+    }
 
     // MARK: - Parts
 
@@ -134,13 +146,22 @@ struct DatabaseOptions: ~Copyable {
         rocksdb_options_set_block_based_table_factory(options, table)
     }
 
-    /// The same options, but RocksDB never resumes by itself after an error (safety rule 22). The C interface has no
-    /// function for it.
-    private static func withoutResume(_ options: OpaquePointer) throws(DatabaseError) -> OpaquePointer {
+    // MARK: - Settings that the C interface has no function for
+
+    /// RocksDB never resumes by itself after an error (safety rule 22).
+    private static let noResume = "max_bgerror_resume_count=0"
+    /// A merge takes no further files along beyond 200 MB, 25 of the first level. Else one can write most of a store anew,
+    /// holds up all others for minutes, and needs more room than `CompactionPause` keeps for it.
+    private static let boundedMerges = "ignore_max_compaction_bytes_for_input=false"
+    /// A file ends where the keys' first letter changes. One with a block and a carrier would span all numbers between them, and
+    /// none of their files could pass it without being written anew.
+    private static let filesOfOneKind = "sst_partitioner_factory={id=SstPartitionerFixedPrefixFactory;length=1}"
+
+    private static func copy(_ options: OpaquePointer, with settings: [String]) throws(DatabaseError) -> OpaquePointer {
         guard let result = rocksdb_options_create() else { throw DatabaseError("out of memory") }
         do {
             try DatabaseError.checked { message in
-                rocksdb_get_options_from_string(options, "max_bgerror_resume_count=0", result, message)
+                rocksdb_get_options_from_string(options, settings.joined(separator: ";"), result, message)
             }
         } catch {
             rocksdb_options_destroy(result)

@@ -174,6 +174,13 @@ final class OpenDatabase: @unchecked Sendable {
         }
     }
 
+    /// Writes the rows that only memory and log have into table files, and waits for that.
+    func flush() throws(DatabaseError) {
+        let options = rocksdb_flushoptions_create()
+        defer { rocksdb_flushoptions_destroy(options) }
+        for family in families { try DatabaseError.checked { rocksdb_flush_cf(database, options, family, $0) } }
+    }
+
     func makeIterator(_ family: ColumnFamily, _ options: OpaquePointer) -> OpaquePointer {
         guard let iterator = rocksdb_create_iterator_cf(database, options, handle(family)) else {
             preconditionFailure("out of memory")
