@@ -33,6 +33,27 @@ struct HurryTests {
         #expect(try choose(Self.key(4), with: 2, &test) == [[], [2]])
     }
 
+    @Test("Who decided last in one epoch need not be a quorum of the next")
+    func nextEpoch() throws {
+        var test = TestReplica(voters: 3)
+        _ = try choose(Self.key(1), with: 3, &test)
+        let members = (UInt16(1)...3).map { Membership.Member(node: NodeID($0), store: StoreID(UInt64($0))) }
+        let next = try Membership(epoch: 1, members: members).applying(.remove(NodeID(3)))
+        test.step(.received(.membership(next), from: NodeID(2)))
+        let page = MergePage(
+            epoch: 2,
+            store: StoreID(2),
+            after: 0,
+            entries: [],
+            next: 0,
+            isComplete: true,
+            isActive: true
+        )
+        test.step(.received(.mergePage(page), from: NodeID(2)))
+        // The node that left is still told what is chosen.
+        #expect(try choose(Self.key(2), with: 2, &test) == [[], [2, 3]])
+    }
+
     @Test("Nothing waits that commands depend on, or that somebody stands in line for")
     func urgent() throws {
         var test = TestReplica(voters: 3)

@@ -84,6 +84,7 @@ struct PlantedBugTests {
         Plant(.roundUncovered, seeds: 60, .clients, soonest: 8, prepare: lateReplies),
         Plant(.rangeExceptionsForgotten, seeds: 30, soonest: 1, prepare: eagerRanges),
         Plant(.rangeExceptionsForgotten, seeds: 30, .clients, soonest: 3, prepare: eagerRanges),
+        Plant(.wholeRangePassedOver, seeds: 20, rule: "I15", prepare: missedRanges),
         Plant(.writeNotSynced, seeds: 5),
         Plant(.writeNotSynced, seeds: 40, .clients, prepare: powerCuts),
         Plant(.rollbackUnnoticed, seeds: 10),
@@ -169,6 +170,22 @@ struct PlantedBugTests {
 
     static func eagerRanges(_ options: inout SimulationOptions) {
         options.limits.rangeThreshold = 1
+    }
+
+    /// Many numbers that are taken under promises of ranges and seldom changed again, while nodes miss some.
+    static func missedRanges(_ options: inout SimulationOptions) {
+        eagerRanges(&options)
+        options.startsAlone = false
+        options.nodes = 3
+        options.keys = 256
+        options.clients = 6
+        options.thinkTime = 20_000
+        options.readShare = 0
+        options.loss = 0.1
+        options.delay = 500
+        options.faultInterval = 300_000
+        options.faultTime = 100_000
+        options.duration = 2_000_000
     }
 
     /// Nodes come and go all the time, while messages are lost and links are cut, so that few hold what was chosen.

@@ -42,6 +42,19 @@ struct WorldTests {
         #expect(isFound)
     }
 
+    @Test("I19: nodes pass over what they remember of ranges, and miss nothing by it")
+    func passingOver() {
+        var passedOver = 0
+        for seed: UInt64 in 0..<20 {
+            var options = SimulationOptions(seed: seed)
+            PlantedBugTests.missedRanges(&options)
+            let report = Simulator.run(options)
+            #expect(report.passed, "\(report)")
+            passedOver += report.passedOver
+        }
+        #expect(passedOver > 100)
+    }
+
     @Test("A healthy cluster turns nobody away")
     func calm() {
         var options = SimulationOptions(calmSeed: 1)

@@ -185,13 +185,16 @@ extension Replica {
         pullNextPages()
     }
 
+    /// Whether this node knows without a look at its disk that it has a change for good (I19).
+    package mutating func passesOver(_ entry: FeedEntry) -> Bool { settledRanges.contains(entry.key, entry.ballot) }
+
     /// Takes from a neighbour's feed what this node lacks, where the versions are there; the rest is known to be chosen now.
     ///
     /// - Returns: How many of the changes it lacked.
     private mutating func compare(_ entries: [FeedEntry]) -> Int {
         // One look at the disk for all that this node does not remember to hold.
         var doubtful: [FeedEntry] = []
-        for entry in entries where !settledRanges.contains(entry.key, entry.ballot) {
+        for entry in entries where !passesOver(entry) {
             if let held = rememberedBallot(entry.key), held >= entry.ballot {
                 markChosen(entry.key, entry.ballot)
             } else {

@@ -18,6 +18,8 @@ public struct SimulationReport: Sendable {
     public let faults: FaultCounts
     /// How often a node said that another one runs twice.
     public let clonesNoticed: Int
+    /// Entries of feeds that their readers knew to have, by what they remember of ranges.
+    public let passedOver: Int
     /// The last epoch that was chosen.
     public let largestEpoch: UInt32
     /// Over all events; the same in each run of a seed.

@@ -90,6 +90,8 @@ public enum PlantedBug: String, Hashable, Sendable, CaseIterable {
     case unknownTakenForRefused
     /// What neighbours say of their clocks is not looked at, so that a node trusts its own.
     case clocksUnheard
+    /// A node that holds one register under a range's ballot passes over all others that a feed names with it.
+    case wholeRangePassedOver
 
     // MARK: Membership
 
@@ -131,9 +133,7 @@ public enum PlantedBug: String, Hashable, Sendable, CaseIterable {
             .learnedWhileWaiting,
             .rangeExceptionsForgotten, .syncErrorIgnored, .unreadableTakenForEmpty, .lostWriteNotMended,
             .witnessNotSynced, .rangePromiseForgotten, .unknownTakenForRefused, .clocksUnheard, .mergeOneRegister,
-            .mergeBeforeSeal,
-            .mergeFromOne,
-            .oldAgreementTrusted:
+            .mergeBeforeSeal, .mergeFromOne, .oldAgreementTrusted, .wholeRangePassedOver:
             false
         }
     }

@@ -5,7 +5,7 @@ import Replication
 extension World {
     mutating func violate(_ violation: Violation?) {
         guard let violation, violations.isEmpty else { return }
-        let inside: Set<String> = ["I1", "I2", "I3", "I4", "I5", "I6", "I7", "I8", "I9", "I15", "I17"]
+        let inside: Set<String> = ["I1", "I2", "I3", "I4", "I5", "I6", "I7", "I8", "I9", "I15", "I17", "I19"]
         guard !options.checksHistoriesOnly || !inside.contains(violation.invariant) else { return }
         violations.append(violation)
     }

@@ -160,6 +160,8 @@ extension World {
             if case .tick = input { isTick = true }
             if hidesWitnesses(from: node) { input = World.hideWitnesses(input) }
             if options.plantedBug == .clocksUnheard { input = World.hideClock(input) }
+            if options.plantedBug == .wholeRangePassedOver { input = hideKnownBallots(input, from: node) }
+            if case .received(.feed(_, _, let entries, _, _), _) = input { checkPassing(over: entries, by: node) }
             if nodes[node].rogue?.step(input, now: moment) ?? false { continue }
             if meddles, meddle(with: input, node) { continue }
             nodes[node].replica?.core.step(input, now: moment)

@@ -24,6 +24,7 @@ struct World {
     var firstWrongClock = 0
     /// How often a node said that another one runs twice.
     var clonesNoticed = 0
+    var passedOver = 0
     /// What operators asked for.
     var proposed: [Membership] = []
 
@@ -195,6 +196,7 @@ struct World {
             healingTime: isAtRest ? now - options.duration : nil,
             faults: faults,
             clonesNoticed: clonesNoticed,
+            passedOver: passedOver,
             largestEpoch: membership.epoch,
             traceHash: trace.hash,
             traceTail: violations.isEmpty ? [] : trace.tail(key, lines: 80)
