@@ -13,10 +13,6 @@ import Synchronization
 package final class RegisterAudit: ClusterAudit {
     /// Between two passes in the background.
     private static let pause = Duration.seconds(60)
-    /// Between two stretches of such a pass.
-    private static let pace = Duration.milliseconds(30)
-    /// Registers in such a stretch: few, for a search may wait for the processor meanwhile.
-    private static let shortStretch = 256
     /// After this, what is under way has come to rest: longer than it takes to settle a register that was left open.
     private static let rest = Duration.seconds(4)
     /// Findings of a pass, at most; a node that lacks more is better replaced.
@@ -111,13 +107,13 @@ package final class RegisterAudit: ClusterAudit {
         var report = AuditReport()
         var suspicions: [Suspicion] = []
         var after: RegisterKey?
-        let stretch = isAsked ? ReplicaDriver.stretch : Self.shortStretch
         while isPresent(pass) {
+            let stretch = isAsked ? ReplicaDriver.stretch : AuditPace.stretch(roundTrip: roundTrip(to: neighbours))
             let own = await driver.summaries(after: after, through: nil, limit: stretch)
             let through = own.count < stretch ? nil : own.last?.key
+            let answers = await differences(with: neighbours, after: after, through: through, own)
             for neighbour in neighbours {
-                let found = await driver.differences(with: neighbour, after: after, through: through, own)
-                guard let found else {
+                guard let found = answers[neighbour] else {
                     neighbours.removeAll { $0 == neighbour }
                     continue
                 }
@@ -131,7 +127,7 @@ package final class RegisterAudit: ClusterAudit {
             publish(report, pass, isAsked)
             after = through
             if through == nil { break }
-            if !isAsked { try? await Task.sleep(for: Self.pace) }
+            if !isAsked { try? await Task.sleep(for: AuditPace.pause) }
         }
         report.compared = neighbours
         report.missing = members.filter { !neighbours.contains($0) }
@@ -143,6 +139,29 @@ package final class RegisterAudit: ClusterAudit {
         await mend(&report.findings)
         report.isRunning = false
         publish(report, pass, isAsked)
+    }
+
+    /// To the farthest of them.
+    private func roundTrip(to neighbours: [NodeID]) -> Duration {
+        let peers = driver.status.peers
+        return .microseconds(neighbours.compactMap { peers[$0]?.roundTripMicroseconds }.max() ?? 0)
+    }
+
+    /// Asks all at once. Those that don't answer are left out.
+    private func differences(
+        with neighbours: [NodeID],
+        after: RegisterKey?,
+        through: RegisterKey?,
+        _ own: [RegisterSummary]
+    ) async -> [NodeID: [RegisterDifference]] {
+        await withTaskGroup(of: (NodeID, [RegisterDifference]?).self) { [driver] group in
+            for node in neighbours {
+                group.addTask { (node, await driver.differences(with: node, after: after, through: through, own)) }
+            }
+            var answers: [NodeID: [RegisterDifference]] = [:]
+            for await (node, found) in group { answers[node] = found }
+            return answers
+        }
     }
 
     private func publish(_ report: AuditReport, _ pass: Int, _ isAsked: Bool) {
