@@ -39,9 +39,12 @@ def import_blocks(binary, file, urls, key):
             "blockSeconds": time.monotonic() - began}
 
 
-def wait_until_level(cluster):
-    """Waits until every node has looked at all changes of the others."""
-    while any(lag(url, cluster.key) != 0 for url in cluster.api):
+def wait_until_level(urls, key, seconds=600):
+    """Waits until these nodes have looked at all changes of the others."""
+    end = time.monotonic() + seconds
+    while any(lag(url, key) != 0 for url in urls):
+        if time.monotonic() > end:
+            sys.exit(f"WRONG: after {seconds} s the nodes are behind by {[lag(url, key) for url in urls]}")
         time.sleep(0.05)
 
 
@@ -50,7 +53,7 @@ def miss_changes(cluster, changes):
 
     The time ends when it has them all; the work when the others have read its feed too.
     """
-    wait_until_level(cluster)
+    wait_until_level(cluster.api, cluster.key)
     known = cluster.count(cluster.api[0])
     away = cluster.processes.pop()
     away.send_signal(signal.SIGTERM)
@@ -66,10 +69,9 @@ def miss_changes(cluster, changes):
     cluster.spawn_node(len(cluster.api))
     harness.wait_for(cluster.api[-1] + "/readyz", 60)
     ready = time.monotonic()
-    while lag(cluster.api[-1], cluster.key) != 0:
-        time.sleep(0.05)
+    wait_until_level(cluster.api[-1:], cluster.key)
     done = time.monotonic()
-    wait_until_level(cluster)
+    wait_until_level(cluster.api, cluster.key)
     work = sum(cluster.processor_seconds()) - before
     found = cluster.check(known + accepted)
     if len(set(found)) > 1 or found[0] < max(expected, known + accepted):
