@@ -3,15 +3,20 @@ import Replication
 
 /// Digests: nodes find out that they differ, and what a majority knows better is mended, as production's audit does it.
 extension World {
-    /// A node compares all its registers with those of the others. What it lacks it reads from a majority, as a client
+    /// Between two comparisons of a node, in microseconds.
+    private static let auditPause: UInt64 = 5_000_000
+
+    /// A node compares all its registers with those of its partners. What it lacks it reads from a majority, as a client
     /// would.
     mutating func compare(_ node: Int) {
         guard options.plantedBug != .lostWriteNotMended else { return }
-        if isHealing { plan(.compare(node: node), after: 5_000_000) }
+        if isHealing { plan(.compare(node: node), after: World.auditPause) }
         guard nodes[node].isUp, !nodes[node].isAmnesiac else { return }
         let own = nodes[node].disk.visible.summaries(keys)
         var lacking: Set<RegisterKey> = []
-        for other in nodes.indices where other != node && nodes[other].isUp {
+        let neighbours = nodes.indices.filter { $0 != node && nodes[$0].isUp }.map { nodes[$0].id }
+        for partner in AuditPartners.of(nodes[node].id, among: neighbours, pass: Int(now / World.auditPause)) {
+            let other = index(of: partner)
             let found = RegisterDifference.between(own, nodes[other].disk.visible.summaries(keys))
             for difference in found where difference.kind != .behindThere {
                 if difference.kind == .conflict {

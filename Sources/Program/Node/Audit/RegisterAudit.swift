@@ -104,6 +104,7 @@ package final class RegisterAudit: ClusterAudit {
         let status = driver.status
         let members = status.latest.members.map(\.node).filter { $0 != status.node }
         var neighbours = members.filter { status.reachablePeers.contains($0) }
+        if !isAsked { neighbours = AuditPartners.of(status.node, among: neighbours, pass: pass) }
         var report = AuditReport()
         var suspicions: [Suspicion] = []
         var after: RegisterKey?
