@@ -26,12 +26,11 @@ extension Store {
             while rows.isValid, found.count < limit {
                 guard let key = RegisterKey(checking: rows.key) else { throw MalformedRow(what: "register key") }
                 let row = try RegisterRow(rows.value)
-                let version = row.version
                 found.append(
                     RegisterSummary(
                         key: key,
                         ballot: row.ballot,
-                        hash: hash(version.number, version.base, version.content)
+                        hash: hash(row.number, row.base, [UInt8](row.content))
                     )
                 )
                 rows.next()
