@@ -41,45 +41,47 @@ struct RangeRights {
     private let quorum: Quorum
     private let threshold: Int
     private let limit: Int
-    private var entries: [RegisterRange: Entry] = [:]
+    /// By the ranges' prefixes.
+    private var entries: RegisterTable<Entry>
     /// In the order of their first wish.
     private var order = FIFO<RegisterRange>()
 
-    init(quorum: Quorum, threshold: Int, limit: Int) {
-        self.quorum = quorum
-        self.threshold = threshold
-        self.limit = limit
+    init(_ configuration: ReplicaConfiguration) {
+        quorum = configuration.quorum
+        threshold = configuration.limits.rangeThreshold
+        limit = configuration.limits.ranges
+        entries = RegisterTable(seed: configuration.seed)
     }
 
     /// Which way a register's first attempt goes. `use` is said once for each register and ballot (R4).
     ///
     /// Only a change that makes a first version, `isFirst`, may rest on a right that may have passed to somebody else.
     mutating func way(of key: RegisterKey, at place: RegisterPlace, now: Moment, isFirst: () -> Bool) -> Way {
-        let found = entries.index(forKey: place.range)
-        let right = found.map { entries.values[$0].right }
+        let prefix = place.range.prefix
+        let right = entries.with(prefix) { $0.right }
         if case .asking? = right {} else if !isFirst() { return .alone }
         if right == nil { add(place.range) }
         switch right ?? .none(until: nil) {
         case .held(let ballot):
-            let isNew = found.map { entries.values[$0].touched.insert(place.index) } ?? false
+            let isNew = entries.with(prefix) { $0.touched.insert(place.index) } ?? false
             return isNew ? .use(ballot) : .alone
         case .asking:
-            entries[place.range]?.waiting.append(key)
+            entries.with(prefix) { $0.waiting.append(key) }
             return .wait
         case .none(let until):
-            entries[place.range]?.wishes += 1
-            let isWorthIt = entries[place.range].map { $0.wishes >= threshold } ?? false
+            entries[prefix]?.wishes += 1
+            let isWorthIt = entries[prefix].map { $0.wishes >= threshold } ?? false
             return isWorthIt && until.map({ $0 <= now }) ?? true ? .ask : .alone
         }
     }
 
     /// The range is being asked for under this ballot; the first to wait is `key`.
     mutating func asked(_ range: RegisterRange, _ ballot: Ballot, first key: RegisterKey) {
-        guard let wishes = entries[range]?.wishes else { return }
-        entries[range] = Entry(right: .asking(ballot), wishes: wishes, waiting: [key])
+        guard let wishes = entries[range.prefix]?.wishes else { return }
+        entries[range.prefix] = Entry(right: .asking(ballot), wishes: wishes, waiting: [key])
     }
 
-    func isAsking(_ range: RegisterRange, _ ballot: Ballot) -> Bool { entries[range]?.right == .asking(ballot) }
+    func isAsking(_ range: RegisterRange, _ ballot: Ballot) -> Bool { entries[range.prefix]?.right == .asking(ballot) }
 
     /// A voter promised the range.
     ///
@@ -90,10 +92,10 @@ struct RangeRights {
         touched: RangeMap,
         by node: NodeID
     ) -> [RegisterKey] {
-        guard isAsking(range, ballot), quorum.isVoter(node), var entry = entries[range] else { return [] }
+        guard isAsking(range, ballot), quorum.isVoter(node), var entry = entries[range.prefix] else { return [] }
         entry.promises.insert(node)
         entry.touched.formUnion(touched)
-        defer { entries[range] = entry }
+        defer { entries[range.prefix] = entry }
         guard quorum.isReached(by: entry.promises) else { return [] }
         entry.right = .held(ballot)
         defer { entry.waiting = [] }
@@ -104,17 +106,23 @@ struct RangeRights {
     ///
     /// - Returns: Who waited for it; they go their own way.
     mutating func lost(_ range: RegisterRange, _ ballot: Ballot, until: Moment) -> [RegisterKey] {
-        guard let entry = entries[range], [.asking(ballot), .held(ballot)].contains(entry.right) else { return [] }
-        entries[range] = Entry(right: .none(until: until))
+        guard let entry = entries[range.prefix], [.asking(ballot), .held(ballot)].contains(entry.right) else {
+            return []
+        }
+        entries[range.prefix] = Entry(right: .none(until: until))
         return entry.waiting
     }
 
     private mutating func add(_ range: RegisterRange) {
-        entries[range] = Entry()
+        entries[range.prefix] = Entry()
         order.append(range)
         // To forget a right is always safe. One that somebody waits for stays, at the end of the queue.
         while order.count > limit, let oldest = order.popFirst() {
-            if case .asking? = entries[oldest]?.right { order.append(oldest) } else { entries[oldest] = nil }
+            if case .asking? = entries[oldest.prefix]?.right {
+                order.append(oldest)
+            } else {
+                entries[oldest.prefix] = nil
+            }
             if order.count == limit + 1 { break }
         }
     }

@@ -187,11 +187,7 @@ extension Replica {
         rangePromises.removeAll()
         rangeOrder = FIFO()
         promiseOrder = FIFO()
-        rights = RangeRights(
-            quorum: configuration.quorum,
-            threshold: configuration.limits.rangeThreshold,
-            limit: configuration.limits.ranges
-        )
+        rights = RangeRights(configuration)
         for key in live.elements.map(\.key).sorted() {
             live[key]?.acceptor.raise(to: floor)
             rest(key)

@@ -147,11 +147,7 @@ public struct Replica: ~Copyable {
         rounds = RoundBound(durable: recovered.roundBound)
         durableRoundBound = recovered.roundBound
         floor = .floor(epoch: configuration.epoch, round: recovered.roundBound)
-        rights = RangeRights(
-            quorum: configuration.quorum,
-            threshold: configuration.limits.rangeThreshold,
-            limit: configuration.limits.ranges
-        )
+        rights = RangeRights(configuration)
         var random = SplitMix64(seed: configuration.seed)
         run = random.next()
         self.random = random

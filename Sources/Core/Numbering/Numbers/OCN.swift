@@ -25,12 +25,12 @@ public struct OCN: Hashable, Sendable {
 
     /// Reads an OCN as people and their programs write it (`FieldText.code`).
     public init?(written text: some StringProtocol) {
-        // Most stand there as they should.
-        if let ocn = OCN(text) {
-            self = ocn
-            return
+        // As a `String`: the bytes of a text of unknown type are read through the runtime, one by one, in every row of a list.
+        let text = String(text)
+        guard let ocn = OCN(text) ?? OCN(FieldText.code(text)) else {
+            return nil
         }
-        self.init(FieldText.code(String(text)))
+        self = ocn
     }
 
     /// Reads the packed form; `nil` unless every byte is a permitted character.
