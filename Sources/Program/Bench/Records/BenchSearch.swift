@@ -35,7 +35,7 @@ struct BenchSearch: AsyncParsableCommand {
     @Option(help: ArgumentHelp("Where to put the store. [default: a directory for temporary files]", valueName: "dir"))
     var directory: String?
 
-    @Flag(help: "Keep the directory, and use what an earlier run kept there.")
+    @Flag(help: "Keep the directory.")
     var keep = false
 
     @Option(help: "How the report is printed: table, json or csv.")
