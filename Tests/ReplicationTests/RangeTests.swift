@@ -15,7 +15,6 @@ struct RangeTests {
         #expect(place.range == RangeTests.range && place.index == 1234)
         let block = try #require(RegisterKey("b1212736-5").place)
         #expect(block.range == RegisterRange(checking: RegisterKey("b1212")) && block.index == 7365)
-        #expect(RegisterKey("b1212736").place == nil)
         for key in ["n12125550000", "n12125559999", "n4930123456781234", "b1212736-5", "b1212000-0"].map({
             RegisterKey($0)
         }) {
@@ -29,16 +28,45 @@ struct RangeTests {
         #expect(RegisterRange(checking: RegisterKey("n12")) == nil)
     }
 
+    @Test("Each place of an area code's range is one block or whole code, and ranks follow their keys")
+    func wholeCodes() throws {
+        let range = try #require(RegisterKey("b1212736").place?.range)
+        #expect(range == RegisterRange(checking: RegisterKey("b1212")))
+        #expect(range.places.count == 11_000 && range.key(at: 10_036) == RegisterKey("b1212036"))
+        let keys = range.places.map(range.key)
+        #expect(keys.map { $0.place?.index } == Array(range.places) && keys.allSatisfy { $0.place?.range == range })
+        let ranks = keys.sorted().compactMap { $0.place?.rank }
+        #expect(ranks == ranks.sorted())
+        for other in ["b121273", "b12127366", "b121273x", "b1212-36", "o1212736"] {
+            #expect(RegisterKey(other).place == nil, "\(other)")
+        }
+        #expect(RangeTests.range?.places.count == 10_000)
+    }
+
+    @Test("A promise of an area code's blocks binds its whole codes, and names those that were touched")
+    func promiseOfWholeCodes() throws {
+        var test = TestReplica(voters: 3)
+        let (taken, free) = (RegisterKey("b1212736"), RegisterKey("b1212737"))
+        let range = try #require(taken.place?.range)
+        let low = TestReplica.accepted(by: NodeID(2), round: 5)
+        let high = Ballot(epoch: 1, round: 9, node: NodeID(3))
+        test.receive(.accept(taken, low), from: NodeID(2))
+        test.receive(.prepareRange(range, high), from: NodeID(3))
+        #expect(test.sends.last?.message == .promiseRange(range, high, touched: RangeMap(places: [10_736])))
+        test.receive(.accept(free, low), from: NodeID(2))
+        #expect(test.sends.last?.message == .refused(free, low.ballot, seen: high))
+    }
+
     @Test("A map holds what was put into it, and unites with others")
     func maps() {
         var map = RangeMap()
         map.insert(0)
-        map.insert(9_999)
+        map.insert(10_999)
         var other = RangeMap()
         other.insert(64)
         other.formUnion(map)
         #expect(
-            [0, 64, 9_999].allSatisfy(other.contains) && !other.contains(1) && map.words.count == RangeMap.wordLimit
+            [0, 64, 10_999].allSatisfy(other.contains) && !other.contains(1) && map.words.count == RangeMap.wordLimit
         )
     }
 

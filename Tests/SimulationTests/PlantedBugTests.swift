@@ -84,6 +84,7 @@ struct PlantedBugTests {
         Plant(.roundUncovered, seeds: 60, .clients, soonest: 8, prepare: lateReplies),
         Plant(.rangeExceptionsForgotten, seeds: 30, soonest: 1, prepare: eagerRanges),
         Plant(.rangeExceptionsForgotten, seeds: 30, .clients, soonest: 3, prepare: eagerRanges),
+        Plant(.rangeExceptionsForgotten, seeds: 30, prepare: oneWholeCode),
         Plant(.wholeRangePassedOver, seeds: 20, rule: "I15", prepare: missedRanges),
         Plant(.writeNotSynced, seeds: 5),
         Plant(.writeNotSynced, seeds: 40, .clients, prepare: powerCuts),
@@ -170,6 +171,13 @@ struct PlantedBugTests {
 
     static func eagerRanges(_ options: inout SimulationOptions) {
         options.limits.rangeThreshold = 1
+    }
+
+    /// The only register is a whole code, so that whatever is found is about it.
+    static func oneWholeCode(_ options: inout SimulationOptions) {
+        eagerRanges(&options)
+        options.keysAreBlocks = true
+        options.keys = 1
     }
 
     /// Many numbers that are taken under promises of ranges and seldom changed again, while nodes miss some.

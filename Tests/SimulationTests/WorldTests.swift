@@ -55,6 +55,18 @@ struct WorldTests {
         #expect(passedOver > 100)
     }
 
+    @Test(
+        "Whole codes keep every invariant in the range of their area code's blocks",
+        arguments: 0..<20 as Range<UInt64>
+    )
+    func wholeCodes(seed: UInt64) {
+        var options = SimulationOptions(seed: seed)
+        if seed % 2 == 0 { PlantedBugTests.missedRanges(&options) } else { PlantedBugTests.eagerRanges(&options) }
+        options.keysAreBlocks = true
+        let report = Simulator.run(options)
+        #expect(report.passed, "\(report)")
+    }
+
     @Test("A healthy cluster turns nobody away")
     func calm() {
         var options = SimulationOptions(calmSeed: 1)

@@ -1,5 +1,6 @@
 import Paxos
 import Replication
+import SwiftProtobuf
 import Testing
 import Wire
 
@@ -104,6 +105,31 @@ struct PeerBatchTests {
         let bytes = PeerBatchCodec.encode(Self.order(1_400) { _ in content })
         #expect(bytes.count < 100_000)
         #expect(throws: WireError.invalid("accept_run.contents")) { try PeerBatchCodec.decode(bytes) }
+    }
+
+    // MARK: - Whole codes, beside nodes of the first release
+
+    @Test("A promise covers only the whole codes that it names", arguments: [[], [0, 9_999], [7, 10_000, 10_999]])
+    func coveredCodes(places: [Int]) throws {
+        let range = try #require(RegisterRange(checking: RegisterKey("b1212")))
+        let promise = [PeerMessage.promiseRange(range, Self.ballot, touched: RangeMap(places: places))]
+        let bytes = PeerBatchCodec.encode(promise)
+        #expect(try PeerBatchCodec.decode(bytes) == promise)
+        #expect(try rewrittenByTwin(WireBatch.self, bytes) == bytes)
+
+        var released = try WireBatch(serializedBytes: bytes)
+        let blocks = places.filter { $0 < RegisterRange.size }
+        #expect(released.messages[0].promiseRange.touched == RangeMap(places: blocks).words)
+        released.messages[0].promiseRange.coveredCodes = []
+        let allCodes = RangeMap(places: blocks + RegisterRange.wholeCodes)
+        let read = try PeerBatchCodec.decode(try released.serializedBytes() as [UInt8])
+        #expect(read == [.promiseRange(range, Self.ballot, touched: allCodes)])
+    }
+
+    @Test("Whole codes travel one by one")
+    func codesMakeNoRun() throws {
+        let marks = ["b1212736", "b1212737"].map { PeerMessage.chosen(RegisterKey($0), Self.ballot) }
+        #expect(PeerBatchCodec.encode(marks) == marks.flatMap { PeerBatchCodec.encode([$0]) })
     }
 
     // MARK: - The layout

@@ -1,7 +1,8 @@
 /// Some of the registers of a range.
 public struct RangeMap: Hashable, Sendable {
-    /// As many as the range has registers need.
-    public static let wordLimit = (RegisterRange.size + 63) / 64
+    private static let places = 0..<RegisterRange.wholeCodes.upperBound
+    /// As many as the registers of the largest range need.
+    public static let wordLimit = (places.count + 63) / 64
 
     /// One bit for each register, the lowest first; words of zeros at the end are left out.
     public private(set) var words: [UInt64] = []
@@ -10,8 +11,13 @@ public struct RangeMap: Hashable, Sendable {
 
     /// - Parameter words: At most `wordLimit`.
     public init(words: [UInt64]) {
-        precondition(words.count <= RangeMap.wordLimit, "a range has 10,000 registers")
+        precondition(words.count <= RangeMap.wordLimit, "a range has no such registers")
         self.words = words
+    }
+
+    /// The registers at these places.
+    public init(places: [Int]) {
+        for place in places { insert(place) }
     }
 
     /// Those of `keys` that lie in a range.
@@ -29,7 +35,7 @@ public struct RangeMap: Hashable, Sendable {
     /// - Returns: Whether it was not there yet.
     @discardableResult
     public mutating func insert(_ index: Int) -> Bool {
-        precondition((0..<RegisterRange.size).contains(index), "a range has 10,000 registers")
+        precondition(Self.places.contains(index), "a range has no such register")
         let (word, bit) = (index / 64, UInt64(1) << UInt64(index % 64))
         if word >= words.count { words.append(contentsOf: repeatElement(0, count: word + 1 - words.count)) }
         guard words[word] & bit == 0 else { return false }

@@ -1,9 +1,12 @@
 /// The 10,000 registers whose keys differ in their last four digits only: the numbers of one office code, or the
-/// thousands-blocks of one area code.
+/// thousands-blocks of one area code. Behind those come the area code's 1,000 whole codes.
 ///
 /// One promise can stand for all of them (`docs/PROTOCOL.md`, prefix promises).
 public struct RegisterRange: Hashable, Sendable, CustomStringConvertible {
+    /// How many registers have four digits as their place.
     public static let size = 10_000
+    /// The places of whole codes, in the order of their three digits.
+    public static let wholeCodes = size..<size + 1_000
 
     /// What their keys begin with.
     public let prefix: RegisterKey
@@ -20,10 +23,19 @@ public struct RegisterRange: Hashable, Sendable, CustomStringConvertible {
 
     public var description: String { "\(prefix)****" }
 
-    /// The register with these last four digits, 0 to 9,999.
+    /// Whether it is an area code's.
+    public var hasWholeCodes: Bool { kind == .block && prefix.count == RangedKind.wholeCodeLength - 3 }
+
+    /// The places of all its registers.
+    public var places: Range<Int> { 0..<(hasWholeCodes ? Self.wholeCodes.upperBound : Self.size) }
+
+    /// The register at one of its places.
     public func key(at index: Int) -> RegisterKey {
-        precondition((0..<RegisterRange.size).contains(index), "a range has 10,000 registers")
-        let three = UInt64(index / 1_000) << 16 | UInt64(index / 100 % 10) << 8 | UInt64(index / 10 % 10) | 0x30_3030
+        precondition(places.contains(index), "a range has no such register")
+        let isWholeCode = Self.wholeCodes.contains(index)
+        let code = isWholeCode ? index - Self.size : index / 10
+        let three = UInt64(code / 100) << 16 | UInt64(code / 10 % 10) << 8 | UInt64(code % 10) | 0x30_3030
+        guard !isWholeCode else { return prefix.appending(three, length: 3) }
         let tail = (kind == .block ? three << 8 | RangedKind.hyphen : three) << 8 | UInt64(0x30 + index % 10)
         return prefix.appending(tail, length: kind.suffix)
     }
@@ -34,18 +46,24 @@ public struct RegisterRange: Hashable, Sendable, CustomStringConvertible {
 /// Where in a range a register stands.
 public struct RegisterPlace: Hashable, Sendable {
     public let range: RegisterRange
-    /// Its last four digits.
+    /// Its last four digits, or one of `RegisterRange.wholeCodes`.
     public let index: Int
+
+    public var isWholeCode: Bool { index >= RegisterRange.size }
+
+    /// Where it stands in the order of the keys, in which a whole code comes just before its thousands-blocks.
+    public var rank: Int { isWholeCode ? (index - RegisterRange.size) * 10 : index }
 }
 
 /// The kinds of registers that lie in ranges, because they come by the thousand.
 private enum RangedKind: UInt8 {
     /// Telephone numbers: `n1212555` and four digits.
     case number = 0x6e
-    /// Thousands-blocks: `b1212`, three digits, a hyphen and a digit.
+    /// Thousands-blocks: `b1212`, three digits, a hyphen and a digit. Whole codes end before the hyphen.
     case block = 0x62
 
     static let hyphen: UInt64 = 0x2d
+    static let wholeCodeLength = 8
 
     /// How many bytes of a key tell its place.
     var suffix: Int { self == .number ? 4 : 5 }
@@ -61,10 +79,17 @@ extension RegisterKey {
         else { return nil }
         var digits = UInt32(truncatingIfNeeded: tail)
         if kind == .block {
-            guard tail >> 8 & 0xff == RangedKind.hyphen else { return nil }
+            guard tail >> 8 & 0xff == RangedKind.hyphen else { return placeOfWholeCode }
             digits = UInt32(truncatingIfNeeded: tail >> 16) << 8 | digits & 0xff
         }
         return RegisterKey.decimal(digits).map { RegisterPlace(range: RegisterRange(prefix: prefix), index: $0) }
+    }
+
+    private var placeOfWholeCode: RegisterPlace? {
+        guard count == RangedKind.wholeCodeLength, let (prefix, tail) = split(last: 3),
+            let code = RegisterKey.decimal(0x3000_0000 | UInt32(tail))
+        else { return nil }
+        return RegisterPlace(range: RegisterRange(prefix: prefix), index: RegisterRange.size + code)
     }
 
     /// Whether it is a telephone number's.

@@ -85,8 +85,8 @@ package struct RegisterTable<Value> {
 
     /// The elements of a range, each with its place there. Looks at no more of the table than the range has registers.
     package func forEach(in range: RegisterRange, _ body: (_ place: Int, _ value: Value) -> Void) {
-        if count > RegisterRange.size {
-            for place in 0..<RegisterRange.size {
+        if count > range.places.count {
+            for place in range.places {
                 if let value = self[range.key(at: place)] { body(place, value) }
             }
         } else {

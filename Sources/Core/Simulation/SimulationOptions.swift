@@ -11,6 +11,8 @@ public struct SimulationOptions: Hashable, Sendable {
     // The cluster
     public var nodes = 3
     public var keys = 4
+    /// The registers are an area code's thousands-blocks and whole codes, which share a range.
+    public var keysAreBlocks = false
     public var timing = ReplicaTiming()
     public var limits = ReplicaLimits()
     /// Between two ticks of a node, in microseconds.

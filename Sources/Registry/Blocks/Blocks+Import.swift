@@ -48,7 +48,9 @@ extension Blocks {
         // Nothing of the list is written yet, so all of it can be sent again.
         if let reason = await prepare(for: rows, addsOCNs: addsOCNs, context: context) { return .unavailable(reason) }
         var report = ImportReport()
-        let rows = distinct(rows, &report)
+        let all = distinct(rows, &report)
+        // Thousands-blocks that follow each other travel as one message, and a whole code between them would cut it.
+        let rows = all.filter { $0.prefix.thousandsDigit != nil } + all.filter { $0.prefix.thousandsDigit == nil }
         let answers = await records.runInBulk(grants(of: rows, context: context))
         for (row, answer) in zip(rows, answers) {
             report.note(answer, line: row.line, requestID: request.id)

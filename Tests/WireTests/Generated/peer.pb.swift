@@ -496,6 +496,9 @@ nonisolated struct WirePromiseRange: Sendable {
   /// end left out.
   var touched: [UInt64] = []
 
+  /// Of an area code's blocks: the whole codes that the promise covers as well, one bit for each of the 1,000.
+  var coveredCodes: [UInt64] = []
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
@@ -1989,7 +1992,7 @@ nonisolated extension WirePrepareRange: SwiftProtobuf.Message, SwiftProtobuf._Me
 
 nonisolated extension WirePromiseRange: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".PromiseRange"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}prefix\0\u{1}ballot\0\u{1}touched\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}prefix\0\u{1}ballot\0\u{1}touched\0\u{4}\u{2}covered_codes\0")
 
   mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2000,6 +2003,7 @@ nonisolated extension WirePromiseRange: SwiftProtobuf.Message, SwiftProtobuf._Me
       case 1: try { try decoder.decodeSingularStringField(value: &self.prefix) }()
       case 2: try { try decoder.decodeSingularMessageField(value: &self._ballot) }()
       case 3: try { try decoder.decodeRepeatedFixed64Field(value: &self.touched) }()
+      case 5: try { try decoder.decodeRepeatedFixed64Field(value: &self.coveredCodes) }()
       default: break
       }
     }
@@ -2019,6 +2023,9 @@ nonisolated extension WirePromiseRange: SwiftProtobuf.Message, SwiftProtobuf._Me
     if !self.touched.isEmpty {
       try visitor.visitPackedFixed64Field(value: self.touched, fieldNumber: 3)
     }
+    if !self.coveredCodes.isEmpty {
+      try visitor.visitPackedFixed64Field(value: self.coveredCodes, fieldNumber: 5)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2026,6 +2033,7 @@ nonisolated extension WirePromiseRange: SwiftProtobuf.Message, SwiftProtobuf._Me
     if lhs.prefix != rhs.prefix {return false}
     if lhs._ballot != rhs._ballot {return false}
     if lhs.touched != rhs.touched {return false}
+    if lhs.coveredCodes != rhs.coveredCodes {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -45,7 +45,7 @@ extension Store {
 
     private static func areNeighbours(_ first: RegisterPlace?, _ second: RegisterPlace?) -> Bool {
         guard let first, let second else { return false }
-        return first.range == second.range && second.index - first.index <= widestGap
+        return first.range == second.range && second.rank - first.rank <= widestGap
     }
 
     /// `indices`: of keys in ascending order.

@@ -7,6 +7,7 @@ extension ProtobufReader {
         var range: RegisterRange?
         var ballot: Ballot?
         var touched: [UInt64] = []
+        var coveredCodes: [UInt64] = []
         var seen: Ballot?
         while let tag = try tag() {
             switch tag {
@@ -14,6 +15,7 @@ extension ProtobufReader {
             case .bytes(2): ballot = try self.ballot("ballot")
             case .bytes(3): try readFixed64s(into: &touched, "touched", limit: RangeMap.wordLimit)
             case .bytes(4): seen = try self.ballot("seen", mayBeFloor: true)
+            case .bytes(5): try readFixed64s(into: &coveredCodes, "covered_codes", limit: RangeMap.wordLimit)
             default: try skip(tag)
             }
         }
@@ -21,7 +23,15 @@ extension ProtobufReader {
         guard let ballot else { throw .missing("ballot") }
         switch kind {
         case .prepareRange: return .prepareRange(range, ballot)
-        case .promiseRange: return .promiseRange(range, ballot, touched: RangeMap(words: touched))
+        case .promiseRange:
+            var exceptions = RangeMap(words: touched)
+            let covered = RangeMap(words: coveredCodes)
+            // R2: the first release promises no whole codes, and says nothing of them.
+            for place in range.places.dropFirst(RegisterRange.size) where !covered.contains(place - RegisterRange.size)
+            {
+                exceptions.insert(place)
+            }
+            return .promiseRange(range, ballot, touched: exceptions)
         default:
             guard let seen else { throw .missing("seen") }
             return .refusedRange(range, ballot, seen: seen)

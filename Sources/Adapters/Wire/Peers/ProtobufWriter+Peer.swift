@@ -104,7 +104,10 @@ extension ProtobufWriter {
 
     private mutating func write(_ range: RegisterRange, _ ballot: Ballot, _ touched: RangeMap) {
         write(range, ballot)
-        fixed64s(3, touched.words)
+        guard range.hasWholeCodes else { return fixed64s(3, touched.words) }
+        fixed64s(3, RangeMap(places: (0..<RegisterRange.size).filter(touched.contains)).words)
+        let covered = RegisterRange.wholeCodes.filter { !touched.contains($0) }
+        fixed64s(5, RangeMap(places: covered.map { $0 - RegisterRange.size }).words)
     }
 
     // MARK: - About a node

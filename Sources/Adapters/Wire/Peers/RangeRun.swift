@@ -29,7 +29,8 @@ struct RangeRun {
         case .chosen(let key, let ballot): found = (.chosen, key, ballot)
         default: return nil
         }
-        guard let place = found.1.place else { return nil }
+        // The first release refuses their places.
+        guard let place = found.1.place, !place.isWholeCode else { return nil }
         return (RangeRun(kind: found.0, range: place.range, ballot: found.2), place.index)
     }
 

@@ -10,11 +10,16 @@ struct KeyTable {
     private static let firstEpoch: UInt32 = 2
     private static let epochs = 200
 
-    /// - Parameter count: At most 9,000.
-    init(count: Int) {
-        precondition(count <= 9 * KeyTable.first, "the last four digits number the registers")
+    /// - Parameters:
+    ///   - count: At most 9,000.
+    ///   - areBlocks: Thousands-blocks instead of numbers, and a whole code in place of each fourth; at most 1,000 then.
+    init(count: Int, areBlocks: Bool) {
+        precondition(count <= (areBlocks ? 1 : 9) * KeyTable.first, "the last digits number the registers")
         self.count = count
-        let numbers = (0..<count).map { RegisterKey("n1212555\(KeyTable.first + $0)") }
+        let numbers = (KeyTable.first..<KeyTable.first + count).map { digits in
+            guard areBlocks else { return RegisterKey("n1212555\(digits)") }
+            return RegisterKey(digits % 4 == 0 ? "b120\(digits)" : "b1201\(digits / 10)-\(digits % 10)")
+        }
         keys = numbers + (0..<KeyTable.epochs).map { Membership.key(KeyTable.firstEpoch + UInt32($0)) }
     }
 
@@ -31,7 +36,7 @@ struct KeyTable {
         if key.kind == "e" { return index(ofEpoch: key) }
         var number = 0
         var place = 1
-        for digit in key.text.utf8.reversed().prefix(4) {
+        for digit in key.text.utf8.reversed().lazy.filter({ $0 != UInt8(ascii: "-") }).prefix(4) {
             number += Int(digit &- 0x30) * place
             place *= 10
         }

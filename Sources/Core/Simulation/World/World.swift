@@ -70,7 +70,7 @@ struct World {
     init(_ options: SimulationOptions, keepsTrace: Bool = false) {
         self.options = options
         trace = Trace(keepsEvents: keepsTrace)
-        keys = KeyTable(count: options.keys)
+        keys = KeyTable(count: options.keys, areBlocks: options.keysAreBlocks)
         random = SplitMix64(seed: options.seed)
         portRandom = SplitMix64(seed: options.seed ^ 0x9047)
         let founders = options.hasOperators && options.startsAlone ? 1 : options.nodes
