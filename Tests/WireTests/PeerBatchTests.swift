@@ -126,6 +126,17 @@ struct PeerBatchTests {
         #expect(read == [.promiseRange(range, Self.ballot, touched: allCodes)])
     }
 
+    @Test("A promise with a word more than its registers need is refused", arguments: [(158, 16), (157, 17)])
+    func longMaps(touched: Int, codes: Int) throws {
+        let range = try #require(RegisterRange(checking: RegisterKey("b1212")))
+        let promise = PeerMessage.promiseRange(range, Self.ballot, touched: RangeMap())
+        var batch = try WireBatch(serializedBytes: PeerBatchCodec.encode([promise]))
+        batch.messages[0].promiseRange.touched = Array(repeating: 1, count: touched)
+        batch.messages[0].promiseRange.coveredCodes = Array(repeating: 1, count: codes)
+        let bytes: [UInt8] = try batch.serializedBytes()
+        #expect(throws: WireError.self) { try PeerBatchCodec.decode(bytes) }
+    }
+
     @Test("Whole codes travel one by one")
     func codesMakeNoRun() throws {
         let marks = ["b1212736", "b1212737"].map { PeerMessage.chosen(RegisterKey($0), Self.ballot) }

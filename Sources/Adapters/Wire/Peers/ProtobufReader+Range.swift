@@ -3,6 +3,10 @@ import Replication
 
 /// Messages about a range of registers.
 extension ProtobufReader {
+    /// The longest maps of a promise: a bit for each register.
+    private static let touchedWords = (RegisterRange.size + 63) / 64
+    private static let codeWords = (RegisterRange.wholeCodes.count + 63) / 64
+
     mutating func rangeMessage(_ kind: Kind) throws(WireError) -> PeerMessage {
         var range: RegisterRange?
         var ballot: Ballot?
@@ -13,9 +17,9 @@ extension ProtobufReader {
             switch tag {
             case .bytes(1): range = try registerRange()
             case .bytes(2): ballot = try self.ballot("ballot")
-            case .bytes(3): try readFixed64s(into: &touched, "touched", limit: RangeMap.wordLimit)
+            case .bytes(3): try readFixed64s(into: &touched, "touched", limit: Self.touchedWords)
             case .bytes(4): seen = try self.ballot("seen", mayBeFloor: true)
-            case .bytes(5): try readFixed64s(into: &coveredCodes, "covered_codes", limit: RangeMap.wordLimit)
+            case .bytes(5): try readFixed64s(into: &coveredCodes, "covered_codes", limit: Self.codeWords)
             default: try skip(tag)
             }
         }
