@@ -99,6 +99,23 @@ struct ClientChannelTests {
         #expect(written < 1 << 28)
     }
 
+    @Test("An answer ends with a connection that closed while it still had room")
+    func goneWithRoom() async throws {
+        let (failures, failed) = AsyncStream.makeStream(of: Bool.self)
+        let answer: ClientChannel.Answer = { _, channel in
+            let body = ResponseBody { writer in
+                try await channel.close()
+                let written: Void? = try? await writer.write(ByteBuffer(string: "x"))
+                failed.yield(written == nil)
+            }
+            return Response(status: .ok, body: body)
+        }
+        _ = try await conversation(answer) { client in
+            try await client.outbound.write(ByteBuffer(string: Self.get("/")))
+        }
+        #expect(await failures.first { _ in true } == true)
+    }
+
     @Test("No header of one request shows in the next")
     func headers() async throws {
         let answer: ClientChannel.Answer = { request, _ in

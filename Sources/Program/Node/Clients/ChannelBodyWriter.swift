@@ -20,7 +20,8 @@ struct ChannelBodyWriter: ResponseBodyWriter {
 
     /// Waits only for a client that reads more slowly than the node writes.
     private func write(_ part: HTTPServerResponsePart, isLast: Bool) async throws {
-        guard channel.isWritable else { return try await channel.writeAndFlush(part) }
+        // One that is closed may still count as writable, and only a write that is waited for says that it failed.
+        guard channel.isActive, channel.isWritable else { return try await channel.writeAndFlush(part) }
         channel.write(part, promise: nil)
         if isLast { channel.flush() }
     }
