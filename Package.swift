@@ -5,6 +5,9 @@ import PackageDescription
 /// `core` has no dependencies; `registry` is the core, the registry's rules and their tests.
 let scope: String? = Context.environment["E164_SCOPE"]
 
+/// With `E164_TESTS=NumberingTests,RegistryTests`, only those test targets are compiled.
+let chosenTests: [String]? = Context.environment["E164_TESTS"]?.split(separator: ",").map(String.init)
+
 let settings: [SwiftSetting] = [
     .enableUpcomingFeature("ExistentialAny"),
     .enableUpcomingFeature("MemberImportVisibility"),
@@ -340,6 +343,6 @@ let package = Package(
     name: "e164.space",
     products: scope == nil ? products : [],
     dependencies: scope == "core" ? [] : packages,
-    targets: targets,
+    targets: targets.filter { !$0.isTest || chosenTests?.contains($0.name) ?? true },
     swiftLanguageModes: [.v6]
 )
