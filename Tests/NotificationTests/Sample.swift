@@ -31,7 +31,7 @@ enum Sample {
         let numbers = OrderedNumbers(first: number, count: 300)
         return [
             .invitation(role: .carrier, inviter: text, code: text, expires: noon),
-            .passwordReset(code: text, expires: noon),
+            .addressInUse(carrier: text), .passwordReset(code: text, expires: noon),
             .accessCode(code: text, expires: noon), .passwordChanged, .wrongPasswords(until: noon),
             .pinChanged(number: number, isSet: true),
             .pinChanged(number: number, isSet: false),

@@ -137,7 +137,7 @@ extension Decision {
     }
 
     var repeated: Record? {
-        guard case .repeated(let record) = self else {
+        guard case .repeated(let record, _) = self else {
             return nil
         }
         return record

@@ -33,6 +33,20 @@ struct RequestRingTests {
         #expect(ring.entries.map(\.version) == Array(91...100))
     }
 
+    @Test("Attempts never push a change out of the ring or crowd it", arguments: [0, 3, 60, 63, 64])
+    func attempts(changes: Int) {
+        var ring = RequestRing()
+        for index in 0..<changes { ring.append(entry(index)) }
+        for index in 100..<300 {
+            var attempt = entry(index)
+            attempt.isAttempt = true
+            ring.append(attempt)
+        }
+        #expect(ring.entries.filter { !$0.isAttempt }.map(\.version) == (0..<changes).map(UInt64.init))
+        #expect(ring.entries.count == min(changes + RequestRing.capacity, RequestRing.maximumCount))
+        #expect((ring.crowdedUntil(Fixture.noon, at: 1) != nil) == (changes == RequestRing.maximumCount))
+    }
+
     @Test("A ring full of young requests is crowded until the oldest is old enough")
     func crowded() {
         var ring = RequestRing()

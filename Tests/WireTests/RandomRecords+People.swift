@@ -4,7 +4,7 @@ import Numbering
 extension Maker {
     mutating func apiKeyRecord() -> APIKeyRecord {
         let requests = requests()
-        return APIKeyRecord(
+        var record = APIKeyRecord(
             id: "ab" + text(),
             name: text(),
             role: element(Role.allCases),
@@ -20,6 +20,9 @@ extension Maker {
             provenance: provenance(requests),
             requests: requests
         )
+        record.makers = array(atMost: 3) { $0.text() }
+        record.withheldScopes = array(atMost: 3) { $0.element(Operation.allCases) }
+        return record
     }
 
     mutating func hookRecord() -> HookRecord {
@@ -80,6 +83,7 @@ extension Maker {
         record.accessCode = optional { $0.oneTimeCode() }
         record.sessionGeneration = UInt32(truncatingIfNeeded: anyNumber())
         record.passkeys = (0..<2).compactMap { _ in optional { $0.passkey() } }
+        record.passwordResetAt = optional { $0.time() }
         record.providerName = optional { ProviderName(issuer: $0.text(), subject: $0.text()) }
         return record
     }

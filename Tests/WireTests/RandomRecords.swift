@@ -40,7 +40,11 @@ extension Maker {
     }
 
     mutating func mark() -> RequestMark {
-        RequestMark(id: requestID(), digest: UInt32(truncatingIfNeeded: anyNumber()))
+        RequestMark(
+            id: requestID(),
+            digest: UInt32(truncatingIfNeeded: anyNumber()),
+            requester: Requester(value: anyNumber())
+        )
     }
 
     mutating func requests() -> RequestRing {
@@ -50,7 +54,8 @@ extension Maker {
                 operation: $0.element(Operation.allCases),
                 version: max($0.counter(), 1),
                 time: $0.time(),
-                node: UInt16(truncatingIfNeeded: $0.anyNumber())
+                node: UInt16(truncatingIfNeeded: $0.anyNumber()),
+                isAttempt: $0.chance()
             )
         }
         return RequestRing(entries)
@@ -67,6 +72,7 @@ extension Maker {
             requestID: requestID(),
             source: optional { $0.text() }
         )
+        provenance.trailingAttempts = counter()
         if let last = requests.entries.last, !chance(4) {
             provenance.requestID = last.request.id
             if !chance(4) { provenance.operation = last.operation }
@@ -158,11 +164,13 @@ extension Maker {
     }
 
     private mutating func portProtection() -> PortProtection {
-        PortProtection(
+        var protection = PortProtection(
             attempts: attempts(),
             pinChangedAt: optional { $0.time() },
             contactChangedAt: optional { $0.time() }
         )
+        protection.passwordResetAt = optional { $0.time() }
+        return protection
     }
 
     private mutating func port() -> NumberPort {

@@ -9,6 +9,7 @@ public struct APIKeyDraft: Hashable, Sendable {
     public var ocn: OCN?
     /// `nil` for all that the role and the caller's own scopes permit.
     public var scopes: [Numbering.Operation]?
+    /// `nil` for as long as the caller's own API key lasts, which may be forever.
     public var expiresAt: Timestamp?
 
     public init(
@@ -45,7 +46,7 @@ public final class APIKeys: Sendable {
 
     /// Makes an API key. Its id follows from the request id, so that a repeated request makes no second one.
     public func make(_ draft: APIKeyDraft, _ request: RegistryRequest) async -> Answer<NewAPIKey> {
-        let seed = SHA256.hash(data: Array("api-key \(request.caller.actor) \(request.id)".utf8))
+        let seed = SHA256.hash(data: Array("api-key \(request.caller.principal) \(request.id)".utf8))
         let token = APIKeyToken(id: Base32.encode(Array(seed).prefix(10)), identifiers: records.identifiers)
         let salt = records.identifiers.bytes(16)
         let put = PutAPIKey(
@@ -57,7 +58,7 @@ public final class APIKeys: Sendable {
             salt: salt,
             secretHash: token.hash(salt: salt),
             scopes: draft.scopes ?? widestScopes(draft.role, caller: request.caller),
-            expiresAt: draft.expiresAt
+            expiresAt: draft.expiresAt ?? request.caller.credential.expiresAt
         )
         let key = RegisterKeys.key(madeAPIKey: token.id)
         let answer = await records.run(key, put.decide)
@@ -68,10 +69,7 @@ public final class APIKeys: Sendable {
     }
 
     private func widestScopes(_ role: Role, caller: Caller) -> [Numbering.Operation] {
-        Numbering.Operation.allCases.filter { operation in
-            AuthorisationTable.permission(for: operation, role: role) != .denied && operation.isForAPIKeys
-                && caller.scopes?.contains(operation) ?? true
-        }
+        Numbering.Operation.allCases.filter { $0.isScope(of: role) && caller.hasScope($0) }
     }
 
     /// Changes name, scopes or expiry of a key; what is `nil` stays.
@@ -85,9 +83,12 @@ public final class APIKeys: Sendable {
         _ request: RegistryRequest
     ) async -> Answer<Versioned<APIKeyRecord>> {
         let context = records.context(request)
+        let edit: [String?] = [
+            name, scopes.map { Set($0.map(\.rawValue)).sorted().joined(separator: ",") },
+            expiresAt.map { $0?.description ?? "never" },
+        ]
         return await change(id, request) { current, version in
-            if context.isRemembered(by: current, as: .manageAPIKeys) { return .repeated(current) }
-            return PutAPIKey(
+            var put = PutAPIKey(
                 context: context,
                 id: current.id,
                 name: name ?? current.name,
@@ -97,14 +98,29 @@ public final class APIKeys: Sendable {
                 secretHash: current.secretHash,
                 scopes: scopes ?? current.scopes,
                 expiresAt: expiresAt ?? current.expiresAt
-            ).decide(current: current, version: version)
+            )
+            put.edit = edit
+            return put.decide(current: current, version: version)
         }
     }
 
-    /// Makes a key unusable, for good. Other nodes follow a moment later.
+    /// Makes a key unusable for good, along with the keys that descend from it. Other nodes follow a moment later.
     public func revoke(_ id: String, _ request: RegistryRequest) async -> Answer<Versioned<APIKeyRecord>> {
         let revoke = RevokeAPIKey(context: records.context(request), id: id)
-        return await change(id, request) { revoke.decide(current: $0, version: $1) }
+        let answer = await change(id, request) { revoke.decide(current: $0, version: $1) }
+        guard case .done = answer else { return answer }
+        // Authentication rejects descendants in any case. Marking them makes lists and histories say so.
+        let descendants = records.tables.apiKeys.map(\.record).filter { $0.makers.contains(id) && $0.revokedAt == nil }
+        let context = records.context(records.ownRequest(of: request.caller))
+        _ = await records.run(
+            descendants.map { key in
+                Command(
+                    key: RegisterKeys.key(madeAPIKey: key.id),
+                    decide: RevokeAPIKey(context: context, id: key.id).decide
+                )
+            }
+        )
+        return answer
     }
 
     private func change(
@@ -112,10 +128,17 @@ public final class APIKeys: Sendable {
         _ request: RegistryRequest,
         decide: @escaping @Sendable (APIKeyRecord, UInt64) -> Decision<APIKeyRecord>
     ) async -> Answer<Versioned<APIKeyRecord>> {
+        let caller = request.caller
+        if let denial = records.denial(of: .manageAPIKeys, caller: caller, resource: .init(ocn: caller.ocn)) {
+            return .rejected(denial)
+        }
         guard let key = RegisterKeys.key(apiKey: id) else { return .rejected(.notFound) }
         return await records.run(
-            Command<APIKeyRecord>(key: key) { current, version in
-                guard let current else { return .refuse(.notFound) }
+            Command<APIKeyRecord>(key: key) { [records] current, version in
+                // As in `show`, a key that the caller may not see counts as not there.
+                guard let current,
+                    records.denial(of: .manageAPIKeys, caller: caller, resource: .init(ocn: current.ocn)) == nil
+                else { return .refuse(.notFound) }
                 return decide(current, version)
             }
         )

@@ -15,14 +15,9 @@ public struct IssuedCode: Sendable {
 extension Accounts {
     /// Asks somebody in: a code by mail, with which the account's holder sets the password.
     public func invite(_ mail: MailAddress, _ request: RegistryRequest) async -> Answer<IssuedCode> {
-        let known = records.tables.account(mail)?.record
-        let resource = known?.resource ?? .init(ocn: request.caller.ocn)
-        let operation = known?.administration ?? .manageAccounts
-        if let denial = records.denial(of: operation, caller: request.caller, resource: resource) {
-            return .rejected(denial)
-        }
-        return await issue(.invitation, for: request) { issue in
-            await records.run(RegisterKeys.key(mail), issue.decide).map { Issued($0.record) }
+        if let denial = denial(of: request.caller) { return .rejected(denial) }
+        return await issue(.invitation, for: request, to: .mail(mail, name: "")) { issue in
+            await manage(mail, by: request.caller, issue.decide).map { Issued($0.record, by: issue) }
         }
     }
 
@@ -32,15 +27,16 @@ extension Accounts {
         if let denial = records.denial(of: .inviteSubscriber, caller: request.caller, resource: resource) {
             return .rejected(denial)
         }
-        return await issue(.invitation, for: request) { issue in
+        return await issue(.invitation, for: request, to: .telephone(number)) { issue in
             let answer: Answer<Versioned<NumberRecord>> = await records.run(RegisterKeys.key(number), issue.decide)
-            return answer.map { Issued(code: $0.record.accessCode, role: .subscriber, recipient: .telephone(number)) }
+            return answer.map { Issued($0.record, by: issue) }
         }
     }
 
     /// Sends a code to whoever has forgotten the password, if there is such a holder.
     ///
-    /// The answer, and the work behind it, is the same whether there is or not, and whether there is such a contact.
+    /// The answer, and the work behind it, is the same whether there is or not, and whether there is such a contact. A
+    /// number without a password has no such holder.
     ///
     /// `contact`: where a number's subscriber wants the code, a verified contact; `nil` for the number itself. Accounts
     /// have their mail address alone.
@@ -60,7 +56,7 @@ extension Accounts {
                     Command<AccountRecord>(key: RegisterKeys.key(mail)) { current, version in
                         issue.spoken(by: current?.caller).decide(current: current, version: version)
                     }
-                ).map { Issued($0.record) }
+                ).map { Issued($0.record, by: issue) }
             }
         case .number(let number):
             let caller = Caller(role: .subscriber, actor: number.description, number: number)
@@ -68,13 +64,8 @@ extension Accounts {
                 var issue = issue
                 issue.contact = contact
                 let command = issue
-                return await records.run(RegisterKeys.key(number), command.decide).map { entry in
-                    let address = contact.flatMap { entry.record.contacts[$0]?.address }
-                    return Issued(
-                        code: entry.record.accessCode,
-                        role: .subscriber,
-                        recipient: address.map { MessageRecipient($0) } ?? .telephone(number)
-                    )
+                return await records.run(RegisterKeys.key(number), command.decide).map {
+                    Issued($0.record, by: command)
                 }
             }
         }
@@ -88,9 +79,12 @@ extension Accounts {
     }
 
     /// Makes a code, has it put into its record, and hands it to the messenger.
+    ///
+    /// `invitee`: Where an invitation goes.
     private func issue(
         _ purpose: OneTimeCode.Purpose,
         for request: RegistryRequest,
+        to invitee: MessageRecipient? = nil,
         put: (IssueAccessCode) async -> Answer<Issued>
     ) async -> Answer<IssuedCode> {
         let code = AccessCode(identifiers: records.identifiers)
@@ -100,15 +94,18 @@ extension Accounts {
         } catch {
             return .unavailable(.overloaded)
         }
-        let answer = await put(IssueAccessCode(context: records.context(request), purpose: purpose, hash: hash))
+        var issue = IssueAccessCode(context: records.context(request), purpose: purpose, hash: hash)
+        issue.isDeliverable = invitee.map { messenger.reaches($0) } ?? true
+        let answer = await put(issue)
         guard case .done(let issued, _) = answer else {
             return answer.map { _ in IssuedCode(expiresAt: .epoch, code: nil) }
         }
+        let isDelivered = messenger.deliversCodes || !issued.mayBeShown
         guard let stored = issued.code, stored.hash == hash else {
             // Another attempt of this request made the code, and handed it over.
             let expires = issued.code?.expiresAt ?? records.now
             return .done(
-                IssuedCode(expiresAt: expires, code: nil, isDelivered: messenger.deliversCodes),
+                IssuedCode(expiresAt: expires, code: nil, isDelivered: isDelivered),
                 isRepetition: true
             )
         }
@@ -120,8 +117,7 @@ extension Accounts {
             case .passwordReset: .passwordReset(code: code.text, expires: expires)
             case .contact: .accessCode(code: code.text, expires: expires)
             }
-        messenger.send(event, to: issued.recipient)
-        let isDelivered = messenger.deliversCodes
+        if let recipient = issued.recipient { messenger.send(event, to: recipient) }
         return answer.map { _ in
             IssuedCode(expiresAt: expires, code: isDelivered ? nil : code, isDelivered: isDelivered)
         }
@@ -132,16 +128,24 @@ extension Accounts {
 private struct Issued {
     let code: OneTimeCode?
     let role: Role
-    let recipient: MessageRecipient
+    /// `nil` when the code opens nothing and is not sent.
+    let recipient: MessageRecipient?
+    /// Whether the inviter may see the code.
+    let mayBeShown: Bool
 
-    init(code: OneTimeCode?, role: Role, recipient: MessageRecipient) {
-        self.code = code
-        self.role = role
-        self.recipient = recipient
+    init(_ record: NumberRecord, by issue: IssueAccessCode) {
+        let contact = issue.contact.flatMap { record.contacts[$0] }.map { MessageRecipient($0.address) }
+        code = record.accessCode
+        role = .subscriber
+        recipient = issue.purpose == .invitation || record.admitsReset ? contact ?? .telephone(record.number) : nil
+        mayBeShown = issue.mayShowCode(of: record)
     }
 
-    init(_ account: AccountRecord) {
-        self.init(code: account.accessCode, role: account.role, recipient: account.recipient)
+    init(_ account: AccountRecord, by issue: IssueAccessCode) {
+        code = account.accessCode
+        role = account.role
+        recipient = account.recipient
+        mayBeShown = issue.mayShowCode(of: account)
     }
 }
 

@@ -96,7 +96,7 @@ extension Accounts {
         let failure = Refusal.wrong(proof)
         switch await records.run(key, command.decide) as Answer<Versioned<Record>> {
         case .done(let entry, _):
-            guard isCorrect else {
+            guard isCorrect, entry.record.password == newHash else {
                 await secrets.pause(since: start)
                 return .rejected(failure)
             }

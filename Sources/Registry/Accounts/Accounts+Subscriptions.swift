@@ -135,32 +135,32 @@ extension Accounts {
         } catch {
             return .unavailable(.overloaded)
         }
+        // Said only now, to the proven owner of the address.
+        guard await !hasNumber(subscription.contact, besides: subscription.number) else {
+            return .rejected(.denied(.quotaReached))
+        }
+        // The password is part of the allocation, because a number without one could not be recovered by a reset.
         let taken = await numbers.allocate(
             subscription.number,
             to: subscription.registrar,
             changes: changes,
             contact: subscription.contact,
+            password: newHash,
             RegistryRequest(id: id, caller: subscription.caller)
         )
-        guard case .done(let entry, _) = taken, let compared else { return taken }
-        // From here on the number is theirs: what is left can be done again by a forgotten password.
-        let holder = entry.record.subscriber
-        let key = RegisterKeys.key(subscription.number)
-        let issue = IssueAccessCode(
-            context: records.context(records.ownRequest(of: holder)),
-            purpose: .contact,
-            hash: compared
-        )
-        let _: Answer<Versioned<NumberRecord>> = await records.run(key, issue.decide)
-        let set = SetPassword(
-            context: records.context(records.ownRequest(of: holder)),
-            proof: .accessCode,
-            comparedHash: compared,
-            isCorrect: true,
-            newHash: newHash
-        )
-        let done: Answer<Versioned<NumberRecord>> = await records.run(key, set.decide)
-        if case .done = done { subscriptions.remove(subscription.key) }
-        return done
+        if case .done = taken { subscriptions.remove(subscription.key) }
+        return taken
+    }
+
+    /// Whether this node knows of a number whose subscriber has verified this email address. Rule A2 of `docs/RULES.md`.
+    private func hasNumber(_ mail: MailAddress, besides wanted: TelephoneNumber) async -> Bool {
+        let start = RegistryIndex.numbers(byContact: mail)
+        let rows = await records.registers.scanIndex(prefix: start, after: nil, limit: 100)
+        return rows.contains { row in
+            guard let number = TelephoneNumber(utf8: row[start.count...]), number != wanted,
+                let record = records.local(RegisterKeys.key(number), as: NumberRecord.self)?.record
+            else { return false }
+            return record.contacts.mail?.address == .mail(mail) && record.admitsLogIn(at: records.now)
+        }
     }
 }

@@ -13,6 +13,11 @@ public struct AccountDraft: Hashable, Sendable {
 
     /// A draft that says nothing.
     public init() {}
+
+    /// What the draft says, for recognizing a retry.
+    fileprivate var values: [String?] {
+        [name, role?.rawValue, ocn.map { $0?.description ?? "none" }, customer?.description, isDisabled?.description]
+    }
 }
 
 /// People: accounts of carriers, of their customers and of the registry, subscribers' log-ins and contacts, invitations and
@@ -58,14 +63,30 @@ public final class Accounts: Sendable {
             }
         }
         let put = put(mail, draft, over: nil, records.context(request))
-        return await records.run(
+        let answer = await records.run(
             Command<AccountRecord>(key: RegisterKeys.key(mail)) { current, version in
                 let decision = put.decide(current: current, version: version)
-                // Whoever may not see the account is told that; whoever may, that it is there.
-                guard current != nil, case .write = decision else { return decision }
-                return .refuse(.exists)
+                guard current != nil else { return decision }
+                switch decision {
+                case .repeated, .refuse(.requestIDReused): return decision
+                case .write, .refuse:
+                    // The answer must not depend on whose account has the address.
+                    if case .refuse(let refusal) = put.decide(current: nil, version: 0) { return .refuse(refusal) }
+                    return .refuse(.addressInUse)
+                }
             }
         )
+        if case .rejected(.addressInUse) = answer { adviseHolder(of: mail, invitedBy: request.caller) }
+        return answer
+    }
+
+    /// Tells a person how to accept a carrier's invitation when the address already has an account elsewhere.
+    private func adviseHolder(of mail: MailAddress, invitedBy caller: Caller) {
+        guard !records.isRehearsal, let ocn = caller.carrier, let account = records.tables.account(mail)?.record,
+            account.ocn != ocn, secrets.refuseOften("advice to \(mail.text)") == nil
+        else { return }
+        let carrier = records.tables.ocn(ocn)?.record.company ?? ocn.description
+        messenger.send(.addressInUse(carrier: carrier), to: account.recipient)
     }
 
     /// Changes what the draft says about an account.
@@ -77,11 +98,24 @@ public final class Accounts: Sendable {
         let context = records.context(request)
         if let denial = denial(of: request.caller) { return .rejected(denial) }
         if let ocn = draft.ocn ?? nil { _ = await records.ask(for: records.grounds(against: ocn)) }
+        return await manage(mail, by: request.caller) { current, version in
+            var put = self.put(mail, draft, over: current, context)
+            put.edit = draft.values
+            return put.decide(current: current, version: version)
+        }
+    }
+
+    /// Runs a command on an account that the caller manages. As in `show`, any other account counts as not there.
+    func manage(
+        _ mail: MailAddress,
+        by caller: Caller,
+        _ decide: @escaping @Sendable (AccountRecord?, UInt64) -> Decision<AccountRecord>
+    ) async -> Answer<Versioned<AccountRecord>> {
+        if let denial = denial(of: caller) { return .rejected(denial) }
         return await records.run(
-            Command<AccountRecord>(key: RegisterKeys.key(mail)) { current, version in
-                guard let current else { return .refuse(.notFound) }
-                if context.isRemembered(by: current, as: current.administration) { return .repeated(current) }
-                return self.put(mail, draft, over: current, context).decide(current: current, version: version)
+            Command<AccountRecord>(key: RegisterKeys.key(mail)) { [records] current, version in
+                guard let current, records.administers(current, caller) else { return .refuse(.notFound) }
+                return decide(current, version)
             }
         )
     }
@@ -113,7 +147,7 @@ public final class Accounts: Sendable {
         Versioned<AccountRecord>
     > {
         let remove = RemovePasskeys(context: records.context(request), id: nil)
-        return await records.run(RegisterKeys.key(mail), remove.decide)
+        return await manage(mail, by: request.caller, remove.decide)
     }
 
     /// Forgets whom the carrier's identity provider has logged in with an account, for somebody who has another name there now.
@@ -121,7 +155,7 @@ public final class Accounts: Sendable {
         Versioned<AccountRecord>
     > {
         let forget = ForgetIdentity(context: records.context(request))
-        return await records.run(RegisterKeys.key(mail), forget.decide)
+        return await manage(mail, by: request.caller, forget.decide)
     }
 
     /// The accounts that a caller looks after, by mail address.
@@ -141,7 +175,7 @@ public final class Accounts: Sendable {
     }
 
     /// Why a caller looks after no accounts at all; `nil` for whoever looks after some.
-    private func denial(of caller: Caller) -> Refusal? {
+    func denial(of caller: Caller) -> Refusal? {
         let resource = AuthorisationTable.Resource(ocn: caller.ocn)
         guard let denial = records.denial(of: .manageAccounts, caller: caller, resource: resource) else { return nil }
         return records.denial(of: .inviteCustomer, caller: caller, resource: resource) == nil ? nil : denial

@@ -55,7 +55,7 @@ public final class Hooks: Sendable {
 
     /// Makes a webhook. Its id follows from the request id, so that a repeated request makes no second one.
     public func add(_ draft: HookDraft, _ request: RegistryRequest) async -> Answer<NewHook> {
-        let seed = SHA256.hash(data: Array("hook \(request.caller.actor) \(request.id)".utf8))
+        let seed = SHA256.hash(data: Array("hook \(request.caller.principal) \(request.id)".utf8))
         let id = Base32.encode(Array(seed).prefix(10))
         guard let key = RegisterKeys.key(hook: id) else { return .unreadable }
         let resource = AuthorisationTable.Resource(ocn: draft.ocn)

@@ -22,6 +22,7 @@ import Wire
 ///     "ec" centre "\n" prefix           a block by its rate centre
 ///     "en", "er"            customers: see `RegistryIndex+Customers.swift`
 ///     "ep" hash digits      a number whose PIN is that of many numbers: see `PasswordHash+PIN.swift`
+///     "es" hash digits      a number by its subscriber's email address: see `RegistryIndex+Subscribers.swift`
 ///     "eo", "ea", "ew"      requests for blocks: see `RegistryIndex+BlockRequests.swift`
 ///
 /// States and types are one letter each. A full stop sorts before the digits, so rows of one OCN stand together in the
@@ -46,10 +47,10 @@ public enum RegistryIndex {
         switch RegisterKeys.kind(of: key) {
         case .number:
             guard let listing = listing(version.content), listing.state != .available else { return [] }
-            // Others cause no notices and have no PIN, and need not be read whole.
+            // Others cause no notices and have no PIN or contact, and need not be read whole.
             guard listing.hasProtection || listing.state == .aging, let record = NumberRecord(content: version.content)
             else { return rows(of: listing) }
-            let more = [noticeRow(of: record, version: version.number), pinRow(of: record)]
+            let more = [noticeRow(of: record, version: version.number), pinRow(of: record), subscriberRow(of: record)]
             return rows(of: listing) + more.compactMap(\.self)
         case .block:
             return (try? RecordCodec.decodeBlockListing(version.content)).map { rows(of: $0) } ?? []

@@ -42,6 +42,7 @@ public final class Numbers: Sendable {
         to ocn: OCN?,
         changes: NumberChanges,
         contact: MailAddress? = nil,
+        password: [UInt8]? = nil,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<NumberRecord>> {
         guard let ocn = ocn ?? request.caller.ocn else { return .rejected(.field(.missingOCN)) }
@@ -63,6 +64,7 @@ public final class Numbers: Sendable {
                 facts: facts(about: number)
             )
             allocate.contact = contact
+            allocate.password = password
             if let refusal = earlyRefusal(allocate) { return .rejected(refusal) }
             let counted = quotaHolder(number, ocn, allocate.facts, request.caller)
             return await run(Self.command(allocate), countedFor: counted)

@@ -9,9 +9,8 @@ extension OrderJob {
     /// What the keys of all jobs begin with.
     static let keyPrefix = "j"
 
-    /// Where a request's job is: the same for all keys of one carrier.
-    static func key(_ id: RequestID, caller: Caller) -> RegisterKey {
-        let owner = caller.carrier?.description ?? caller.actor
+    /// Where the job with an id is kept for an owner, which is a `Caller.principal`.
+    static func key(_ id: RequestID, owner: String) -> RegisterKey {
         let hash = SHA256.hash(data: Array("job \(owner) \(id)".utf8))
         return RegisterKey(keyPrefix + Hexadecimal.encode(Array(hash.prefix(16))))
     }

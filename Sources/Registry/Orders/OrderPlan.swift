@@ -15,8 +15,10 @@ struct OrderPlan: Equatable {
 
     /// Where the plan of a request is; `part` is 0 but for jobs, which have a plan for each of their parts.
     static func key(_ request: RegistryRequest, part: Int = 0) -> RegisterKey {
-        let suffix = part == 0 ? "" : " \(part)"
-        let hash = SHA256.hash(data: Array("order \(request.caller.actor) \(request.id)\(suffix)".utf8))
+        // Any key of the carrier can retry an order. A job's parts always go by the caller that the job has stored.
+        let name =
+            part == 0 ? "\(request.caller.principal) \(request.id)" : "\(request.caller.actor) \(request.id) \(part)"
+        let hash = SHA256.hash(data: Array("order \(name)".utf8))
         return RegisterKey("q" + Hexadecimal.encode(Array(hash.prefix(16))))
     }
 

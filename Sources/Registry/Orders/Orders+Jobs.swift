@@ -8,10 +8,11 @@ extension Orders {
     /// The same request id for the same order, at any node, shows how far it is.
     public func submit(_ order: Order, _ request: RegistryRequest) async throws(OrderError) -> OrderJob {
         let job = try job(order, request)
+        let key = key(ofJob: request.id, request.caller)
         let content = job.content
         let change = Change(remembered: nil) { base in base == nil ? content : nil }
         let known: OrderJob
-        switch await records.registers.propose(job.key, change, timeout: records.limits.commandTimeout) {
+        switch await records.registers.propose(key, change, timeout: records.limits.commandTimeout) {
         case .chosen(let accepted), .unchanged(.some(let accepted)):
             guard let found = OrderJob(content: accepted.version.content) else { throw .unavailable }
             known = found
@@ -19,7 +20,7 @@ extension Orders {
         case .refused: throw .unavailable
         }
         guard known.isSameOrder(as: job) else { throw .refused(.requestIDReused(.allocateNumber)) }
-        tend(job.key, known)
+        tend(key, known)
         return known
     }
 
@@ -77,7 +78,7 @@ extension Orders {
     ///
     /// A job whose node has not been heard of for a while is gone on with here.
     public func job(_ id: RequestID, caller: Caller) async -> Answer<OrderJob> {
-        let key = OrderJob.key(id, caller: caller)
+        let key = key(ofJob: id, caller)
         let version: Version?
         switch await records.registers.read(key, timeout: records.limits.commandTimeout) {
         case .chosen(let accepted), .unchanged(.some(let accepted)): version = accepted.version
@@ -86,15 +87,18 @@ extension Orders {
         }
         guard let version else { return .rejected(.notFound) }
         guard let job = OrderJob(content: version.content) else { return .unreadable }
+        if let denial = Self.denial(of: job, to: caller) { return .rejected(denial) }
         tend(key, job)
         return .done(job, isRepetition: false)
     }
 
     /// Asks whoever works on a job to stop. Between two parts it does.
     public func cancel(_ id: RequestID, caller: Caller) async -> Answer<OrderJob> {
-        let key = OrderJob.key(id, caller: caller)
+        let key = key(ofJob: id, caller)
         let change = Change(remembered: nil) { base in
-            guard let base, var job = OrderJob(content: base.content), !job.step.isEnd, !job.isCancelled else {
+            guard let base, var job = OrderJob(content: base.content), !job.step.isEnd, !job.isCancelled,
+                Self.denial(of: job, to: caller) == nil
+            else {
                 return nil
             }
             job.isCancelled = true
@@ -103,12 +107,29 @@ extension Orders {
         switch await records.registers.propose(key, change, timeout: records.limits.commandTimeout) {
         case .chosen(let accepted), .unchanged(.some(let accepted)):
             guard let job = OrderJob(content: accepted.version.content) else { return .unreadable }
+            if let denial = Self.denial(of: job, to: caller) { return .rejected(denial) }
             tend(key, job)
             return .done(job, isRepetition: false)
         case .unchanged(nil): return .rejected(.notFound)
         case .unknown: return .unknown
         case .refused(let reason): return .unavailable(reason)
         }
+    }
+
+    /// An API key may follow or stop a job only if it has the scope of what the job does.
+    private static func denial(of job: OrderJob, to caller: Caller) -> Refusal? {
+        let operation = job.operation.permission
+        return caller.hasScope(operation) ? nil : .denied(.outsideScopes(operation))
+    }
+
+    /// A job is shared by all keys and accounts of a carrier, and by all users of a customer.
+    private func key(ofJob id: RequestID, _ caller: Caller) -> RegisterKey {
+        if caller.customer != nil {
+            // Earlier releases kept a customer's job under the user who placed it.
+            let personal = OrderJob.key(id, owner: caller.actor)
+            if records.registers.local(personal) != nil { return personal }
+        }
+        return OrderJob.key(id, owner: caller.principal)
     }
 
     /// What became of some of a job's numbers, as the records say now.
@@ -190,8 +211,4 @@ extension Orders {
         guard isOwn || isLeft else { return }
         jobs.begin(key) { [self] in await JobRunner(orders: self, key: key).run() }
     }
-}
-
-extension OrderJob {
-    var key: RegisterKey { Self.key(requestID, caller: caller) }
 }

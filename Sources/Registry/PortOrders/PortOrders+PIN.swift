@@ -68,7 +68,8 @@ extension PortOrders {
                 return .unavailable(.overloaded)
             }
             // A request that came with a wrong PIN stays one: nobody tries many PINs as one request.
-            let wasWrong = first?.requests.entry(for: request.id)?.operation == .refusePIN
+            let wasWrong =
+                first?.requests.entry(for: request.id, of: Requester(request.caller))?.operation == .refusePIN
             if isRight, !wasWrong, let right = first.flatMap(hash) {
                 return .done(WantedNumbers(numbers: numbers, records: present, pinHash: right), isRepetition: false)
             }

@@ -122,7 +122,7 @@ public final class PortOrders: Sendable {
 
     /// A request has one order, whatever node it comes to.
     private static func id(of request: RegistryRequest) -> Identifier {
-        let text = "port order \(request.caller.ocn?.description ?? request.caller.actor) \(request.id)"
+        let text = "port order \(request.caller.principal) \(request.id)"
         let bytes = SHA256.hash(data: Array(text.utf8)).prefix(16)
         return Identifier(
             high: bytes.prefix(8).reduce(0) { $0 << 8 | UInt64($1) },

@@ -42,9 +42,17 @@ extension Ports {
         case .approve, .restore, .resubmit: return .rejected(.portOrdered(order))
         }
         var request = request
-        // The version that the caller saw is the number's.
-        request.expectedVersion = nil
+        var mismatch: Refusal?
+        if request.expectedVersion != nil {
+            let present = await numbers.held(number)
+            guard case .done(let entry, _) = present else { return present }
+            mismatch = records.context(request).mismatch(with: entry.version, of: entry.record.provenance)
+        }
+        // The caller saw the number's version, not the order's. No order has version 0, so a stale request fails there, but
+        // only after the order has authorized it and looked for a retry.
+        request.expectedVersion = mismatch == nil ? nil : 0
         let answer = await changeOrder(order, change, numbers: [number], request)
+        if let mismatch, case .rejected(.versionMismatch) = answer { return .rejected(mismatch) }
         if let refused: Answer<Versioned<NumberRecord>> = answer.withoutValue() { return refused }
         return await numbers.held(number)
     }

@@ -48,7 +48,18 @@ extension Ports {
         let kind: PortingPIN.Kind = chosen == nil ? .generated : .chosen
         let set = SetPIN(context: records.context(request), number: number, kind: kind, hash: hash, policy: policy)
         let command = Command(key: RegisterKeys.key(number), decide: set.decide)
-        return await records.run(command).map { entry in
+        let answer = await records.run(command)
+        // A request's digest leaves the PIN out, so only the stored hash can tell a retry from another choice.
+        if let chosen, case .done(let entry, true) = answer {
+            do throws(PasswordHasher.Overload) {
+                guard try await secrets.hasher.matches(chosen.secret, entry.record.pin?.hash) else {
+                    return .rejected(.requestIDReused(.setPIN))
+                }
+            } catch {
+                return .unavailable(.overloaded)
+            }
+        }
+        return answer.map { entry in
             let isThis = entry.record.pin?.hash == hash
             return IssuedPIN(
                 expiresAt: entry.record.pin?.expiresAt ?? records.now,

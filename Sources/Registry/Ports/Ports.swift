@@ -139,8 +139,8 @@ public final class Ports: Sendable {
             let answer = await records.run(key, attempt.decide)
             switch answer {
             case .rejected(.secretReplaced): continue
-            case .done(let entry, _)
-            where entry.record.requests.entry(for: port.context.requestID)?.operation == .refusePIN:
+            // A retry is answered with the version that the request produced, too.
+            case .done(let entry, _) where entry.record.provenance.operation == .refusePIN:
                 let protection = entry.record.portProtection
                 let isLocked = protection.attempts.lockOut(at: records.now) != nil
                 return .rejected(.wrongPIN(attemptsLeft: isLocked ? 0 : protection.attemptsLeft))

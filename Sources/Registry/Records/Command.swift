@@ -67,7 +67,7 @@ struct Command<Record: StoredRecord>: Sendable {
         if case .some(.none) = current { return .unreadable }
         switch decide(current ?? nil, base?.number ?? 0) {
         case .refuse(let refusal): return .rejected(refusal)
-        case .repeated(let record): return .done(Versioned(record, version: base?.number ?? 0), isRepetition: true)
+        case .repeated(let record, _): return .done(Versioned(record, version: base?.number ?? 0), isRepetition: true)
         // The change would have been written here, so it was not this base that ended it.
         case .write: return .unknown
         }
@@ -89,7 +89,7 @@ extension Command {
         if case .some(.none) = current { return .unreadable }
         switch decide(current ?? nil, base?.number ?? 0) {
         case .refuse(let refusal): return .rejected(refusal)
-        case .repeated(let record): return .done(record, isRepetition: true)
+        case .repeated(let record, _): return .done(record, isRepetition: true)
         case .write(let record): return .done(record, isRepetition: false)
         }
     }

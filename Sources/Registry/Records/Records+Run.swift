@@ -34,8 +34,10 @@ extension Records {
         let change = command.change(noting: written)
         let outcome = await registers.propose(command.key, change, timeout: limits.commandTimeout)
         let answer = command.answer(outcome, written: written)
-        if case .done(let entry, _) = answer { take(entry) }
-        return answer
+        guard case .done(let entry, _) = answer else { return answer }
+        take(entry)
+        guard case .unchanged(let base?) = outcome else { return answer }
+        return await firstAnswer(to: command, present: base.version) ?? answer
     }
 
     /// Runs commands side by side. Answers are in the order of the commands.

@@ -142,6 +142,16 @@ public final class ReferenceData: Sendable {
         return all.sorted { $0.record.id < $1.record.id }
     }
 
+    /// When a key was revoked and when it expires; `nil` for a key that this node does not know.
+    func end(ofAPIKey id: String) -> (revokedAt: Timestamp?, expiresAt: Timestamp?)? {
+        tables.withLock { tables in
+            guard let index = tables.apiKeys.index(forKey: id) else { return nil }
+            return (
+                tables.apiKeys.values[index].key.record.revokedAt, tables.apiKeys.values[index].key.record.expiresAt
+            )
+        }
+    }
+
     func knownAPIKey(_ id: String) -> KnownAPIKey? {
         tables.withLock { $0.apiKeys[id] }
     }

@@ -5,6 +5,7 @@ extension EventTemplate {
     static func english(_ event: NotificationEvent) -> EventTemplate {
         switch event {
         case .invitation: invitation
+        case .addressInUse: addressInUse
         case .passwordReset: passwordReset
         case .passwordChanged: passwordChanged
         case .wrongPasswords: wrongPasswords
@@ -52,6 +53,16 @@ extension EventTemplate {
         ],
         sms: "{service}: your invitation code is {code}, good until {expires}.",
         voice: ["This is {service}. Your invitation code is", "{code}"]
+    )
+
+    private static let addressInUse = EventTemplate(
+        subject: "An invitation to {service} needs another email address",
+        mail: [
+            "{carrier} tried to invite you to {service}. This email address already has an account, and each account belongs to one carrier.",
+            "To accept, give them another address of yours, such as an alias. Your present account is unchanged, and they were not told whose it is.",
+        ],
+        sms: "{service}: {carrier} tried to invite you. To accept, give them another email address.",
+        voice: ["This is {service}. {carrier} tried to invite you.", "To accept, give them another email address."]
     )
 
     private static let passwordReset = EventTemplate(

@@ -71,6 +71,8 @@ public struct MessageWriter: Sendable {
         switch event {
         case .invitation(let role, let inviter, _, _):
             values.merge(["role": role.words, "inviter": inviter]) { $1 }
+        case .addressInUse(let carrier):
+            values["carrier"] = carrier
         case .passwordReset, .accessCode, .passwordChanged, .test:
             break
         case .wrongPasswords(let until):

@@ -15,8 +15,8 @@ public struct NumberListing: Hashable, Sendable {
     public let customer: CustomerID?
     public let port: NumberPort?
     public let certificate: NumberCertificate?
-    /// Whether the record says anything about PINs, ports or locks, or lost its last lock just now, so that a look at all
-    /// of it is worth while.
+    /// Whether the record says anything about PINs, ports, contacts or locks, or lost its last lock just now, so that a look
+    /// at all of it is worth while.
     public let hasProtection: Bool
 }
 
@@ -36,7 +36,8 @@ extension NumberListing {
             port: record.port,
             certificate: record.certificate,
             hasProtection: record.pin != nil || record.portProtection != .none || record.port != nil
-                || !record.locks.isEmpty || record.requests.entries.last?.operation == .unlockNumber
+                || !record.locks.isEmpty || record.contacts != .none
+                || record.requests.entries.last?.operation == .unlockNumber
         )
     }
 }
@@ -80,7 +81,7 @@ extension ProtobufReader {
             case .bytes(62):
                 port = try self.port()
                 hasProtection = true
-            case .varint(17), .bytes(60), .bytes(61):
+            case .varint(17), .bytes(51), .bytes(60), .bytes(61):
                 hasProtection = true
                 try skip(tag)
             default: try skip(tag)

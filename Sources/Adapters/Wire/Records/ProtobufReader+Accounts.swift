@@ -21,6 +21,7 @@ extension ProtobufReader {
             case .bytes(14): fields.passkeys.append(try passkey())
             case .bytes(15): fields.customer = try customerID("customer")
             case .bytes(16): fields.providerName = try providerName()
+            case .varint(17): fields.passwordResetAt = try time("password_reset_at")
             default: try skip(tag)
             }
         }
@@ -135,6 +136,7 @@ private struct AccountFields {
     var passkeys: [Passkey] = []
     var customer: CustomerID?
     var providerName: ProviderName?
+    var passwordResetAt: Timestamp?
 
     func record(_ head: RecordHead) throws(WireError) -> AccountRecord {
         guard let mail else { throw .missing("mail") }
@@ -156,6 +158,7 @@ private struct AccountFields {
         record.sessionGeneration = generation
         record.passkeys = passkeys
         record.providerName = providerName
+        record.passwordResetAt = passwordResetAt
         return record
     }
 }

@@ -32,7 +32,7 @@ struct RecordHead {
         guard let requestID = provenance.requestID ?? requests.last?.mark.id else {
             throw .missing("provenance.request_id")
         }
-        return Provenance(
+        var resolved = Provenance(
             time: provenance.time,
             actor: provenance.actor,
             role: provenance.role,
@@ -41,6 +41,8 @@ struct RecordHead {
             requestID: requestID,
             source: provenance.source
         )
+        resolved.trailingAttempts = provenance.trailingAttempts
+        return resolved
     }
 
     /// The request at a place from 1, as `allocated_by_index` means it.
@@ -61,6 +63,7 @@ struct ReadProvenance {
     var operation = Operation.allocateNumber
     var requestID: RequestID?
     var source: String?
+    var trailingAttempts: UInt64 = 0
 }
 
 /// A request as it travels, in the ring or alone.
@@ -72,6 +75,7 @@ struct ReadRequest {
     var age: Int64
     /// 0 if it is not known.
     var node: UInt16
+    var isAttempt: Bool
 
     /// `present`: The time of the present version.
     func entry(before present: Timestamp) throws(WireError) -> RequestRing.Entry {
@@ -83,7 +87,8 @@ struct ReadRequest {
             operation: operation,
             version: version,
             time: Timestamp(millisecondsSinceEpoch: time),
-            node: node
+            node: node,
+            isAttempt: isAttempt
         )
     }
 }
@@ -102,6 +107,7 @@ extension ProtobufReader {
             case .bytes(6): provenance.requestID = try reader.requestUUID("provenance.request_uuid")
             case .bytes(7): provenance.requestID = try reader.requestID("provenance.request_id")
             case .bytes(8): provenance.source = try reader.string()
+            case .varint(9): provenance.trailingAttempts = try reader.varint()
             default: try reader.skip(tag)
             }
         }
@@ -123,6 +129,8 @@ extension ProtobufReader {
         var operation = Operation.allocateNumber
         var version: UInt64 = 1
         var age: Int64 = 0
+        var requester = Requester.unknown
+        var isAttempt = false
         var node: UInt16 = 0
         while let tag = try tag() {
             switch tag {
@@ -132,13 +140,22 @@ extension ProtobufReader {
             case .varint(4): operation = try code("operation")
             case .varint(5): version = try varint()
             case .varint(6): age = try zigZag()
+            case .varint(7): requester = Requester(value: try varint())
+            case .varint(8): isAttempt = try flag()
             case .varint(80): node = try number("node")
             default: try skip(tag)
             }
         }
         guard let id else { throw .missing("id") }
-        let mark = RequestMark(id: id, digest: digest)
-        return ReadRequest(mark: mark, operation: operation, version: version, age: age, node: node)
+        let mark = RequestMark(id: id, digest: digest, requester: requester)
+        return ReadRequest(
+            mark: mark,
+            operation: operation,
+            version: version,
+            age: age,
+            node: node,
+            isAttempt: isAttempt
+        )
     }
 
     private mutating func requestUUID(_ name: String) throws(WireError) -> RequestID {

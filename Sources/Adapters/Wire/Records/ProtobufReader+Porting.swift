@@ -24,6 +24,7 @@ extension ProtobufReader {
             case .bytes(1): protection.attempts = try reader.attemptCounter()
             case .varint(2): protection.pinChangedAt = try reader.time("port_protection.pin_changed_at")
             case .varint(3): protection.contactChangedAt = try reader.time("port_protection.contact_changed_at")
+            case .varint(4): protection.passwordResetAt = try reader.time("port_protection.password_reset_at")
             default: try reader.skip(tag)
             }
         }

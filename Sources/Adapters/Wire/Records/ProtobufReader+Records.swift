@@ -152,6 +152,9 @@ extension ProtobufReader {
             case .varint(12): fields.revokedAt = try time("revoked_at")
             case .bytes(13): fields.owner = try mailAddress("owner")
             case .varint(14): fields.lastUsedAt = try time("last_used_at")
+            case .bytes(15): fields.makers.append(try string())
+            case .bytes(16): try appendScopes(to: &fields.withheldScopes)
+            case .varint(16): fields.withheldScopes.append(try code("withheld_scopes"))
             default: try skip(tag)
             }
         }
@@ -319,10 +322,12 @@ private struct APIKeyFields {
     var revokedAt: Timestamp?
     var owner: MailAddress?
     var lastUsedAt: Timestamp?
+    var makers: [String] = []
+    var withheldScopes: [Operation] = []
 
     func record(_ head: RecordHead) throws(WireError) -> APIKeyRecord {
         guard !id.isEmpty else { throw .missing("id") }
-        return APIKeyRecord(
+        var record = APIKeyRecord(
             id: id,
             name: name,
             role: role,
@@ -338,5 +343,8 @@ private struct APIKeyFields {
             provenance: try head.resolvedProvenance(),
             requests: try head.resolvedRequests()
         )
+        record.makers = makers
+        record.withheldScopes = withheldScopes
+        return record
     }
 }

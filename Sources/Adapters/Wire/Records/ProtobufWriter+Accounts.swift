@@ -1,7 +1,7 @@
 import Numbering
 
 extension ProtobufWriter {
-    static let lastAccountField: UInt32 = 16
+    static let lastAccountField: UInt32 = 17
     static let lastSessionField: UInt32 = 17
 
     mutating func write(_ record: AccountRecord) {
@@ -25,6 +25,7 @@ extension ProtobufWriter {
                 writer.string(2, name.subject)
             }
         }
+        time(17, record.passwordResetAt)
     }
 
     mutating func write(_ passkey: Passkey) {

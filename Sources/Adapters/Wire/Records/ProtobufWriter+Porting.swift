@@ -12,6 +12,7 @@ extension ProtobufWriter {
         if protection.attempts != .none { message(1) { $0.write(protection.attempts) } }
         time(2, protection.pinChangedAt)
         time(3, protection.contactChangedAt)
+        time(4, protection.passwordResetAt)
     }
 
     mutating func write(_ port: NumberPort) {

@@ -6,7 +6,7 @@ extension ProtobufWriter {
     static let lastBlockField: UInt32 = 9
     static let lastAreaCodeField: UInt32 = 14
     static let lastOCNField: UInt32 = 90
-    static let lastAPIKeyField: UInt32 = 14
+    static let lastAPIKeyField: UInt32 = 16
     static let lastCarrierCertificateField: UInt32 = 5
 
     mutating func write(_ record: NumberRecord) {
@@ -121,6 +121,8 @@ extension ProtobufWriter {
         time(12, record.revokedAt)
         optionalString(13, record.owner?.text)
         time(14, record.lastUsedAt)
+        for maker in record.makers { presentString(15, maker) }
+        bytes(16, record.withheldScopes.map { UInt8($0.wireCode) })
     }
 
     // MARK: - Change
@@ -140,6 +142,7 @@ extension ProtobufWriter {
             requestID(6, 7, provenance.requestID)
         }
         optionalString(8, provenance.source)
+        varint(9, provenance.trailingAttempts)
     }
 
     private mutating func write(_ entry: RequestRing.Entry, before present: Timestamp) {
@@ -148,6 +151,8 @@ extension ProtobufWriter {
         if entry.version != 1 { varint(5, entry.version) }
         // Times have 48 bits.
         zigZag(6, Int64(present.millisecondsSinceEpoch) - Int64(entry.time.millisecondsSinceEpoch))
+        varint(7, entry.request.requester.value)
+        flag(8, entry.isAttempt)
         varint(80, UInt64(entry.node))
     }
 
@@ -160,7 +165,10 @@ extension ProtobufWriter {
         if let index = requests.entries.firstIndex(where: { $0.request == mark }) {
             varint(11, UInt64(index + 1))
         } else {
-            message(12) { $0.write(mark) }
+            message(12) {
+                $0.write(mark)
+                $0.varint(7, mark.requester.value)
+            }
         }
     }
 

@@ -26,6 +26,8 @@ public struct AccountRecord: LogInRecord {
     public var passkeys: [Passkey] = []
     /// Whom the carrier's identity provider has logged in with this account; `nil` for nobody yet.
     public var providerName: ProviderName?
+    /// When the password was last reset by a code; `nil` when it never was. Accepting a first invitation is no reset.
+    public var passwordResetAt: Timestamp?
 
     public var provenance: Provenance
     public var requests: RequestRing
@@ -59,7 +61,9 @@ public struct AccountRecord: LogInRecord {
 
     /// Who acts when the account's holder has logged in.
     public var caller: Caller {
-        Caller(role: role, ocn: ocn, actor: mail.text, account: mail, customer: customer)
+        var caller = Caller(role: role, ocn: ocn, actor: mail.text, account: mail, customer: customer)
+        caller.credential.passwordResetAt = passwordResetAt
+        return caller
     }
 
     public var resource: AuthorisationTable.Resource {
@@ -78,7 +82,14 @@ public struct AccountRecord: LogInRecord {
         !isDisabled
     }
 
-    public mutating func noteCodeRedeemed() {
+    /// The account was made for this email address, and the code goes there.
+    public var admitsReset: Bool { true }
+
+    /// Whether somebody can log in to the account already.
+    var isInUse: Bool { password != nil || !passkeys.isEmpty || providerName != nil }
+
+    public mutating func noteCodeRedeemed(at time: Timestamp) {
         isVerified = true
+        if isInUse || accessCode?.purpose == .passwordReset { passwordResetAt = time }
     }
 }

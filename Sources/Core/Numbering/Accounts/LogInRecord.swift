@@ -13,8 +13,10 @@ public protocol LogInRecord: RegistryRecord {
     var resource: AuthorisationTable.Resource { get }
     /// Whether the holder may log in at an instant, given the right password and no lock-out.
     func admitsLogIn(at now: Timestamp) -> Bool
-    /// The holder has shown a code that was sent to the contact.
-    mutating func noteCodeRedeemed()
+    /// Whether a password reset may give the holder a password. If not, only an invitation or a sign-up can.
+    var admitsReset: Bool { get }
+    /// Records that the holder showed a code to set a password at `time`. Called before the password is replaced.
+    mutating func noteCodeRedeemed(at time: Timestamp)
 }
 
 extension LogInRecord {
@@ -39,8 +41,16 @@ extension NumberRecord: LogInRecord {
         }
     }
 
-    public mutating func noteCodeRedeemed() {
-        // The number is the contact, and needs no mark that it was reached.
+    /// Receiving a message at a number does not make somebody its subscriber.
+    public var admitsReset: Bool { password != nil }
+
+    public mutating func noteCodeRedeemed(at time: Timestamp) {
+        if password == nil { noteFirstPassword() } else { portProtection.passwordResetAt = time }
+    }
+
+    /// A new subscriber has the same identity as earlier ones, the number, but must not inherit their idempotency keys.
+    mutating func noteFirstPassword() {
+        requests.disown(Requester(subscriber))
     }
 
     /// Who acts when the number's subscriber has logged in.

@@ -15,6 +15,8 @@ public struct AllocateNumber: Sendable {
     public var changes: NumberChanges
     /// A mail address that the new subscriber has shown to be theirs; `nil` when that was not asked.
     public var contact: MailAddress?
+    /// The hash of the password that a new subscriber chose at sign-up; `nil` for a number without a subscriber account.
+    public var password: [UInt8]?
     /// The new record's id.
     public var id: Identifier
     /// The new holder's GUSI.
@@ -49,7 +51,7 @@ public struct AllocateNumber: Sendable {
             return answer
         }
         if let refusal = refusalWithoutRecord ?? refusal(by: current) ?? claim.refusalByBlock
-            ?? context.mismatch(with: version)
+            ?? context.mismatch(with: version, of: current?.provenance)
         {
             return .refuse(refusal)
         }
@@ -65,10 +67,14 @@ public struct AllocateNumber: Sendable {
             requests: current?.requests ?? RequestRing()
         )
         record.originalOCN = facts.blockHolder ?? current?.originalOCN ?? ocn
-        record.allocatedBy = RequestMark(id: context.requestID, digest: digest.value)
+        record.allocatedBy = RequestMark(id: context.requestID, digest: digest.value, requester: context.requester)
         changes.apply(to: &record)
         if let contact {
             record.contacts.mail = SubscriberContact(address: .mail(contact), verifiedAt: provenance.time)
+        }
+        if let password {
+            record.noteFirstPassword()
+            record.replacePassword(by: password)
         }
         context.sign(
             &record,
@@ -89,11 +95,17 @@ public struct AllocateNumber: Sendable {
     }
 
     private func repetition(digest: RequestDigest, in current: NumberRecord?) -> Decision<NumberRecord>? {
-        // The ring may have forgotten the allocation by now.
-        if let current, let mark = current.allocatedBy, mark.id == context.requestID {
-            return mark.digest == digest.value ? .repeated(current) : .refuse(.requestIDReused(.allocateNumber))
+        // The ring may have forgotten the allocation by now, while the holder still has the number.
+        guard let current, current.state != .aging, let mark = current.allocatedBy,
+            mark.has(context.requestID, of: context.requester),
+            current.requests.entry(for: context.requestID, of: context.requester) == nil
+        else {
+            return context.repetition(of: .allocateNumber, digest: digest, in: current)
         }
-        return context.repetition(of: .allocateNumber, digest: digest, in: current)
+        if let denial = context.denialOfReplay(of: .allocateNumber) {
+            return .refuse(denial)
+        }
+        return mark.digest == digest.value ? .repeated(current) : .refuse(.requestIDReused(.allocateNumber))
     }
 
     // MARK: - Refusals

@@ -44,10 +44,18 @@ extension CommandContext {
         _ record: NumberRecord,
         _ operation: Operation,
         _ digest: RequestDigest,
-        version: UInt64
+        version: UInt64,
+        isAttempt: Bool = false
     ) -> Decision<NumberRecord> {
         var record = record
-        sign(&record, operation: operation, digest: digest, version: version, previous: record.provenance)
+        sign(
+            &record,
+            operation: operation,
+            digest: digest,
+            version: version,
+            previous: record.provenance,
+            isAttempt: isAttempt
+        )
         return .write(record)
     }
 }

@@ -15,7 +15,7 @@ extension CommandContext {
         if let current, LifeCycle.move(of: operation, from: current.effectiveState(at: now), isHeld: false) == nil {
             return current.refusalOfTaking(at: now)
         }
-        return claim.refusalByBlock ?? mismatch(with: version)
+        return claim.refusalByBlock ?? mismatch(with: version, of: current?.provenance)
     }
 
     /// The new record of a number that was available, unsigned.

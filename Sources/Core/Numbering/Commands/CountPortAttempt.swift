@@ -60,7 +60,7 @@ public struct CountPortAttempt: Sendable {
         guard record != current else {
             return .repeated(current)
         }
-        record.provenance = context.provenance(of: .requestPort, after: current.provenance)
+        record.provenance = context.provenance(of: .requestPort, after: current.provenance, isAttempt: true)
         return .write(record)
     }
 }

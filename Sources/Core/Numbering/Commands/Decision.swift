@@ -4,8 +4,9 @@ public enum Decision<Record: Sendable>: Sendable {
     case write(Record)
     /// The request took effect before: answer success with what it brought about. Nothing is written.
     ///
-    /// The record is the present one; `requests` tells which version the request produced, while it is remembered.
-    case repeated(Record)
+    /// The record is the present one. `firstVersion` is the version that the request produced; it is `nil` when the record
+    /// already was as requested, or no longer knows that version.
+    case repeated(Record, firstVersion: UInt64? = nil)
     /// Nothing changes.
     case refuse(Refusal)
 }

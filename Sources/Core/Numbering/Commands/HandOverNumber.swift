@@ -30,7 +30,7 @@ public struct HandOverNumber: Sendable {
             if let obstacle = record.obstaclesToPorting(to: gaining, gainingRecord, at: context.now).first {
                 throw obstacle
             }
-            try context.refuseMismatch(with: version)
+            try context.refuseMismatch(with: version, of: record)
             let time = context.time(after: record)
             record.port = NumberPort(
                 state: .approved,

@@ -2,6 +2,9 @@
 ///
 /// Either somebody who may asks the holder in, or anybody asks on the holder's behalf, who has forgotten the password:
 /// the code goes to the holder and to nobody else.
+///
+/// A reset code for a number without a subscriber account is never sent, and `SetPassword` does not accept it. It is stored
+/// anyway: a number's version is public, and one that stood still would reveal that there is no account.
 public struct IssueAccessCode: Sendable {
     public var context: CommandContext
     public var purpose: OneTimeCode.Purpose
@@ -9,6 +12,8 @@ public struct IssueAccessCode: Sendable {
     public var hash: [UInt8]
     /// The contact that the code is to go to, of a number; `nil` for the number itself.
     public var contact: ContactKind?
+    /// Whether a message can reach the holder. If not, an invitation works only by showing its code to the inviter.
+    public var isDeliverable = true
 
     public init(context: CommandContext, purpose: OneTimeCode.Purpose, hash: [UInt8]) {
         self.context = context
@@ -23,7 +28,7 @@ public struct IssueAccessCode: Sendable {
             guard purpose != .invitation || context.caller.role.mayAdminister(record.role) else {
                 return .denied(.roleNotPermitted(context.caller.role, operation))
             }
-            return record.isDisabled ? .disabled : nil
+            return record.isDisabled ? .disabled : refusalOfDelivery(mayShow: mayShowCode(of: record))
         }
     }
 
@@ -33,8 +38,34 @@ public struct IssueAccessCode: Sendable {
             guard record.admitsLogIn(at: context.now) else {
                 return .state(record.effectiveState(at: context.now))
             }
-            return contact.map { record.contacts[$0] != nil } ?? true ? nil : .notFound
+            guard contact.map({ record.contacts[$0] != nil }) ?? true else {
+                return .notFound
+            }
+            // A code that opens nothing must not replace an invitation.
+            if purpose == .passwordReset, !record.admitsReset, let code = record.accessCode,
+                code.purpose == .invitation, code.isUsable(at: context.now)
+            {
+                return .notFound
+            }
+            return refusalOfDelivery(mayShow: mayShowCode(of: record))
         }
+    }
+
+    /// Whether the inviter may see the code, with which it could log in as the subscriber.
+    public func mayShowCode(of record: NumberRecord) -> Bool {
+        record.password == nil && context.caller.refusalOfGranting(.subscriber) == nil
+    }
+
+    /// Whether the inviter may see the code, with which it could log in to the account.
+    ///
+    /// System administrators may see it for staff accounts in use: where no mail is sent, that is how a password is recovered.
+    public func mayShowCode(of record: AccountRecord) -> Bool {
+        let isRecovery = context.caller.role == .systemAdministrator && !record.role.isServed
+        return (!record.isInUse || isRecovery) && context.caller.refusalOfGranting(record.role) == nil
+    }
+
+    private func refusalOfDelivery(mayShow: Bool) -> Refusal? {
+        purpose != .invitation || isDeliverable || mayShow ? nil : .codeUndeliverable
     }
 
     private func operation(invitation: Operation) -> Operation {
@@ -58,15 +89,25 @@ public struct IssueAccessCode: Sendable {
             return .refuse(context.denialOfNothing(operation) ?? .notFound)
         }
         if let refusal = context.denial(of: operation, resource: current.resource) ?? refusal(current)
-            ?? context.mismatch(with: version)
+            ?? context.mismatch(with: version, of: current.provenance)
         {
             return .refuse(refusal)
         }
-        if let code = current.accessCode, context.now < code.nextAllowedAt {
+        // A stranger's reset requests must not hold up an invitation.
+        if let code = current.accessCode, context.now < code.nextAllowedAt,
+            purpose != .invitation || code.purpose != .passwordReset
+        {
             return .refuse(.rateLimited(until: code.nextAllowedAt))
         }
         var record = current
-        context.sign(&record, operation: operation, digest: digest, version: version, previous: current.provenance)
+        context.sign(
+            &record,
+            operation: operation,
+            digest: digest,
+            version: version,
+            previous: current.provenance,
+            isAttempt: purpose == .passwordReset
+        )
         record.accessCode = OneTimeCode(
             purpose: purpose,
             hash: hash,

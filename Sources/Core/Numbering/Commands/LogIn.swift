@@ -41,7 +41,14 @@ public struct LogIn: Sendable {
             return .repeated(current)
         }
         var record = current
-        context.sign(&record, operation: .logIn, digest: digest, version: version, previous: current.provenance)
+        context.sign(
+            &record,
+            operation: .logIn,
+            digest: digest,
+            version: version,
+            previous: current.provenance,
+            isAttempt: true
+        )
         if isCorrect {
             record.passwordAttempts = .none
         } else {

@@ -93,7 +93,7 @@ public struct MovePort: Sendable {
             if move.to.isOpen, !port.isOpen, let refusal = gainingRecord.refusalAsHolder(port.gaining) {
                 throw refusal
             }
-            try context.refuseMismatch(with: version)
+            try context.refuseMismatch(with: version, of: record)
             return context.signed(apply(move, to: record, at: time), step.operation, digest, version: version)
         } catch {
             return .refuse(error)

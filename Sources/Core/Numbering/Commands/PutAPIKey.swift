@@ -1,6 +1,6 @@
 /// Makes an API key, or changes the name, scopes and expiry of one. The secret, role and OCN of a key never change.
 ///
-/// Nobody can give a key more than they have: neither a higher role, nor another OCN, nor wider scopes.
+/// Nobody can give a key more than they have: neither a higher role, nor another OCN, nor wider scopes, nor a longer life.
 public struct PutAPIKey: Sendable {
     public var context: CommandContext
     /// Public part of the key, 4 to 32 of `a`-`z` and `0`-`9`.
@@ -15,6 +15,10 @@ public struct PutAPIKey: Sendable {
     /// At least one; the order does not matter.
     public var scopes: [Operation]
     public var expiresAt: Timestamp?
+    /// What the request itself said, when the values above were merged with the present record's; `nil` when they were not.
+    ///
+    /// A retry is recognized by this, because merged values change with whatever happened in between.
+    public var edit: [String?]?
 
     public init(
         context: CommandContext,
@@ -44,7 +48,9 @@ public struct PutAPIKey: Sendable {
         if let answer = context.repetition(of: .manageAPIKeys, digest: digest, in: current) {
             return answer
         }
-        if let refusal = refusal ?? refusal(by: current) ?? context.mismatch(with: version) {
+        if let refusal = refusal ?? refusal(by: current) ?? refusalOfLifetime(current)
+            ?? context.mismatch(with: version)
+        {
             return .refuse(refusal)
         }
         let provenance = context.provenance(of: .manageAPIKeys, after: current?.provenance)
@@ -63,6 +69,8 @@ public struct PutAPIKey: Sendable {
             provenance: provenance,
             requests: current?.requests ?? RequestRing()
         )
+        record.makers = current?.makers ?? makers
+        record.withheldScopes = withheldScopes(after: current)
         context.sign(
             &record,
             operation: .manageAPIKeys,
@@ -73,6 +81,22 @@ public struct PutAPIKey: Sendable {
         return .write(record)
     }
 
+    /// What a new key descends from.
+    private var makers: [String] {
+        context.caller.keyID.map { [$0] + context.caller.credential.makers } ?? []
+    }
+
+    private func withheldScopes(after current: APIKeyRecord?) -> [Operation] {
+        if let current, current.scopes == sortedScopes {
+            return current.withheldScopes
+        }
+        // A caller that is older than a scope had no choice about it.
+        return Operation.allCases.filter { scope in
+            !scope.isInFirstRelease && scope.isScope(of: role) && !scopes.contains(scope)
+                && (context.caller.hasScope(scope) || context.caller.wasDenied(scope))
+        }
+    }
+
     private var sortedScopes: [Operation] {
         Operation.allCases.filter(scopes.contains)
     }
@@ -80,6 +104,10 @@ public struct PutAPIKey: Sendable {
     /// Salt and hash are left out: a client that repeats the request has a new secret made for it.
     private var digest: RequestDigest {
         var digest = context.digest(of: .manageAPIKeys)
+        if let edit {
+            for value in edit { digest.combine(value) }
+            return digest
+        }
         digest.combine(name)
         digest.combine(role.rawValue)
         digest.combine(ocn?.description)
@@ -118,10 +146,10 @@ public struct PutAPIKey: Sendable {
             return field("scopes", "", "must not be empty")
         }
         for scope in sortedScopes {
-            guard AuthorisationTable.permission(for: scope, role: role) != .denied, scope.isForAPIKeys else {
+            guard scope.isScope(of: role) else {
                 return field("scopes", scope.rawValue, "is not permitted to the key's role")
             }
-            guard context.caller.scopes?.contains(scope) ?? true else {
+            guard context.caller.hasScope(scope) else {
                 return field("scopes", scope.rawValue, "cannot be given by this caller")
             }
         }
@@ -152,6 +180,27 @@ public struct PutAPIKey: Sendable {
             return field("role", role.rawValue, "of an existing key cannot change, nor its OCN")
         }
         return nil
+    }
+
+    private func refusalOfLifetime(_ current: APIKeyRecord?) -> Refusal? {
+        if current == nil, makers.count > APIKeyRecord.maximumMakerCount {
+            let rule =
+                "cannot be made by an API key that descends from \(APIKeyRecord.maximumMakerCount) others; log in instead"
+            return field("key", "", rule)
+        }
+        guard let limit = context.caller.credential.expiresAt else {
+            return nil
+        }
+        // Another key may keep the time it has, or get less.
+        let latest = max(limit, current.map { $0.expiresAt ?? .latest } ?? limit)
+        guard expiresAt ?? .latest > latest else {
+            return nil
+        }
+        return field(
+            "expiresAt",
+            expiresAt?.description ?? "",
+            "must not be after \(limit), when the calling API key expires"
+        )
     }
 
     private func field(_ name: String, _ value: String, _ rule: String) -> Refusal {

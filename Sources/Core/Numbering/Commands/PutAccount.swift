@@ -14,6 +14,10 @@ public struct PutAccount: Sendable {
     /// For the role of that name.
     public var customer: CustomerID?
     public var isDisabled: Bool
+    /// What the request itself said, when the values above were merged with the present record's; `nil` when they were not.
+    ///
+    /// A retry is recognized by this, because merged values change with whatever happened in between.
+    public var edit: [String?]?
 
     public init(
         context: CommandContext,
@@ -41,7 +45,9 @@ public struct PutAccount: Sendable {
         if let answer = context.repetition(of: operation, digest: digest, in: current) {
             return answer
         }
-        if let refusal = refusal ?? refusal(by: current) ?? context.mismatch(with: version) {
+        if let refusal = refusal ?? refusal(by: current) ?? refusalOfGranting(current)
+            ?? context.mismatch(with: version, of: current?.provenance)
+        {
             return .refuse(refusal)
         }
         let provenance = context.provenance(of: operation, after: current?.provenance)
@@ -80,6 +86,10 @@ public struct PutAccount: Sendable {
 
     private var digest: RequestDigest {
         var digest = context.digest(of: operation)
+        if let edit {
+            for value in edit { digest.combine(value) }
+            return digest
+        }
         digest.combine(name)
         digest.combine(role.rawValue)
         digest.combine(ocn?.description)
@@ -137,6 +147,16 @@ public struct PutAccount: Sendable {
             return field("mail", mail.text, "is the caller's own: its role and standing are for others to change")
         }
         return nil
+    }
+
+    /// Any caller who manages the account may rename or disable it. Everything else lets a person in.
+    private func refusalOfGranting(_ current: AccountRecord?) -> Refusal? {
+        if let current, current.role == role, current.ocn == ocn, current.customer == customer,
+            isDisabled || !current.isDisabled
+        {
+            return nil
+        }
+        return context.caller.refusalOfGranting(role)
     }
 
     private func field(_ name: String, _ value: String, _ rule: String) -> Refusal {

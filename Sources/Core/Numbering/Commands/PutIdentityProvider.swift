@@ -85,6 +85,8 @@ public struct PutIdentityProvider: Sendable {
 
     private func refusal(_ current: IdentityProviderRecord?) -> Refusal? {
         if let denial = context.denial(of: .manageIdentityProvider, resource: .init(ocn: ocn)) { return denial }
+        // The provider decides who logs in as the carrier's managers.
+        if !edit.isRemoval, let refusal = context.caller.refusalOfGranting(.ocnManager) { return refusal }
         guard let mailDomains = edit.mailDomains else { return nil }
         if let denial = context.denial(of: .assignMailDomains, resource: .init(ocn: ocn)) { return denial }
         if let wrong = mailDomains.first(where: { MailAddress("a@" + $0) == nil || !$0.contains(".") }) {

@@ -24,7 +24,7 @@ public struct QuarantineNumber: Sendable {
         }
         let resource = AuthorisationTable.Resource(ocn: current?.ocn, number: number)
         if let refusal = context.denial(of: .quarantineNumber, resource: resource) ?? refusal(by: current)
-            ?? context.mismatch(with: version)
+            ?? context.mismatch(with: version, of: current?.provenance)
         {
             return .refuse(refusal)
         }

@@ -87,6 +87,12 @@ public enum Refusal: Error, Hashable, Sendable {
     case hasNumbers
     /// What was compared beforehand is not in the record any more: compare again. Nothing was counted. HTTP 503.
     case secretReplaced
+    /// An API key that expires can't let a person in, because accounts do not expire. HTTP 403.
+    case keyExpires(at: Timestamp)
+    /// The email address has an account; whose it is stays untold. HTTP 409.
+    case addressInUse
+    /// An invitation's code may not be shown to this inviter, and no message can reach the holder. HTTP 403.
+    case codeUndeliverable
 
     /// The stable name of the reason, for programs.
     public var code: String {
@@ -134,6 +140,9 @@ public enum Refusal: Error, Hashable, Sendable {
         case .poolLimit: "pool-limit"
         case .hasNumbers: "has-numbers"
         case .secretReplaced: "secret-replaced"
+        case .keyExpires: "key-expires"
+        case .addressInUse: "address-in-use"
+        case .codeUndeliverable: "code-undeliverable"
         }
     }
 }

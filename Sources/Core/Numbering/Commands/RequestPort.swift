@@ -63,11 +63,16 @@ public struct RequestPort: Sendable {
     /// A version whose operation is `refusePIN` says that the PIN was wrong.
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         let digest = digest
-        if let current, let entry = current.requests.entry(for: context.requestID), entry.operation == .refusePIN {
-            return entry.request.digest == digest.value ? .repeated(current) : .refuse(.requestIDReused(.requestPort))
-        }
-        if let answer = context.repetition(of: .requestPort, digest: digest, in: current) {
-            return answer
+        let wasWrong = current?.requests.entry(for: context.requestID, of: context.requester)?.operation == .refusePIN
+        switch context.repetition(
+            of: wasWrong ? .refusePIN : .requestPort,
+            permittedAs: .requestPort,
+            digest: digest,
+            in: current
+        ) {
+        case .refuse(.requestIDReused(.refusePIN)): return .refuse(.requestIDReused(.requestPort))
+        case let answer?: return answer
+        case nil: break
         }
         do throws(Refusal) {
             let record = try context.portable(current, for: .requestPort)
@@ -75,7 +80,7 @@ public struct RequestPort: Sendable {
             if let obstacle = record.obstaclesToPorting(to: gaining, gainingRecord, at: context.now).first {
                 throw obstacle
             }
-            try context.refuseMismatch(with: version)
+            try context.refuseMismatch(with: version, of: record)
             guard let proof else {
                 return context.signed(requested(record), .requestPort, digest, version: version)
             }
@@ -101,7 +106,7 @@ public struct RequestPort: Sendable {
         guard proof.isCorrect, let pin = record.pin, pin.isUsable(at: context.now) else {
             var failed = record
             failed.portProtection.fail(at: time)
-            return context.signed(failed, .refusePIN, digest, version: version)
+            return context.signed(failed, .refusePIN, digest, version: version, isAttempt: true)
         }
         return context.signed(moved(record, with: pin, at: time), .requestPort, digest, version: version)
     }
@@ -112,6 +117,7 @@ public struct RequestPort: Sendable {
         // Never the PIN, of which a digest would tell too much.
         digest.combine(proof == nil ? "asked" : "PIN")
         details.combine(into: &digest)
+        if !isSimple { digest.combine("non-simple") }
         return digest
     }
 

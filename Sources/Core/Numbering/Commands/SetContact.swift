@@ -35,7 +35,7 @@ public struct SetContact: Sendable {
             if let code = record.contacts.claim?.code, context.now < code.nextAllowedAt {
                 throw .rateLimited(until: code.nextAllowedAt)
             }
-            try context.refuseMismatch(with: version)
+            try context.refuseMismatch(with: version, of: record)
             record.contacts.claim = ContactClaim(
                 address: address,
                 code: OneTimeCode(
@@ -87,7 +87,7 @@ public struct VerifyContact: Sendable {
             } else {
                 record.contacts.claim?.code.triesLeft -= 1
             }
-            return context.signed(record, .verifyContact, digest, version: version)
+            return context.signed(record, .verifyContact, digest, version: version, isAttempt: !isCorrect)
         } catch {
             return .refuse(error)
         }
@@ -115,7 +115,7 @@ public struct RemoveContact: Sendable {
         }
         do throws(Refusal) {
             var record = try context.reachable(current, number, for: .removeContact)
-            try context.refuseMismatch(with: version)
+            try context.refuseMismatch(with: version, of: record)
             let removed = record.contacts[kind]
             let isClaimed = record.contacts.claim?.address.kind == kind
             guard removed != nil || isClaimed else {

@@ -41,9 +41,13 @@ public struct SetPIN: Sendable {
         do throws(Refusal) {
             var record = try context.portable(current, for: operation)
             try refuse(record)
-            try context.refuseMismatch(with: version)
+            try context.refuseMismatch(with: version, of: record)
             let time = context.time(after: record)
             if record.pin?.isUsable(at: time) ?? false { record.portProtection.pinChangedAt = time }
+            // A customer's user stands in for the subscriber, so that user's password reset starts the hold period too.
+            if context.caller.role == .customer, let resetAt = context.caller.credential.passwordResetAt {
+                record.portProtection.pinChangedAt = max(resetAt, record.portProtection.pinChangedAt ?? .epoch)
+            }
             record.pin = PortingPIN(
                 hash: hash,
                 kind: kind,
@@ -99,7 +103,7 @@ public struct ClearPIN: Sendable {
         do throws(Refusal) {
             var record = try context.portable(current, for: .clearPIN)
             try context.authorise(.clearPIN, number, ocn: record.ocn, customer: record.customer)
-            try context.refuseMismatch(with: version)
+            try context.refuseMismatch(with: version, of: record)
             guard let pin = record.pin else {
                 return .repeated(record)
             }

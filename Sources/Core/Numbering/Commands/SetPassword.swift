@@ -33,7 +33,7 @@ public struct SetPassword: Sendable {
 
     /// Decides from the holder's present record and its version; without a record they are `nil` and 0.
     ///
-    /// A wrong proof is written, as it counts: whoever asks knows that it was one.
+    /// A wrong proof is written, as it counts. The password was set only if the record has `newHash`.
     public func decide<Record: LogInRecord>(current: Record?, version: UInt64) -> Decision<Record> {
         let digest = context.digest(of: .setPassword)
         if let answer = context.repetition(of: .setPassword, digest: digest, in: current) {
@@ -46,8 +46,17 @@ public struct SetPassword: Sendable {
             return .refuse(refusal)
         }
         var record = current
-        context.sign(&record, operation: .setPassword, digest: digest, version: version, previous: current.provenance)
-        apply(to: &record)
+        let isGranted = isCorrect && opens(current)
+        let time = max(context.now, current.updatedAt)
+        if isGranted { replacePassword(of: &record, at: time) } else { countFailure(in: &record, at: time) }
+        context.sign(
+            &record,
+            operation: .setPassword,
+            digest: digest,
+            version: version,
+            previous: current.provenance,
+            isAttempt: !isGranted
+        )
         return .write(record)
     }
 
@@ -79,18 +88,21 @@ public struct SetPassword: Sendable {
         }
     }
 
-    private func apply(to record: inout some LogInRecord) {
-        guard isCorrect else {
-            switch proof {
-            case .accessCode: record.accessCode?.triesLeft -= 1
-            case .password: record.passwordAttempts.fail(at: record.provenance.time)
-            }
-            return
+    /// A reset code for a holder who can't reset counts as a wrong one. Earlier releases sent such codes.
+    private func opens(_ record: some LogInRecord) -> Bool {
+        proof == .password || record.admitsReset || record.accessCode?.purpose != .passwordReset
+    }
+
+    private func countFailure(in record: inout some LogInRecord, at time: Timestamp) {
+        switch proof {
+        case .accessCode: record.accessCode?.triesLeft -= 1
+        case .password: record.passwordAttempts.fail(at: time)
         }
+    }
+
+    private func replacePassword(of record: inout some LogInRecord, at time: Timestamp) {
+        if proof == .accessCode { record.noteCodeRedeemed(at: time) }
         record.replacePassword(by: newHash)
         record.accessCode = nil
-        if case .accessCode = proof {
-            record.noteCodeRedeemed()
-        }
     }
 }

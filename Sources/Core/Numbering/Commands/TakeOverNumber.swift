@@ -50,7 +50,9 @@ public struct TakeOverNumber: Sendable {
         if let present, present.ocn == claim.ocn, filled(present) == present {
             return .repeated(present)
         }
-        if let refusal = refusalWithoutRecord ?? refusal(by: present) ?? context.mismatch(with: version) {
+        if let refusal = refusalWithoutRecord ?? refusal(by: present)
+            ?? context.mismatch(with: version, of: current?.provenance)
+        {
             return .refuse(refusal)
         }
         let corrected = present.flatMap { $0.isAvailable(at: context.now) ? nil : $0 }

@@ -19,10 +19,10 @@ extension CommandContext {
         do throws(Refusal) {
             let (current, move) = try permitted(operation, of: current)
             guard var record = try change(current, move) else {
-                try refuseMismatch(with: version)
+                try refuseMismatch(with: version, of: current)
                 return .repeated(current)
             }
-            try refuseMismatch(with: version)
+            try refuseMismatch(with: version, of: current)
             record.state = move.to
             sign(&record, operation: operation, digest: digest, version: version, previous: current.provenance)
             return .write(record)
@@ -64,8 +64,8 @@ extension CommandContext {
         return (current, move)
     }
 
-    func refuseMismatch(with version: UInt64) throws(Refusal) {
-        if let refusal = mismatch(with: version) {
+    func refuseMismatch(with version: UInt64, of current: NumberRecord) throws(Refusal) {
+        if let refusal = mismatch(with: version, of: current.provenance) {
             throw refusal
         }
     }

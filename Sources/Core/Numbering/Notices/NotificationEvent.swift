@@ -3,6 +3,8 @@
 public enum NotificationEvent: Hashable, Sendable {
     /// Somebody is asked in, and sets a password with the code. `inviter`: as the history names whoever asks.
     case invitation(role: Role, inviter: String, code: String, expires: Timestamp)
+    /// A carrier tried to invite an address that already has an account elsewhere in the registry.
+    case addressInUse(carrier: String)
     /// Somebody asked to set a new password.
     case passwordReset(code: String, expires: Timestamp)
     /// The password was changed, and every session is over.
@@ -51,6 +53,7 @@ public enum NotificationEvent: Hashable, Sendable {
     public var name: String {
         switch self {
         case .invitation: "invitation"
+        case .addressInUse: "address-in-use"
         case .passwordReset: "password-reset"
         case .passwordChanged: "password-changed"
         case .wrongPasswords: "wrong-passwords"

@@ -45,7 +45,10 @@ public struct ChangePortOrder: Sendable {
     /// Decides from the order's present record and its version; without a record they are `nil` and 0.
     public func decide(current: PortOrderRecord?, version: UInt64) -> Decision<PortOrderRecord> {
         let digest = digest
-        if let answer = context.repetition(of: operation, digest: digest, in: current) {
+        // The losing carrier reschedules by its right to approve.
+        let right: Operation? =
+            operation == .requestPort && context.caller.isCarrier(current?.losing) ? .approvePort : nil
+        if let answer = context.repetition(of: operation, permittedAs: right, digest: digest, in: current) {
             return answer
         }
         do throws(Refusal) {

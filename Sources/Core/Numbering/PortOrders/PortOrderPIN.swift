@@ -34,7 +34,7 @@ extension NumberRecord {
             return []
         }
         let rule =
-            "must be \(end) or later: PIN or contact were changed lately, and until then the subscriber can stop it"
+            "must be \(end) or later: a PIN, contact or password changed recently, so the port has a hold period"
         return [.field(FieldError(field: "dueAt", value: dueAt.description, rule: rule))]
     }
 

@@ -2,10 +2,13 @@
 public struct PortProtection: Hashable, Sendable {
     /// Wrong PINs, and the lock-out that follows from five of them.
     public var attempts: AttemptCounter
-    /// When a PIN that was good was last replaced or cleared by somebody; `nil` when never.
+    /// When a PIN that was good was last replaced or cleared by somebody; `nil` when never. If a customer's user set the PIN,
+    /// it is no earlier than that user's last password reset.
     public var pinChangedAt: Timestamp?
     /// When the subscriber's contact was last changed; `nil` when never.
     public var contactChangedAt: Timestamp?
+    /// When the subscriber's password was last replaced by way of a code, as that version's time; `nil` when never.
+    public var passwordResetAt: Timestamp?
 
     /// Nothing happened.
     public static let none = PortProtection(attempts: .none)

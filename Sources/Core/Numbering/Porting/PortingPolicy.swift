@@ -8,9 +8,9 @@ public struct PortingPolicy: Hashable, Sendable {
     public var allowsChosenPINs = false
     /// Between a right PIN and the move, at least.
     public var cooling: Int64 = 0
-    /// The same when something asks for care: a chosen PIN, or PIN or contact changed within `carefulDays`.
+    /// The same when something asks for care: a chosen PIN, or a changed PIN or contact or a password reset within `carefulDays`.
     public var carefulCooling: Int64 = 86_400_000
-    /// How many days a change of PIN or contact asks for care.
+    /// How many days a change of PIN or contact, or a password reset, asks for care.
     public var carefulDays = 7
     /// What the losing carrier's silence means.
     public var silence = PortSilence.approves
@@ -37,9 +37,8 @@ public struct PortingPolicy: Hashable, Sendable {
     /// The cooling time for a right PIN.
     public func cooling(after pin: PortingPIN, _ protection: PortProtection, at now: Timestamp) -> Int64 {
         let horizon = now.adding(days: -carefulDays)
-        let isRecent = [protection.pinChangedAt, protection.contactChangedAt].contains { time in
-            time.map { $0 > horizon } ?? false
-        }
+        let changes = [protection.pinChangedAt, protection.contactChangedAt, protection.passwordResetAt]
+        let isRecent = changes.contains { time in time.map { $0 > horizon } ?? false }
         return pin.kind == .chosen || isRecent ? max(cooling, carefulCooling) : cooling
     }
 }

@@ -22,8 +22,17 @@ public struct APIKeyRecord: RegistryRecord {
     public var owner: MailAddress?
     /// Written once an hour of use at most; `nil` before the first.
     public var lastUsedAt: Timestamp?
+    /// The id of the API key that made this one, then of that key's maker, and so on. The key works only while all of them do.
+    public var makers: [String] = []
+    /// The scopes added since the first release that the key was deliberately not given. It may lack others because it is older.
+    public var withheldScopes: [Operation] = []
     public var provenance: Provenance
     public var requests: RequestRing
+
+    /// The most keys that one key can descend from, all of which are checked at every request.
+    public static let maximumMakerCount = 8
+    /// What a key's id follows where it appears as an actor.
+    static let actorPrefix = "key:"
 
     public init(
         id: String,
@@ -70,6 +79,8 @@ public struct APIKeyRecord: RegistryRecord {
 
     /// Who acts when the key is used.
     public var caller: Caller {
-        Caller(role: role, ocn: ocn, actor: "key:\(id)", scopes: scopes, account: owner)
+        var caller = Caller(role: role, ocn: ocn, actor: Self.actorPrefix + id, scopes: scopes, account: owner)
+        caller.credential = Credential(expiresAt: expiresAt, makers: makers, withheldScopes: withheldScopes)
+        return caller
     }
 }

@@ -11,6 +11,10 @@ public struct Provenance: Hashable, Sendable {
     public var requestID: RequestID
     /// What the version was taken over from, as the name of an inventory's file; `nil` for everything else.
     public var source: String?
+    /// How many versions in a row, ending with this one, only counted attempts: logins, wrong codes or PINs, reset requests.
+    ///
+    /// Strangers can cause those, so `If-Match` looks past them to the last real change.
+    public var trailingAttempts: UInt64 = 0
 
     public init(
         time: Timestamp,

@@ -1,15 +1,22 @@
-/// A request as a record remembers it: its id, and a digest of what it asked for.
+/// A request as a record remembers it: its id, whose it is, and a digest of what it asked for.
 ///
-/// Two clients can choose the same id for different requests. The digest tells such a collision from a repetition, so
-/// that nobody hears "done" for what somebody else did.
+/// Two clients of one requester can choose the same id for different requests. The digest tells such a collision from a
+/// retry, so that neither hears "done" for what the other did.
 public struct RequestMark: Hashable, Sendable {
     public var id: RequestID
     /// `RequestDigest` of the operation, the holder it was made for, and its parameters.
     public var digest: UInt32
+    public var requester: Requester
 
-    public init(id: RequestID, digest: UInt32) {
+    public init(id: RequestID, digest: UInt32, requester: Requester = .unknown) {
         self.id = id
         self.digest = digest
+        self.requester = requester
+    }
+
+    /// Whether this is the request that a requester made under an id. Other requesters' ids are unrelated.
+    func has(_ id: RequestID, of requester: Requester) -> Bool {
+        self.id == id && self.requester.matches(requester)
     }
 }
 
@@ -20,6 +27,8 @@ public struct RequestMark: Hashable, Sendable {
 ///
 /// Clocks of nodes may differ by any amount, so each is compared with itself alone: a node forgets what came before a request
 /// of its own that its clock says is old.
+///
+/// Attempts (see `Provenance.trailingAttempts`) use spare room only, so strangers can't push a change out or crowd the ring.
 ///
 /// Rule 27 of `docs/PROTOCOL.md`.
 public struct RequestRing: Hashable, Sendable {
@@ -40,13 +49,23 @@ public struct RequestRing: Hashable, Sendable {
         public var time: Timestamp
         /// The proposing node; 0 if it is not known.
         public var node: UInt16
+        /// Whether the request only counted an attempt.
+        public var isAttempt: Bool
 
-        public init(request: RequestMark, operation: Operation, version: UInt64, time: Timestamp, node: UInt16) {
+        public init(
+            request: RequestMark,
+            operation: Operation,
+            version: UInt64,
+            time: Timestamp,
+            node: UInt16,
+            isAttempt: Bool = false
+        ) {
             self.request = request
             self.operation = operation
             self.version = version
             self.time = time
             self.node = node
+            self.isAttempt = isAttempt
         }
     }
 
@@ -62,8 +81,18 @@ public struct RequestRing: Hashable, Sendable {
     public mutating func append(_ entry: Entry) {
         let old = oldCount(at: entry.node, entry.time)
         entries.append(entry)
-        let excess = max(entries.count - Self.maximumCount, min(old, entries.count - Self.capacity))
-        if excess > 0 { entries.removeFirst(excess) }
+        guard entries.count > Self.capacity else { return }
+        let changes = entries.indices.filter { !entries[$0].isAttempt }
+        entries.removeFirst(min(old, changes.suffix(Self.capacity).first ?? 0))
+        guard entries.count > Self.maximumCount || entries.count(where: \.isAttempt) > Self.capacity else { return }
+        entries.remove(at: entries.firstIndex(where: \.isAttempt) ?? 0)
+    }
+
+    /// Detaches a requester's entries from it, so that a successor with the same identity can't replay them.
+    mutating func disown(_ requester: Requester) {
+        for index in entries.indices where entries[index].request.requester == requester {
+            entries[index].request.requester = .former
+        }
     }
 
     /// How many of the first entries are older than `retention`, as far as this node can tell by its own clock alone.
@@ -72,9 +101,9 @@ public struct RequestRing: Hashable, Sendable {
         return last.map { $0 + 1 } ?? 0
     }
 
-    /// The request with this id, if it is still remembered.
-    public func entry(for id: RequestID) -> Entry? {
-        entries.last { $0.request.id == id }
+    /// A requester's request with this id, if it is still remembered. Without a requester, anybody's is found.
+    public func entry(for id: RequestID, of requester: Requester = .unknown) -> Entry? {
+        entries.last { $0.request.has(id, of: requester) }
     }
 
     /// Whether there is no room for another request without forgetting one that may still be repeated.
@@ -84,7 +113,8 @@ public struct RequestRing: Hashable, Sendable {
     ///   - node: The proposing node. Where it has no request in the ring, the oldest one's time has to do.
     /// - Returns: Until when; `nil` when there is room.
     public func crowdedUntil(_ now: Timestamp, at node: UInt16) -> Timestamp? {
-        guard entries.count >= Self.maximumCount, oldCount(at: node, now) == 0 else {
+        guard entries.count >= Self.maximumCount, !entries.contains(where: \.isAttempt), oldCount(at: node, now) == 0
+        else {
             return nil
         }
         let oldest = entries.first { $0.node == node } ?? entries[0]

@@ -39,3 +39,9 @@ public struct Seldom<Value: Emptiable & Sendable>: Equatable, Sendable {
         set { storage = newValue == .none ? .empty : .value(newValue) }
     }
 }
+
+extension Seldom: Hashable where Value: Hashable {
+    public func hash(into hasher: inout Hasher) {
+        hasher.combine(wrappedValue)
+    }
+}

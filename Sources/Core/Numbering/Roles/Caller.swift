@@ -13,6 +13,7 @@ public struct Caller: Hashable, Sendable {
     public var account: MailAddress?
     /// The customer that the caller belongs to; `nil` for the other roles.
     public var customer: CustomerID?
+    @Seldom public var credential: Credential
 
     public init(
         role: Role,
@@ -54,7 +55,7 @@ public struct Caller: Hashable, Sendable {
 
     /// On whose behalf the caller acts: the same for all keys and accounts of one carrier, or of one
     /// customer.
-    var principal: String {
+    public var principal: String {
         customer?.description ?? carrier?.description ?? actor
     }
 }

@@ -172,7 +172,8 @@ struct OCNController: Sendable {
 }
 
 extension JSONWriter {
-    /// Contacts are for the company itself and for system administrators.
+    /// Contacts are for the company itself and for system administrators; an API key needs a scope that could read
+    /// or change them.
     mutating func ocn(_ entry: Versioned<OCNRecord>, caller: Caller?, voters: [UInt16]) {
         let record = entry.record
         beginObject()
@@ -182,7 +183,9 @@ extension JSONWriter {
         member("companyType", record.companyType.rawValue)
         member("status", record.isActive ? "active" : record.closing == nil ? "inactive" : "closing")
         waitingFor(record.closing, voters: voters)
-        if caller?.carrier == record.ocn || caller?.role == .systemAdministrator {
+        if let caller, caller.carrier == record.ocn || caller.role == .systemAdministrator,
+            caller.hasScope(.readHistory) || caller.hasScope(.manageOCNs)
+        {
             name("contacts")
             beginArray()
             for contact in record.contacts {

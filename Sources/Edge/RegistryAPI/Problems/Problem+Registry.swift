@@ -55,7 +55,11 @@ extension Problem {
         case .field(let error):
             self.init(error)
         case .requestIDReused(let operation):
-            self.init(.requestIDReused, nil, [.init("operation", .string(operation.rawValue))])
+            self.init(
+                .requestIDReused,
+                "this Idempotency-Key was already used for a different request, so nothing was changed; send a new key",
+                [.init("operation", .string(operation.rawValue))]
+            )
         case .notFound:
             self.init(.noSuchResource)
         case .revoked(let since):
@@ -123,6 +127,21 @@ extension Problem {
             self.init(.hasNumbers, "name another customer in them, or none, or give them back first")
         case .secretReplaced:
             self.init(.overloaded, "nothing was written; try again, here or at another node")
+        case .keyExpires(let time):
+            self.init(
+                .forbidden,
+                "this API key expires at \(time), so it cannot give a person access; log in, or use a key that does not expire"
+            )
+        case .addressInUse:
+            self.init(
+                .exists,
+                "this email address cannot be used for a new account; if it is not in your list, ask the person for another address"
+            )
+        case .codeUndeliverable:
+            self.init(
+                .forbidden,
+                "this node cannot send the code, and shows it only for an unused account and never to a limited API key; ask the node's operator to set up email and SMS"
+            )
         }
     }
 

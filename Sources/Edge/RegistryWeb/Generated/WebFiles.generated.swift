@@ -631,7 +631,10 @@ File(name: "login", text: #"""
 <div class="narrow">
 <h1>Log in</h1>
 <nav class="tabs" aria-label="As whom"><a href="/login"{{^isSubscriber}} aria-current="page"{{/isSubscriber}}>With a mail address</a><a href="/login?as=subscriber"{{#isSubscriber}} aria-current="page"{{/isSubscriber}}>With a number</a></nav>
-{{#problem}}{{>alert}}{{/problem}}
+{{#problem}}{{>alert}}
+{{^isSubscriber}}<p class="muted">Did you sign up for a number of your own? <a href="/login?as=subscriber">Log in with that number</a> instead of your email address.</p>{{/isSubscriber}}
+{{#isSubscriber}}<p class="muted">Do you work for a carrier, or manage a company's numbers? <a href="/login">Log in with your email address</a>.</p>{{/isSubscriber}}
+{{/problem}}
 <form method="post" action="/login" class="card form-card">
 {{>hidden}}<input type="hidden" name="next" value="{{target}}">
 {{#isSubscriber}}<input type="hidden" name="as" value="subscriber">

@@ -1,0 +1,31 @@
+/// The party that an idempotency key belongs to: a carrier, a customer, a subscriber or one administrator.
+///
+/// All API keys and accounts of one carrier are the same requester, and so are all users of one customer.
+public struct Requester: Hashable, Sendable {
+    /// A carrier's packed OCN, or a hash with the top bit set for every other party.
+    public let value: UInt64
+
+    /// Matches every requester. Earlier releases did not record whose request it was.
+    public static let unknown = Requester(value: 0)
+    /// Matches no caller. It replaces a number's former subscriber, whose identity was the number itself.
+    static let former = Requester(value: 1)
+
+    public init(value: UInt64) {
+        self.value = value
+    }
+
+    public init(_ caller: Caller) {
+        if let carrier = caller.carrier {
+            value = UInt64(carrier.packed)
+            return
+        }
+        // 64-bit FNV-1a, which is the same on every node.
+        var hash: UInt64 = 0xCBF2_9CE4_8422_2325
+        for byte in caller.principal.utf8 { hash = (hash ^ UInt64(byte)) &* 0x100_0000_01B3 }
+        value = hash | 1 << 63
+    }
+
+    func matches(_ other: Requester) -> Bool {
+        self == other || self == .unknown || other == .unknown
+    }
+}

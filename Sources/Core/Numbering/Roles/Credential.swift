@@ -1,0 +1,67 @@
+/// What is known about the API key or password behind a caller, beyond role and scopes.
+public struct Credential: Emptiable, Hashable, Sendable {
+    /// When the API key expires; `nil` for a key that does not, and for people.
+    public var expiresAt: Timestamp?
+    /// The ids of the API keys that this key descends from; see `APIKeyRecord.makers`.
+    public var makers: [String] = []
+    /// See `APIKeyRecord.withheldScopes`.
+    public var withheldScopes: [Operation] = []
+    /// When the account's password was last reset by a code.
+    public var passwordResetAt: Timestamp?
+
+    /// Nothing is known.
+    public static let none = Credential()
+}
+
+extension Caller {
+    /// The id of the caller's API key; `nil` for people.
+    var keyID: String? {
+        actor.hasPrefix(APIKeyRecord.actorPrefix) && scopes != nil
+            ? String(actor.dropFirst(APIKeyRecord.actorPrefix.count)) : nil
+    }
+
+    /// Whether the caller's scopes include an operation. People have no scopes, so only their role limits them.
+    public func hasScope(_ operation: Operation) -> Bool {
+        scopes?.contains(operation) ?? true
+    }
+
+    /// Whether the caller's API key was deliberately not given a scope, as opposed to being older than that scope.
+    func wasDenied(_ operation: Operation) -> Bool {
+        !hasScope(operation) && (operation.isInFirstRelease || credential.withheldScopes.contains(operation))
+    }
+
+    /// Why the caller's API key may not let a person in under a role; `nil` when it may, and for people.
+    ///
+    /// A person has every right of the role and does not expire, so a lesser key could use an account to exceed its own limits.
+    func refusalOfGranting(_ granted: Role) -> Refusal? {
+        if let expiresAt = credential.expiresAt {
+            return .keyExpires(at: expiresAt)
+        }
+        let missing = Operation.allCases.first { operation in
+            wasDenied(operation) && operation.isScope(of: granted) && operation.isScope(of: role)
+        }
+        return missing.map { .denied(.outsideScopes($0)) }
+    }
+}
+
+extension Operation {
+    /// Whether an API key with this role can have the operation among its scopes.
+    public func isScope(of role: Role) -> Bool {
+        isForAPIKeys && AuthorisationTable.permission(for: self, role: role) != .denied
+    }
+
+    /// Whether every API key ever made could have had this scope. The list is closed: new operations do not belong in it.
+    var isInFirstRelease: Bool {
+        switch self {
+        case .showNumber, .findNumbers, .allocateNumber, .updateNumber, .releaseNumber, .reserveNumber, .reclaimNumber,
+            .suspendNumber, .resumeNumber, .lockNumber, .unlockNumber, .setIntermediate, .setAdministrative,
+            .quarantineNumber, .readHistory, .listHoldings, .importNumbers, .manageBlocks, .manageAreaCodes,
+            .manageOCNs,
+            .manageAPIKeys, .showCluster, .readChanges, .manageAccounts, .inviteSubscriber, .setContact, .verifyContact,
+            .removeContact, .readOutbox, .setPIN, .clearPIN, .requestPort, .handOverNumber, .approvePort, .rejectPort,
+            .disputePort, .cancelPort, .restorePort, .resubmitPort, .listPorts, .changeMembership, .backUpCluster:
+            true
+        default: false
+        }
+    }
+}

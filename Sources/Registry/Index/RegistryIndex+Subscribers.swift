@@ -1,0 +1,18 @@
+import Crypto
+import Numbering
+
+/// The rows by which a sign-up finds the number that an email address already has.
+///
+///     "es" hash digits     a number whose subscriber has verified the address with that hash
+extension RegistryIndex {
+    /// `nil` for a number without a verified email address.
+    static func subscriberRow(of record: NumberRecord) -> [UInt8]? {
+        guard case .mail(let mail)? = record.contacts.mail?.address else { return nil }
+        return numbers(byContact: mail) + record.number.digits.utf8
+    }
+
+    /// What the rows of one email address begin with. It is hashed so that no index holds the address itself.
+    static func numbers(byContact mail: MailAddress) -> [UInt8] {
+        Array("es".utf8) + Hexadecimal.encode(Array(SHA256.hash(data: Array(mail.text.utf8)).prefix(8))).utf8
+    }
+}

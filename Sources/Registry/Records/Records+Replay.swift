@@ -1,0 +1,24 @@
+import Numbering
+import Paxos
+
+/// A record that can pass to another holder, whose data an earlier holder's retry must not show.
+protocol TransferableRecord {}
+
+extension NumberRecord: TransferableRecord {}
+extension AccountRecord: TransferableRecord {}
+
+extension Records {
+    /// The answer to a retry on a record that can change hands: the version that the request produced.
+    ///
+    /// - Returns: `nil` when the present record is the answer.
+    func firstAnswer<Record>(to command: Command<Record>, present: Version) async -> Answer<Versioned<Record>>? {
+        guard Record.self is any TransferableRecord.Type,
+            case .repeated(_, let first?) = command.decide(Record(content: present.content), present.number)
+        else { return nil }
+        let version = first == present.number ? present : await registers.history(command.key, first...first).first
+        // No reachable node has that version now, so the client has to retry once more.
+        guard let version else { return .unknown }
+        guard let record = Record(content: version.content) else { return .unreadable }
+        return .done(Versioned(record, version: first), isRepetition: true)
+    }
+}
