@@ -1,10 +1,8 @@
 import HTTPTypes
 import HummingbirdCore
-import Logging
 import NIOCore
 import NIOPosix
 import Node
-import ServiceLifecycle
 import Synchronization
 import Testing
 
@@ -263,26 +261,6 @@ struct ClientChannelTests {
                 return received
             }
         }
-    }
-
-    private func serving<Result>(
-        _ answer: @escaping ClientChannel.Answer,
-        _ body: (_ listener: any Channel) async throws -> Result
-    ) async throws -> Result {
-        let (listeners, opened) = AsyncStream.makeStream(of: (any Channel).self)
-        let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
-        let server = ClientChannel(answer: answer).listening(
-            at: .hostname("127.0.0.1", port: 0),
-            on: MultiThreadedEventLoopGroup.singleton,
-            logger: logger
-        ) { opened.yield($0) }
-        let services = ServiceGroup(configuration: .init(services: [.init(service: server)], logger: logger))
-        async let running: Void = services.run()
-        let listener = try #require(await listeners.first { _ in true })
-        let result = try await body(listener)
-        await services.triggerGracefulShutdown()
-        try await running
-        return result
     }
 
     private static func get(_ path: String, _ connection: String = "keep-alive") -> String {

@@ -107,6 +107,22 @@ struct SenderTests {
         await task.value
     }
 
+    @Test("Deliveries in progress are limited over all lanes", .timeLimit(.minutes(1)))
+    func totalConcurrency() async throws {
+        let slow = SlowProvider()
+        var policy = QueuePolicy()
+        policy.totalConcurrency = 2
+        let queue = MessageQueue(node: 1, policy: policy)
+        let sender = MessageSender(queue: queue, members: [1], provider: slow, store: store, clock: clock)
+        for cause in 0..<QueuePolicy.concurrency { _ = try await sender.enqueue(Sample.message("\(cause)")) }
+        let task = Task { await sender.run() }
+        while slow.count < 2 { await Task.yield() }
+        for _ in 0..<1_000 { await Task.yield() }
+        #expect(slow.count == 2)
+        task.cancel()
+        await task.value
+    }
+
     /// Answers when nobody waits any more.
     private final class SlowProvider: MessageProvider {
         private let sent = Mutex(0)

@@ -1,4 +1,5 @@
 import NIOCore
+import NIOPosix
 import Paxos
 import PeerTransport
 import Replication
@@ -128,6 +129,37 @@ struct FailureTests {
             try await PlainPeer(port: port).shout(Array("GET / HTTP/1.1\r\n\r\n".utf8))
             nodes[1].transport.send([TestCodec.message(1)], to: NodeID(1))
             await nodes[0].log.waitForMessages(1)
+        }
+    }
+
+    @Test("Strangers that fill the peer port neither keep a peer out nor end its session")
+    func strangers() async throws {
+        let cluster = try TestCluster()
+        var limits = PeerLimits.patient
+        limits.inboundConnections = 4
+        let one = try TestNode(NodeID(1), of: cluster, peers: [NodeID(2)], limits: limits)
+        let two = try TestNode(NodeID(2), of: cluster, peers: [NodeID(1)])
+        try await one.running {
+            let port = try await one.transport.bind()
+            var strangers: [any Channel] = []
+            defer { for stranger in strangers { stranger.close(promise: nil) } }
+            func connect(_ count: Int) async throws {
+                for _ in 0..<count {
+                    let bootstrap = ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
+                    strangers.append(try await bootstrap.connect(host: TestCluster.host, port: port).get())
+                }
+            }
+            try await connect(4)
+            two.dial(NodeID(1), port: port)
+            try await two.running {
+                await one.log.wait(for: .sessionUp(NodeID(2), two.store))
+                try await connect(20)
+                for stranger in strangers.prefix(4) { try await stranger.closeFuture.get() }
+                two.transport.send([TestCodec.message(1)], to: NodeID(1))
+                await one.log.waitForMessages(1)
+                #expect(!one.log.events.contains(where: Self.isSessionDown))
+                #expect(one.transport.droppedConnections.evicted >= 4)
+            }
         }
     }
 

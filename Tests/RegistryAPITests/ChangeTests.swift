@@ -1,7 +1,5 @@
 import Formats
 import HTTPTypes
-import Hummingbird
-import NIOCore
 import Numbering
 import Registry
 import RegistryAPI
@@ -87,23 +85,6 @@ struct ChangeTests {
         #expect(resumed.text.split(separator: "\n\n").filter { $0.contains("event: number") }.count == 1)
     }
 
-    @Test("A stream ends when its key is revoked")
-    func revoked() async throws {
-        var settings = Self.brief()
-        settings.lifetime = .seconds(60)
-        let api = try await APIFixture(streams: settings)
-        let id = try #require(api.core.verizonToken.split(separator: "_").dropFirst().first)
-        async let pending = api.ask(
-            .get,
-            "/v1/changes",
-            as: api.core.verizonToken,
-            headers: [.accept: "text/event-stream"]
-        )
-        let revoked = try await api.ask(.delete, "/v1/api-keys/\(id)", as: api.core.administratorToken)
-        try #require(revoked.status == 200, "\(revoked.text)")
-        #expect([200, 401].contains(try await pending.status))
-    }
-
     @Test("A node serves so many streams and no more")
     func slots() async throws {
         var settings = Self.brief()
@@ -117,26 +98,6 @@ struct ChangeTests {
         )
         #expect(reply.status == 503)
         #expect(reply.code == "overloaded")
-    }
-
-    /// A reader whose connection takes nothing any more.
-    struct StoppedReader: ResponseBodyWriter {
-        func write(_ buffer: ByteBuffer) async throws { try await Task.sleep(for: .seconds(3_600)) }
-
-        func write(contentsOf buffers: some Sequence<ByteBuffer>) async throws {
-            for buffer in buffers { try await write(buffer) }
-        }
-
-        consuming func finish(_ trailingHeaders: HTTPFields?) async throws {}
-    }
-
-    @Test("A reader that takes nothing is dropped", .timeLimit(.minutes(1)))
-    func slowReader() async throws {
-        await #expect(throws: GuardedWriter.ReaderTooSlow.self) {
-            try await GuardedWriter.run(StoppedReader(), patience: .milliseconds(40)) { output in
-                try await output.write(ByteBuffer(string: "data"))
-            }
-        }
     }
 }
 

@@ -4,6 +4,7 @@ import Glibc
 import Logging
 import NIOCore
 import NIOPosix
+import Node
 import Numbering
 import Server
 import Testing
@@ -30,7 +31,9 @@ struct ENUMServerTests {
         // As a node leaves it that is killed: closed, and still there.
         try leaveSocket(at: path)
         let (opened, opening) = AsyncStream.makeStream(of: Void.self)
-        let server = ENUMServer(socket: path, backend: backend, logger: logger) { opening.finish() }
+        let server = ENUMServer(socket: path, backend: backend, connections: ConnectionTable(), logger: logger) {
+            opening.finish()
+        }
         let running = Task {
             // Else a server that can't open its socket would keep the test waiting.
             defer { opening.finish() }
@@ -62,6 +65,36 @@ struct ENUMServerTests {
         running.cancel()
         try await running.value
         #expect(!FileManager.default.fileExists(atPath: path))
+    }
+
+    @Test(
+        "Silent and idle connections and unfinished lines time out",
+        .timeLimit(.minutes(1)),
+        arguments: [("", ConnectionTable.CloseReason.headerTimeout), ("{", .headerTimeout), ("{}\n", .idleTimeout)]
+    )
+    func timeouts(sent: String, reason: ConnectionTable.CloseReason) async throws {
+        let path = FileManager.default.temporaryDirectory.path + "/e164-\(UUID().uuidString.prefix(8)).sock"
+        let zone = try #require(ENUMZone("e164.arpa"))
+        var limits = ConnectionLimits()
+        limits.sweepInterval = .milliseconds(10)
+        if reason == .idleTimeout { limits.idle = .milliseconds(50) } else { limits.headers = .milliseconds(50) }
+        let connections = ConnectionTable(limits: limits)
+        let (opened, opening) = AsyncStream.makeStream(of: Void.self)
+        let server = ENUMServer(
+            socket: path,
+            backend: RemoteBackend(zone: zone, nameServer: "ns.", signingKey: nil, directory: NoNumbers()),
+            connections: connections,
+            logger: Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
+        ) { opening.finish() }
+        let running = Task { try await server.run() }
+        for await _ in opened {}
+        let client = try await ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
+            .connect(unixDomainSocketPath: path).get()
+        client.writeAndFlush(ByteBuffer(string: sent), promise: nil)
+        try await client.closeFuture.get()
+        #expect(connections.statistics.closed == [reason: 1])
+        running.cancel()
+        try await running.value
     }
 
     private func leaveSocket(at path: String) throws {

@@ -162,6 +162,26 @@ struct CrashTests {
         #expect(error?.message.contains("File too large") == true)
     }
 
+    @Test("A failed write claims the marker only if it was written", arguments: [true, false])
+    func reportsMarker(canMark: Bool) async throws {
+        let path = directory.path + "/store"
+        try Store.format(at: path, StoreDriver.identity)
+        let result = await #expect(processExitsWith: .exitCode(70), observing: [\.standardErrorContent]) {
+            [path = path as String, canMark = canMark as Bool] in
+            let driver = try StoreDriver(at: path)
+            // A directory in the place of the marker's temporary file.
+            if !canMark { mkdir(path + "/failed.new", 0o700) }
+            signal(SIGXFSZ, SIG_IGN)
+            var limit = rlimit(rlim_cur: 64 << 10, rlim_max: 64 << 10)
+            setrlimit(__rlimit_resource_t(RLIMIT_FSIZE.rawValue), &limit)
+            let row = sampleRow(sampleVersion(1, content: [UInt8](repeating: 1, count: 100_000)), at: 1)
+            driver.write(.accept(Self.key(0), row, replacing: 0, settledBase: nil))
+        }
+        let message = String(decoding: try #require(result).standardErrorContent, as: UTF8.self)
+        #expect(message.contains("is marked as failed") == canMark, "\(message)")
+        #expect(try (Store.failure(at: path) != nil) == canMark)
+    }
+
     @Test("The injected closure hears of a failure first")
     func callsOnFatal() async throws {
         let path = try crashed(after: 1)

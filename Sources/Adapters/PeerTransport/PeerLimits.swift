@@ -8,7 +8,7 @@ public struct PeerLimits: Hashable, Sendable {
     public var frameMessages = 8192
     /// Bytes in one frame, without its length. A longer one ends the session.
     public var frameBytes = 16 << 20
-    /// Connections that the listener keeps at once, with those that have not said hello yet.
+    /// Connections without a session that the listener keeps at once. One more evicts the oldest.
     public var inboundConnections = 256
     /// From the start of a connection to the end of the hello, on both sides.
     public var hello = TimeAmount.seconds(5)

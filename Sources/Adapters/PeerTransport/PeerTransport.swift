@@ -87,6 +87,9 @@ public final class PeerTransport: Service {
         }
     }
 
+    /// How many connections to the peer port were closed before they became a session.
+    public var droppedConnections: (timedOut: Int, evicted: Int) { table.dropped }
+
     private func makeLink(to node: NodeID, _ gauges: PeerGauges) -> PeerLink {
         PeerLink(
             hello: Hello(

@@ -53,8 +53,7 @@ public final class Store: StoreReader, Sendable {
         ) { failure in
             switch failure {
             case .write(let cause):
-                layout.markFailed(cause)
-                onFatal(.writeFailed(layout.path, cause: cause))
+                onFatal(.writeFailed(layout.path, cause: cause, isMarked: layout.markFailed(cause)))
             case .overflow:
                 onFatal(.overflow(layout.path, limit: limit))
             }
@@ -118,8 +117,7 @@ public final class Store: StoreReader, Sendable {
     }
 
     private func failWriting(_ error: DatabaseError) -> Never {
-        layout.markFailed(error.text)
-        onFatal(.writeFailed(path, cause: error.text))
+        onFatal(.writeFailed(path, cause: error.text, isMarked: layout.markFailed(error.text)))
     }
 
     /// Writes that are not yet on disk.

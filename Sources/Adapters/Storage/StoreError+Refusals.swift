@@ -135,13 +135,16 @@ extension StoreError {
         )
     }
 
-    static func writeFailed(_ path: String, cause: String) -> StoreError {
-        StoreError(
+    static func writeFailed(_ path: String, cause: String, isMarked: Bool) -> StoreError {
+        let marker =
+            isMarked
+            ? "The store is marked as failed."
+            : "Writing the failure marker failed too, so the store may open again: keep the node from restarting."
+        return StoreError(
             .system,
             """
             \(path): writing the store failed: \(cause). The node stops and does not try again, because a second try \
-            may succeed without the data on the disk. The store is marked as failed. Check the disk, and replace this \
-            node with a new one.
+            may succeed without the data on the disk. \(marker) Check the disk, and replace this node with a new one.
             """,
             cause: cause
         )

@@ -15,6 +15,8 @@ public struct StoreOptions: Hashable, Sendable {
     public var feedTail: Int
     /// Free space below which the disk counts as nearly full, in bytes.
     public var diskReserveBytes: UInt64
+    /// How many table files stay open, or `nil` for all. The others are reopened when they are read.
+    public var openFileLimit: Int?
 
     public init(
         blockCacheBytes: Int = 256 << 20,
@@ -23,7 +25,8 @@ public struct StoreOptions: Hashable, Sendable {
         queueLimit: Int = 65_536,
         markLimit: Int = 8_192,
         feedTail: Int = 65_536,
-        diskReserveBytes: UInt64 = 256 << 20
+        diskReserveBytes: UInt64 = 256 << 20,
+        openFileLimit: Int? = nil
     ) {
         precondition(queueLimit > 0, "a queue without room stops the node")
         self.blockCacheBytes = blockCacheBytes
@@ -33,6 +36,7 @@ public struct StoreOptions: Hashable, Sendable {
         self.markLimit = markLimit
         self.feedTail = feedTail
         self.diskReserveBytes = diskReserveBytes
+        self.openFileLimit = openFileLimit
     }
 
     /// Where `Store.enqueue` stops the process: nobody heeded `queueLimit`.

@@ -25,6 +25,8 @@ public struct APIConfiguration: Sendable {
     /// The most bytes of a chunk of an import or of an order.
     public var bulkBodyLimit = 8 << 20
     public var streams = StreamSettings()
+    /// Shared by the API and the console.
+    package var streamSlots = StreamSlots()
 
     public init(
         parseNumber: @escaping PhoneNumberParsing,

@@ -20,12 +20,15 @@ extension NodeService {
         _ registry: Registry,
         _ replica: ReplicaDriver,
         _ metrics: NodeMetrics,
+        _ connections: ListenerConnections,
         _ gate: ExperimentGate?,
         _ certificates: NodeCertificates,
         _ certificate: APICertificate?,
         on threads: any EventLoopGroup
     ) throws -> any Service {
-        var api = apiConfiguration(replica, metrics)
+        var api = apiConfiguration(replica) { await metrics.text + connections.metrics }
+        api.streams = StreamSettings(connections: budget.clients)
+        api.streamSlots = connections.streams
         api.certificates = { certificates.terms }
         api.proxies = configuration.api.proxies.flatMap { TrustedProxies($0) } ?? .nobody
         let site = try RegistryWeb.responder(
@@ -34,12 +37,16 @@ extension NodeService {
             configuration: webConfiguration(api, gate),
             logger: logger
         )
-        let clients = ClientChannel(answer: Answers(responder: site, logger: logger).answer)
-        return try server(for: clients, certificate, on: threads)
+        let clients = ClientChannel(
+            connections: connections.api,
+            answer: Answers(responder: site, logger: logger).answer
+        )
+        return try server(for: clients, connections.api.limits, certificate, on: threads)
     }
 
     private func server(
         for clients: ClientChannel,
+        _ limits: ConnectionLimits,
         _ certificate: APICertificate?,
         on threads: any EventLoopGroup
     ) throws -> any Service {
@@ -49,13 +56,13 @@ extension NodeService {
         )
         let onOpen: @Sendable (any Channel) -> Void = { [logger] channel in
             let address = PeerAddress(channel.localAddress).map { "\($0)" } ?? ""
-            logger.notice("API open", metadata: ["address": "\(address)"])
+            logger.notice("API open", metadata: ["address": "\(address)", "connections.limit": "\(limits.count)"])
         }
         guard let certificate else {
-            return clients.listening(at: address, on: threads, logger: logger, onOpen: onOpen)
+            return clients.listening(at: address, limits: limits, on: threads, logger: logger, onOpen: onOpen)
         }
         return try TLSChannel(clients, tlsConfiguration: certificate.tls())
-            .listening(at: address, on: threads, logger: logger, onOpen: onOpen)
+            .listening(at: address, limits: limits, on: threads, logger: logger, onOpen: onOpen)
     }
 
     /// `nil` where the configuration has none, and clients come by plain HTTP.
@@ -69,14 +76,16 @@ extension NodeService {
         )
     }
 
-    private func apiConfiguration(_ replica: ReplicaDriver, _ metrics: NodeMetrics) -> APIConfiguration {
+    private func apiConfiguration(_ replica: ReplicaDriver, metrics: @escaping @Sendable () async -> String)
+        -> APIConfiguration
+    {
         APIConfiguration(
             parseNumber: { try PhoneNumberParser.parse($0) },
             members: {
                 replica.status.latest.members.map { ClusterMember(id: $0.node, api: $0.api, isVoter: $0.isVoter) }
             },
             moment: { MonotonicClock.now },
-            additionalMetrics: { await metrics.text }
+            additionalMetrics: metrics
         )
     }
 

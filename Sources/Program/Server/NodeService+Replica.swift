@@ -77,6 +77,8 @@ extension NodeService {
         on threads: any EventLoopGroup
     ) throws -> PeerTransport {
         let membership = try latestMembership(recovered)
+        var limits = PeerLimits()
+        limits.inboundConnections = budget.unverifiedPeers
         return try PeerTransport(
             configuration: PeerTransportConfiguration(
                 clusterID: configuration.cluster,
@@ -88,7 +90,8 @@ extension NodeService {
                     port: configuration.peer.port
                 ),
                 peers: try membership.addresses(but: configuration.nodeID),
-                credentials: peerFiles
+                credentials: peerFiles,
+                limits: limits
             ),
             codec: PeerCodec(
                 encode: { PeerBatchCodec.encode($0) },

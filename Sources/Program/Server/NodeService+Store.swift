@@ -10,6 +10,7 @@ extension NodeService {
         let store = try Store.open(
             at: configuration.resolve(configuration.data, beside: path),
             expecting: (configuration.cluster, configuration.nodeID),
+            options: StoreOptions(openFileLimit: budget.storeFiles),
             indexRules: .registry,
             // At once: cleaning up might write.
             onFatal: { [logger] error in

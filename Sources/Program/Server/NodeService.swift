@@ -32,6 +32,7 @@ public struct NodeService {
     let configuration: NodeConfiguration
     /// The configuration's file: paths in it are relative to it.
     let path: String
+    let budget: DescriptorBudget
     let logger: Logger
 
     /// Runs until SIGINT or SIGTERM.
@@ -53,7 +54,8 @@ public struct NodeService {
         }
         for warning in StartupWarnings.current() { logger.warning("\(warning)") }
         do {
-            try await NodeService(configuration: configuration, path: path, logger: logger).run()
+            let budget = try DescriptorBudget(limit: DescriptorBudget.raiseLimit(), cores: System.coreCount)
+            try await NodeService(configuration: configuration, path: path, budget: budget, logger: logger).run()
         } catch {
             guard format == .json else { throw error }
             // Who reads objects reads no sentences beside them.
@@ -74,6 +76,7 @@ public struct NodeService {
         let replica = try openReplica(store, recovered, outlet, gate, on: replicaThread)
         let peers = try openPeers(replica, recovered, gate, on: replicaThread)
         outlet.open(peers)
+        let connections = ListenerConnections(budget, peers: peers)
         let certificate = try openAPICertificate()
         let certificates = NodeCertificates(
             peers: peers,
@@ -104,6 +107,7 @@ public struct NodeService {
                 post: post,
                 backups: backupSchedule
             ),
+            connections,
             gate,
             certificates,
             certificate,
@@ -125,8 +129,12 @@ public struct NodeService {
         }
         if let post { services.append(.init(service: post.opened(registry), serviceName: "messages")) }
         services.append(.init(service: openHooks(registry), serviceName: "webhooks"))
-        if let names = try openENUM(registry) { services.append(.init(service: names, serviceName: "ENUM")) }
-        if let whois = openWhois(registry) { services.append(.init(service: whois, serviceName: "whois")) }
+        if let names = try openENUM(registry, connections.powerDNS) {
+            services.append(.init(service: names, serviceName: "ENUM"))
+        }
+        if let whois = openWhois(registry, connections.whois) {
+            services.append(.init(service: whois, serviceName: "whois"))
+        }
         services.append(.init(service: api, serviceName: "API"))
         let group = ServiceGroup(
             configuration: ServiceGroupConfiguration(

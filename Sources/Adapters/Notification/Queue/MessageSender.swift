@@ -126,12 +126,13 @@ public actor MessageSender {
         await withDiscardingTaskGroup { group in
             while !Task.isCancelled {
                 await keepHouse()
-                while let entry = await take() {
+                while hasRoom, let entry = await take() {
                     group.addTask { await self.send(entry) }
                 }
                 let now = clock.now
-                let busy = busy(at: now)
-                let due = [queue.nextDue(busy: busy), closed.values.filter { $0 > now }.min()].compactMap { $0 }.min()
+                // Without room, the end of a delivery wakes this loop.
+                let next = hasRoom ? queue.nextDue(busy: busy(at: now)) : nil
+                let due = [next, closed.values.filter { $0 > now }.min()].compactMap { $0 }.min()
                 let rest = min(due ?? .latest, now.adding(milliseconds: Self.longestRest))
                 await self.rest(until: max(rest, now.adding(milliseconds: 10)))
             }
@@ -186,6 +187,8 @@ public actor MessageSender {
         services[channel] = service
         if hadTrouble != (service.trouble != nil) { onTrouble(service) }
     }
+
+    private var hasRoom: Bool { underWay.values.reduce(0, +) < queue.policy.totalConcurrency }
 
     /// The lanes whose providers have enough to do, or want to be left alone.
     private func busy(at now: Timestamp) -> Set<Lane> {

@@ -21,6 +21,8 @@ public struct QueuePolicy: Hashable, Sendable {
     public var waitingLimit = 10_000
     /// The most messages that are remembered after they were done.
     public var doneLimit = 10_000
+    /// The most messages that are being sent at once, over all lanes. Each needs a connection.
+    public var totalConcurrency = Int.max
 
     /// How many messages a provider gets at once, so that a slow answer to one holds up no others.
     public static let concurrency = 4

@@ -35,11 +35,17 @@ struct PeerListener: Sendable {
 
     private func setUp(_ channel: any Channel) throws {
         guard table.connected(channel) else {
-            log.failed("too many connections", address: channel.remoteAddress)
             channel.close(promise: nil)
             return
         }
         channel.closeFuture.whenComplete { _ in table.disconnected(channel) }
+        if let oldest = table.evict() {
+            log.failed("too many connections", address: oldest.remoteAddress)
+            oldest.eventLoop.execute {
+                // Below TLS, which would hold the descriptor for seconds while it waits for the other side's shutdown.
+                try? oldest.pipeline.syncOperations.context(handlerType: NIOSSLServerHandler.self).close(promise: nil)
+            }
+        }
         let current = credentials.current
         let pipeline = channel.pipeline.syncOperations
         try pipeline.addHandler(NIOSSLServerHandler(context: current.serverContext))

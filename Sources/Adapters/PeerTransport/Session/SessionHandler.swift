@@ -68,6 +68,7 @@ final class SessionHandler: ChannelInboundHandler {
         let loopBound = NIOLoopBound((self, context), eventLoop: context.eventLoop)
         deadline = context.eventLoop.scheduleTask(in: limits.hello) {
             let (this, context) = loopBound.value
+            this.table.countTimeout()
             this.fail("no hello within \(this.limits.hello.seconds) s", context)
         }
     }

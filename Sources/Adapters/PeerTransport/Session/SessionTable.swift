@@ -26,6 +26,9 @@ final class SessionTable: Sendable {
         var pins: [NodeID: StoreID] = [:]
         /// Everything that is connected, with and without a session.
         var channels: [ObjectIdentifier: any Channel] = [:]
+        /// Connections that never had a session, oldest first.
+        var unverified: [any Channel] = []
+        var dropped = (timedOut: 0, evicted: 0)
         var isStopping = false
     }
 
@@ -52,18 +55,37 @@ final class SessionTable: Sendable {
 
     // MARK: - Connections
 
-    /// `false` if there are too many, or no more are taken.
+    /// Returns `false` when the node is stopping.
     func connected(_ channel: any Channel) -> Bool {
         content.withLock { content in
-            guard !content.isStopping, content.channels.count < connectionLimit else { return false }
+            guard !content.isStopping else { return false }
             content.channels[ObjectIdentifier(channel)] = channel
+            content.unverified.append(channel)
             return true
         }
     }
 
-    func disconnected(_ channel: any Channel) {
-        _ = content.withLock { $0.channels.removeValue(forKey: ObjectIdentifier(channel)) }
+    /// The oldest connection without a session, if there are too many. The caller closes it.
+    ///
+    /// Refusing the newest one instead would let strangers keep a peer from reconnecting.
+    func evict() -> (any Channel)? {
+        content.withLock { content in
+            guard content.unverified.count > connectionLimit else { return nil }
+            content.dropped.evicted += 1
+            return content.unverified.removeFirst()
+        }
     }
+
+    func disconnected(_ channel: any Channel) {
+        content.withLock { content in
+            content.channels[ObjectIdentifier(channel)] = nil
+            content.unverified.removeAll { $0 === channel }
+        }
+    }
+
+    func countTimeout() { content.withLock { $0.dropped.timedOut += 1 } }
+
+    var dropped: (timedOut: Int, evicted: Int) { content.withLock { $0.dropped } }
 
     /// Takes no more connections, and says which are open.
     func stop() -> [any Channel] {
@@ -89,6 +111,7 @@ final class SessionTable: Sendable {
                     return .failure(.foreignStore)
                 }
                 content.pins[hello.node] = hello.store
+                content.unverified.removeAll { $0 === channel }
                 return .success(content.sessions.updateValue(session, forKey: hello.node))
             }
             if case .success = result {

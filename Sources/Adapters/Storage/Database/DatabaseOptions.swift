@@ -28,6 +28,11 @@ struct DatabaseOptions: ~Copyable {
         DatabaseOptions.setSafety(plain)
         DatabaseOptions.setMemory(plain, options)
         DatabaseOptions.setDisk(plain)
+        if let limit = options.openFileLimit {
+            rocksdb_options_set_max_open_files(plain, Int32(clamping: limit))
+            // Each shard rounds its part of the limit up, so the default of 64 shards would overshoot a small limit.
+            rocksdb_options_set_table_cache_numshardbits(plain, 2)
+        }
         rocksdb_options_set_disable_auto_compactions(plain, pausesCompactions ? 1 : 0)
         DatabaseOptions.setDiagnosis(plain)
 
@@ -93,7 +98,7 @@ struct DatabaseOptions: ~Copyable {
         // merge writes that level anew: at RocksDB's 256 MB that is the whole index of ten million records.
         rocksdb_options_set_max_bytes_for_level_base(options, 32 << 20)
         rocksdb_options_set_target_file_size_base(options, 8 << 20)
-        // Further down they are larger: every file is kept open.
+        // Further down they are larger, because each open file takes a descriptor.
         rocksdb_options_set_target_file_size_multiplier(options, 2)
         // LZ4 costs little and halves records. At every level, for only then does a file that overlaps no other go down a level
         // as it is, instead of being written anew: those of the feed, and of imports and copies in the order of their numbers.

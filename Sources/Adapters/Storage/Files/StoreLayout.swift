@@ -26,7 +26,9 @@ struct StoreLayout: Sendable {
     private static let openingBytes: UInt64 = 1 << 20
 
     /// Leaves the mark that keeps the store from being opened again. Best effort: the disk may be what failed.
-    func markFailed(_ reason: String) {
-        try? DurableFile.write(reason + "\n", to: failureMarker)
+    ///
+    /// - Returns: Whether the marker is on the disk.
+    func markFailed(_ reason: String) -> Bool {
+        (try? DurableFile.write(reason + "\n", to: failureMarker)) != nil
     }
 }

@@ -11,15 +11,6 @@ struct ChangeController: Sendable {
     let sessions: Sessions
     let writer: ChangeWriter
     let configuration: APIConfiguration
-    private let slots: StreamSlots
-
-    init(changes: Changes, sessions: Sessions, writer: ChangeWriter, configuration: APIConfiguration) {
-        self.changes = changes
-        self.sessions = sessions
-        self.writer = writer
-        self.configuration = configuration
-        slots = StreamSlots(limit: configuration.streams.maximumCount)
-    }
 
     var routes: [Route] {
         [
@@ -60,12 +51,6 @@ struct ChangeController: Sendable {
             return .json { writer.write(page, to: &$0, caller: caller) }
         }
         let start = try Self.start(call.request.headers[.lastEventID] ?? query["after"])
-        guard let slot = slots.take() else {
-            throw Problem(
-                .overloaded,
-                "this node serves \(configuration.streams.maximumCount) streams already; try another one"
-            )
-        }
         // The first page decides whether there is an answer at all; after it, the status has been sent.
         let first = try await changes.list(
             from: start,
@@ -75,19 +60,14 @@ struct ChangeController: Sendable {
         ).get()
         let stream = ChangeStream(
             changes: changes,
-            sessions: sessions,
             writer: writer,
             settings: configuration.streams,
             caller: caller,
-            kinds: kinds,
-            authorisation: call.request.headers[.authorization] ?? ""
+            kinds: kinds
         )
-        let patience = configuration.streams.patience
         let body = ResponseBody { writer in
-            try await GuardedWriter.run(writer, patience: patience) { output in
-                try await stream.run(from: first, output)
-            }
-            withExtendedLifetime(slot) {}
+            try await stream.run(from: first, &writer)
+            try await writer.finish(nil)
         }
         return Response(
             status: .ok,

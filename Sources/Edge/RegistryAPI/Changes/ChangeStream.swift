@@ -1,3 +1,4 @@
+import Hummingbird
 import NIOCore
 import Numbering
 import Registry
@@ -9,15 +10,12 @@ import ServiceLifecycle
 /// Source: HTML Living Standard, section 9.2.
 struct ChangeStream: Sendable {
     let changes: Changes
-    let sessions: Sessions
     let writer: ChangeWriter
     let settings: StreamSettings
     let caller: Caller
     let kinds: Set<RegistryChange.Kind>
-    /// The caller's header, looked at again with every heartbeat: a key may have been revoked, a session ended.
-    let authorisation: String
 
-    func run(from first: ChangePage, _ output: GuardedWriter) async throws {
+    func run(from first: ChangePage, _ output: inout any ResponseBodyWriter) async throws {
         let end = ContinuousClock.now + settings.lifetime
         var page = first
         // Proxies and clients see at once that the stream is open.
@@ -33,7 +31,6 @@ struct ChangeStream: Sendable {
             if !page.hasMore {
                 try await Task.sleep(for: settings.pause)
                 if .now - lastWrite >= settings.heartbeat {
-                    guard await isStillCaller() else { return }
                     try await output.write(Self.heartbeat(page))
                     lastWrite = .now
                 }
@@ -47,11 +44,6 @@ struct ChangeStream: Sendable {
             guard case .done(let next, _) = answer else { return }
             page = next
         }
-    }
-
-    private func isStillCaller() async -> Bool {
-        guard let token = RouteResponder.bearerToken(authorisation) else { return false }
-        return (try? await sessions.authentication(by: token))?.caller == caller
     }
 
     private func events(_ page: ChangePage) -> ByteBuffer {

@@ -14,14 +14,6 @@ struct SnapshotController: Sendable {
     let writer: ChangeWriter
     let callRoutes: Routes
     let configuration: APIConfiguration
-    private let slots = StreamSlots(limit: 2)
-
-    init(changes: Changes, writer: ChangeWriter, callRoutes: Routes, configuration: APIConfiguration) {
-        self.changes = changes
-        self.writer = writer
-        self.callRoutes = callRoutes
-        self.configuration = configuration
-    }
 
     var routes: [Route] {
         [
@@ -52,32 +44,28 @@ struct SnapshotController: Sendable {
         let caller = try call.identifiedCaller()
         let format: SnapshotFormat = try call.query(["format"]).choice("format") ?? .ndjson
         guard callRoutes.isReady else { throw Problem(.notReady, "another node may answer") }
-        guard let slot = slots.take() else {
-            throw Problem(.overloaded, "this node sends two snapshots already; try another one")
-        }
         // Before the first record is read: what changes meanwhile comes again, and nothing is missed.
         let start = try await changes.list(from: .latest, limit: 1, caller: caller).get()
-        let patience = configuration.streams.patience
         let body = ResponseBody { output in
-            try await GuardedWriter.run(output, patience: patience) { output in
-                if let heading = format.heading(start) { try await output.write(Self.packed(heading)) }
-                var place = Changes.Start.beginning
-                while true {
-                    let answer = await changes.list(
-                        from: place,
-                        kinds: format.kinds,
-                        limit: Self.pieceSize,
-                        caller: caller
-                    )
-                    // A file that ends too early is no whole one, and its reader notices.
-                    guard case .done(let page, _) = answer else { throw SnapshotEnded() }
-                    let text = text(of: page, format, caller)
-                    if text.readableBytes > 0 { try await output.write(Self.packed(text)) }
-                    guard page.hasMore else { break }
-                    place = .cursor(page.next)
-                }
+            if let heading = format.heading(start) { try await output.write(Self.packed(heading)) }
+            var place = Changes.Start.beginning
+            while true {
+                let answer = await changes.list(
+                    from: place,
+                    kinds: format.kinds,
+                    limit: Self.pieceSize,
+                    caller: caller
+                )
+                // A file that ends too early is no whole one, and its reader notices.
+                guard case .done(let page, _) = answer else { throw SnapshotEnded() }
+                let text = text(of: page, format, caller)
+                if text.readableBytes > 0 { try await output.write(Self.packed(text)) }
+                guard page.hasMore else { break }
+                // Many pages may pass without a write, which is where a cancellation would show.
+                try Task.checkCancellation()
+                place = .cursor(page.next)
             }
-            withExtendedLifetime(slot) {}
+            try await output.finish(nil)
         }
         let name = "e164-\(start.asOf.description.prefix(10)).\(format.rawValue).gz"
         return Response(

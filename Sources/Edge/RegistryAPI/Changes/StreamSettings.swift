@@ -1,17 +1,36 @@
-/// How streams of events are kept within bounds.
+/// The limits and intervals of event streams and downloads.
 public struct StreamSettings: Sendable {
-    /// Streams of one node at a time; more are refused.
-    public var maximumCount = 64
+    /// Event streams of the API at a time. The console's live pages have as many again.
+    public var maximumCount = 128
+    /// Exports and CSV reports at a time. Each holds a page of records in memory.
+    public var maximumExports = 16
+    /// Snapshots at a time. Each keeps a processor busy with compression.
+    public var maximumSnapshots = 4
     /// Something is sent at least so often, so that both ends notice when the other is gone.
     public var heartbeat: Duration = .seconds(15)
     /// Between two looks at the feed while nothing comes.
     public var pause: Duration = .milliseconds(100)
-    /// A reader that takes nothing for so long is dropped; what it missed it finds with its last event id.
-    public var patience: Duration = .seconds(10)
+    /// How often the key or session of a stream or download is checked again.
+    public var credentialInterval: Duration = .seconds(1)
     /// After this a stream ends, and the reader comes back.
     public var lifetime: Duration = .seconds(3_600)
     /// Changes that are held in memory for one stream.
     public var pageSize = 100
 
     public init() {}
+
+    /// Lowers the limits so that streams and downloads leave over a third of a node's connections to other requests.
+    public init(connections: Int) {
+        maximumCount = min(maximumCount, connections / 4)
+        maximumExports = min(maximumExports, connections / 16)
+        maximumSnapshots = min(maximumSnapshots, connections / 16)
+    }
+
+    func limit(of kind: StreamKind) -> Int {
+        switch kind {
+        case .events, .livePages: maximumCount
+        case .exports: maximumExports
+        case .snapshots: maximumSnapshots
+        }
+    }
 }

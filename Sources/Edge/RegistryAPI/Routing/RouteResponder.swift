@@ -42,6 +42,7 @@ struct RouteResponder: HTTPResponder {
                 response.headers[.dryRun] = "true"
                 response.headers[.eTag] = nil
             }
+            if response.body.contentLength == nil { response = try guarding(response, of: call) }
             if let requestID { response.headers[.idempotencyKey] = requestID.text }
             return response
         } catch {
@@ -50,6 +51,12 @@ struct RouteResponder: HTTPResponder {
             if let madeKey { response.headers[.idempotencyKey] = madeKey.text }
             return response
         }
+    }
+
+    private func guarding(_ stream: Response, of call: Call) throws(Problem) -> Response {
+        let token = call.request.headers.value(.authorization).flatMap(Self.bearerToken) ?? ""
+        return try StreamGuard(sessions: sessions, configuration: configuration)
+            .guarding(stream, for: call.caller.map { ($0, token) }, eventKind: .events)
     }
 
     /// This route of a registry that writes nothing, where a dry run is asked for.

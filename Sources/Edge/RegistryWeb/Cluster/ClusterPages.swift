@@ -95,12 +95,7 @@ struct ClusterPages: Sendable {
     }
 
     private func events(_ visit: Visit) async throws -> Response {
-        try EventStream.response(visit) { output in
-            // A session may have ended, and a role may have been taken away.
-            if let token = visit.sessionToken {
-                let known = try? await sessions.authentication(by: token[...])
-                guard PageRoute.admits(known?.caller, .operation(.showCluster)) else { return false }
-            }
+        EventStream.response { output in
             let status = visit.records.status
             let pulse = await changes.pulse(limit: 10)
             var writer = JSONWriter()
@@ -130,7 +125,6 @@ struct ClusterPages: Sendable {
             writer.latest(pulse)
             writer.endObject()
             try await output.write(EventStream.event(writer.buffer))
-            return true
         }
     }
 }

@@ -1,7 +1,5 @@
 import Hummingbird
 import NIOCore
-import Registry
-import RegistryAPI
 import ServiceLifecycle
 
 /// Server-sent events for a page: something is written every second until the reader goes or the stream is old.
@@ -11,24 +9,16 @@ enum EventStream {
     /// After so many events the stream ends, and the browser opens another one.
     static let length = 900
 
-    /// `write`: writes one event; `false` ends the stream.
-    static func response(
-        _ visit: Visit,
-        _ write: @escaping @Sendable (GuardedWriter) async throws -> Bool
-    ) throws -> Response {
-        guard let slot = visit.site.streams.take() else {
-            throw Explanation(.serviceUnavailable, "overloaded", "This node serves too many live pages already.")
-        }
-        let patience = visit.site.configuration.api.streams.patience
-        let body = ResponseBody { writer in
-            try await GuardedWriter.run(writer, patience: patience) { output in
-                try await output.write(ByteBuffer(string: "retry: 2000\n\n"))
-                for _ in 0..<length {
-                    guard !Task.isShuttingDownGracefully, try await write(output) else { return }
-                    try await Task.sleep(for: pause)
-                }
+    /// `write`: writes one event.
+    static func response(_ write: @escaping @Sendable (inout any ResponseBodyWriter) async throws -> Void) -> Response {
+        let body = ResponseBody { output in
+            try await output.write(ByteBuffer(string: "retry: 2000\n\n"))
+            for _ in 0..<length {
+                guard !Task.isShuttingDownGracefully else { break }
+                try await write(&output)
+                try await Task.sleep(for: pause)
             }
-            withExtendedLifetime(slot) {}
+            try await output.finish(nil)
         }
         return Response(
             status: .ok,

@@ -47,7 +47,7 @@ struct HomePages: Sendable {
 
     /// The pulse as server-sent events, one a second.
     private func pulse(_ visit: Visit) async throws -> Response {
-        try EventStream.response(visit) { output in
+        EventStream.response { output in
             var writer = JSONWriter()
             let pulse = await changes.pulse(limit: 8)
             writer.beginObject()
@@ -66,7 +66,6 @@ struct HomePages: Sendable {
             writer.latest(pulse)
             writer.endObject()
             try await output.write(EventStream.event(writer.buffer))
-            return true
         }
     }
 }

@@ -21,9 +21,21 @@ struct PageResponder: HTTPResponder {
                 try visit.checkToken()
             }
             await visit.countWaitingPorts()
-            return try await route.handle(visit)
+            let response = try await route.handle(visit)
+            return response.body.contentLength == nil ? try guarding(response, of: visit) : response
         } catch let explanation as Explanation {
             return visit.errorPage(explanation)
+        }
+    }
+
+    private func guarding(_ stream: Response, of visit: Visit) throws(Explanation) -> Response {
+        // Checking a session counts as using it, so a public page that is left open would keep it from expiring.
+        let caller = route.access == .anybody ? nil : visit.caller
+        let token = Substring(visit.sessionToken ?? "")
+        do throws(Problem) {
+            return try site.streams.guarding(stream, for: caller.map { ($0, token) }, eventKind: .livePages)
+        } catch {
+            throw Explanation(error)
         }
     }
 

@@ -19,7 +19,7 @@ package final class Site: Sendable {
     let configuration: WebConfiguration
     let templates: MustacheLibrary
     let assets: AssetStore
-    let streams: StreamSlots
+    let streams: StreamGuard
 
     init(registry: Registry, configuration: WebConfiguration, logger: Logger) throws {
         records = registry.records
@@ -30,7 +30,7 @@ package final class Site: Sendable {
         self.configuration = configuration
         templates = try TemplateLibrary.make()
         assets = AssetStore(folders: configuration.assetFolders)
-        streams = StreamSlots(limit: configuration.api.streams.maximumCount)
+        streams = StreamGuard(sessions: registry.sessions, configuration: configuration.api)
         for missing in assets.missing {
             logger.error(
                 "a file of the console is missing; pages are plain without it: install the package and start again",

@@ -37,10 +37,12 @@ enum HTTPBound {
             )
         }
         let responder = router.buildResponder()
-        let server = ClientChannel { request, channel in
+        let connections = ConnectionTable()
+        let server = ClientChannel(connections: connections) { request, channel in
             let context = BasicRequestContext(source: ApplicationRequestContextSource(channel: channel, logger: logger))
             return (try? await responder.respond(to: request, context: context)) ?? Response(status: .notFound)
-        }.listening(at: .hostname("127.0.0.1", port: port), on: clients, logger: logger) { listener in
+        }.listening(at: .hostname("127.0.0.1", port: port), limits: connections.limits, on: clients, logger: logger) {
+            listener in
             onReady(listener.localAddress?.port ?? port)
         }
         let group = ServiceGroup(

@@ -21,7 +21,14 @@ struct ChannelBodyWriter: ResponseBodyWriter {
     /// Waits only for a client that reads more slowly than the node writes.
     private func write(_ part: HTTPServerResponsePart, isLast: Bool) async throws {
         // One that is closed may still count as writable, and only a write that is waited for says that it failed.
-        guard channel.isActive, channel.isWritable else { return try await channel.writeAndFlush(part) }
+        guard channel.isActive, channel.isWritable else {
+            return try await withTaskCancellationHandler {
+                try await channel.writeAndFlush(part)
+            } onCancel: { [channel] in
+                // Only closing the connection ends a write that waits for a stalled reader.
+                channel.triggerUserOutboundEvent(ConnectionWatch.Abort(), promise: nil)
+            }
+        }
         channel.write(part, promise: nil)
         if isLast { channel.flush() }
     }

@@ -20,10 +20,30 @@ package struct ClientChannel: ServerChildChannel {
     }
 
     let answer: Answer
+    private let connections: ConnectionTable
     private let streaming: HTTP1Channel
 
-    package init(answer: @escaping Answer) {
+    /// Health checks are answered even when other requests are refused.
+    private static let healthChecks: Set<String> = ["/healthz", "/readyz"]
+
+    /// NIO would otherwise buffer 2 MB of headers for each connection.
+    private static var headerLimits: NIOHTTPDecoderLimitConfiguration {
+        var limits = NIOHTTPDecoderLimitConfiguration()
+        limits.maxHeaderListSize = limits.maxHeaderFieldSize
+        return limits
+    }
+
+    package init(connections: ConnectionTable, answer unlimited: @escaping Answer) {
+        let answer: Answer = { request, channel in
+            if connections.hasRoomForRequest || Self.healthChecks.contains(request.uri.path) {
+                return await unlimited(request, channel)
+            }
+            connections.countRefusal()
+            let refusal = ConnectionRefusal.overloaded
+            return request.method == .head ? refusal.createHeadResponse() : refusal
+        }
         self.answer = answer
+        self.connections = connections
         streaming = HTTP1Channel { request, writer, channel in
             let response = await answer(request, channel)
             try await writer.write(response: response.head, body: response.body)
@@ -37,9 +57,14 @@ package struct ClientChannel: ServerChildChannel {
             try pipeline.configureHTTPServerPipeline(
                 withPipeliningAssistance: false,
                 withErrorHandling: false,
-                withOutboundHeaderValidation: false
+                withOutboundHeaderValidation: false,
+                withEncoderConfiguration: .init(),
+                withDecoderLimitConfiguration: Self.headerLimits
             )
-            let requests = RequestCollector(encoder: try pipeline.context(handlerType: HTTPResponseEncoder.self))
+            let requests = RequestCollector(
+                encoder: try pipeline.context(handlerType: HTTPResponseEncoder.self),
+                watch: try connections.watch(channel)
+            )
             try pipeline.addHandler(requests)
             return Value(channel: channel, requests: NIOLoopBound(requests, eventLoop: channel.eventLoop))
         }

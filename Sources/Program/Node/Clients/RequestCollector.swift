@@ -28,6 +28,7 @@ final class RequestCollector: ChannelDuplexHandler {
     /// How long a server that stops waits for a last answer to leave. To a client that never ends its TLS handshake nothing does.
     private static let patience = TimeAmount.seconds(1)
 
+    private let watch: ConnectionWatch
     private var context: ChannelHandlerContext?
     /// Whole answers go out below the HTTP encoder: they are bytes already.
     private var encoder: ChannelHandlerContext?
@@ -46,8 +47,14 @@ final class RequestCollector: ChannelDuplexHandler {
     /// The socket has taken the last answer.
     private var isSent = false
 
-    init(encoder: ChannelHandlerContext) {
+    init(encoder: ChannelHandlerContext, watch: ConnectionWatch) {
         self.encoder = encoder
+        self.watch = watch
+        watch.explainClose = { [weak self] reason in
+            // After a handover a route may be running before its body has arrived, so a refusal could be untrue.
+            guard let self, !isHandedOver, let bytes = ConnectionRefusal.bytes(for: reason) else { return }
+            self.encoder?.writeAndFlush(NIOAny(bytes), promise: nil)
+        }
     }
 
     /// The next request; waits for it.
@@ -60,12 +67,14 @@ final class RequestCollector: ChannelDuplexHandler {
     /// stays in the processor's cache from one to the next.
     func send(_ answer: ByteBuffer) {
         encoder?.write(NIOAny(answer), promise: nil)
+        watch.sentResponse()
         encoder?.eventLoop.assumeIsolated().execute { self.encoder?.flush() }
     }
 
     /// The last answer is given: what else comes is dropped, and a server that stops does not wait for the client to leave.
     func finish() {
         isFinished = true
+        watch.finish()
         parts.removeAll()
         readOn()
         // Behind all that was written: closing would drop what the socket has not taken yet.
@@ -162,8 +171,25 @@ final class RequestCollector: ChannelDuplexHandler {
     }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
-        guard !isHandedOver else { return context.fireChannelRead(data) }
-        if !isFinished { parts.append(unwrapInboundIn(data)) }
+        guard !isFinished else { return }
+        let part = unwrapInboundIn(data)
+        switch part {
+        case .head: watch.receivedHeaders()
+        case .body: break
+        case .end: watch.receivedBody()
+        }
+        if isHandedOver { context.fireChannelRead(data) } else { parts.append(part) }
+    }
+
+    func write(context: ChannelHandlerContext, data: NIOAny, promise: EventLoopPromise<Void>?) {
+        if case .end = unwrapOutboundIn(data) { watch.sentResponse() }
+        context.write(data, promise: promise)
+    }
+
+    /// After a handover, this is how the last response shows.
+    func close(context: ChannelHandlerContext, mode: CloseMode, promise: EventLoopPromise<Void>?) {
+        if mode != .input { watch.finish() }
+        context.close(mode: mode, promise: promise)
     }
 
     func channelReadComplete(context: ChannelHandlerContext) {

@@ -1,6 +1,7 @@
 import ENUM
 import Logging
 import NIOCore
+import Node
 
 /// One connection of PowerDNS: lines come in, and each gets a line back, in order.
 final class ENUMConnection: ChannelInboundHandler {
@@ -11,28 +12,15 @@ final class ENUMConnection: ChannelInboundHandler {
     private static let longestLine = 16_384
 
     private let backend: RemoteBackend
-    private let counter: ConnectionCounter
+    private let watch: ConnectionWatch
     private let logger: Logger
     /// The beginning of a line whose end has not come.
     private var rest: ByteBuffer?
 
-    init(backend: RemoteBackend, counter: ConnectionCounter, logger: Logger) {
+    init(backend: RemoteBackend, watch: ConnectionWatch, logger: Logger) {
         self.backend = backend
-        self.counter = counter
+        self.watch = watch
         self.logger = logger
-    }
-
-    func channelActive(context: ChannelHandlerContext) {
-        guard counter.enter() else {
-            logger.warning("too many connections for ENUM: one is closed")
-            return context.close(promise: nil)
-        }
-        context.fireChannelActive()
-    }
-
-    func channelInactive(context: ChannelHandlerContext) {
-        counter.leave()
-        context.fireChannelInactive()
     }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
@@ -52,7 +40,10 @@ final class ENUMConnection: ChannelInboundHandler {
             answers.writeInteger(UInt8(ascii: "\n"))
         }
         rest = buffer.readableBytes > 0 ? buffer : nil
-        if answers.readableBytes > 0 { context.writeAndFlush(wrapOutboundOut(answers), promise: nil) }
+        if answers.readableBytes > 0 {
+            watch.answeredLine()
+            context.writeAndFlush(wrapOutboundOut(answers), promise: nil)
+        }
         guard buffer.readableBytes <= Self.longestLine else {
             logger.warning("a question for ENUM is too long: the connection is closed")
             return context.close(promise: nil)

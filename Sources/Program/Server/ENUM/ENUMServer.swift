@@ -13,6 +13,7 @@ import ServiceLifecycle
 package struct ENUMServer: Service {
     let socket: String
     let backend: RemoteBackend
+    let connections: ConnectionTable
     let logger: Logger
     private let onOpen: @Sendable () -> Void
 
@@ -20,17 +21,16 @@ package struct ENUMServer: Service {
     package init(
         socket: String,
         backend: RemoteBackend,
+        connections: ConnectionTable,
         logger: Logger,
         onOpen: @escaping @Sendable () -> Void = {}
     ) {
         self.socket = socket
         self.backend = backend
+        self.connections = connections
         self.logger = logger
         self.onOpen = onOpen
     }
-
-    /// PowerDNS has one connection for each of its threads, and few more.
-    private static let connectionLimit = 256
 
     package func run() async throws {
         let thread = MultiThreadedEventLoopGroup(numberOfThreads: 1)
@@ -50,12 +50,15 @@ package struct ENUMServer: Service {
 
     /// Takes the place of a socket that a node left behind which was killed, and of no other file.
     private func open(on thread: MultiThreadedEventLoopGroup) async throws -> any Channel {
-        let (backend, logger) = (backend, logger)
-        let counter = ConnectionCounter(limit: Self.connectionLimit)
+        let (backend, connections, logger) = (backend, connections, logger)
         let channel = try await ServerBootstrap(group: thread)
             .childChannelInitializer { channel in
                 channel.eventLoop.makeCompletedFuture {
-                    let connection = ENUMConnection(backend: backend, counter: counter, logger: logger)
+                    let connection = ENUMConnection(
+                        backend: backend,
+                        watch: try connections.watch(channel),
+                        logger: logger
+                    )
                     try channel.pipeline.syncOperations.addHandler(connection)
                 }
             }

@@ -5,7 +5,7 @@ import Registry
 
 extension NodeService {
     /// What answers PowerDNS; `nil` where the configuration has none.
-    func openENUM(_ registry: Registry) throws -> ENUMServer? {
+    func openENUM(_ registry: Registry, _ connections: ConnectionTable) throws -> ENUMServer? {
         guard let names = configuration.enum else { return nil }
         let settings = try ENUMSettings(names, configuration, beside: path)
         let backend = RemoteBackend(
@@ -14,7 +14,7 @@ extension NodeService {
             signingKey: settings.signingKey,
             directory: RouteDirectory(routes: registry.routes)
         )
-        return ENUMServer(socket: settings.socket, backend: backend, logger: logger)
+        return ENUMServer(socket: settings.socket, backend: backend, connections: connections, logger: logger)
     }
 }
 

@@ -21,17 +21,20 @@ package struct HookPost: Service, HookDeliveries {
     /// `members`: All nodes, ascending.
     /// `networks`: What events may be sent to beside the public internet.
     /// `room`: The most events that wait for one webhook before it stops reading.
+    /// `concurrency`: The most deliveries in progress, over all webhooks.
     package init(
         registry: Registry,
         members: [UInt16],
         networks: AddressNetworks,
         lookUp: HostLookUp = .system,
         clock: any MessageClock,
-        room: Int = 400
+        room: Int = 400,
+        concurrency: Int = .max
     ) {
         var policy = QueuePolicy()
         // Each webhook has a bound of its own (`HookFeed`); this one is for the memory.
         policy.waitingLimit = 100_000
+        policy.totalConcurrency = concurrency
         let store = MarkStore()
         store.open(registry)
         let addresses = AddressGuard(allowing: networks)

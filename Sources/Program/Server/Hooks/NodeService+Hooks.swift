@@ -9,7 +9,8 @@ extension NodeService {
             registry: registry,
             members: configuration.members.map { UInt16($0.node) }.sorted(),
             networks: configuration.webhooks.flatMap { AddressNetworks($0.privateNetworks) } ?? .none,
-            clock: WallMessageClock()
+            clock: WallMessageClock(),
+            concurrency: budget.webhooks
         )
     }
 }

@@ -5,13 +5,14 @@ import RegistryAPI
 
 extension NodeService {
     /// What answers whois; `nil` where the configuration has none.
-    func openWhois(_ registry: Registry) -> WhoisServer? {
+    func openWhois(_ registry: Registry, _ connections: ConnectionTable) -> WhoisServer? {
         guard let whois = configuration.whois else { return nil }
         let reading = APIConfiguration(parseNumber: { try PhoneNumberParser.parse($0) })
         return WhoisServer(
             host: ListeningHost.address(for: whois.host ?? configuration.api.host),
             port: whois.port,
             answer: WhoisAnswer(directory: registry.directory, configuration: reading),
+            connections: connections,
             logger: logger
         )
     }

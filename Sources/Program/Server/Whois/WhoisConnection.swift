@@ -1,4 +1,5 @@
 import NIOCore
+import Node
 import RegistryAPI
 
 /// One question of whois.
@@ -10,29 +11,12 @@ final class WhoisConnection: ChannelInboundHandler {
     private static let longestLine = 200
 
     private let answer: WhoisAnswer
-    private let counter: ConnectionCounter
-    private let patience: TimeAmount
+    private let watch: ConnectionWatch
     private var line = ByteBuffer()
-    private var end: Scheduled<Void>?
 
-    init(answer: WhoisAnswer, counter: ConnectionCounter, patience: TimeAmount) {
+    init(answer: WhoisAnswer, watch: ConnectionWatch) {
         self.answer = answer
-        self.counter = counter
-        self.patience = patience
-    }
-
-    func channelActive(context: ChannelHandlerContext) {
-        guard counter.enter() else { return context.close(promise: nil) }
-        let channel = context.channel
-        // Also whoever takes no answer has to go.
-        end = context.eventLoop.scheduleTask(in: patience) { channel.close(promise: nil) }
-        context.fireChannelActive()
-    }
-
-    func channelInactive(context: ChannelHandlerContext) {
-        end?.cancel()
-        counter.leave()
-        context.fireChannelInactive()
+        self.watch = watch
     }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
@@ -51,6 +35,7 @@ final class WhoisConnection: ChannelInboundHandler {
         let address = ClientAddress.text(context.remoteAddress)
         let text = answer.text(question, from: address)
         let channel = context.channel
+        watch.finish()
         // Whoever sent more has it thrown away; a reset would take the answer along.
         context.writeAndFlush(wrapOutboundOut(ByteBuffer(string: text))).whenComplete { _ in
             channel.close(mode: .output, promise: nil)

@@ -10,6 +10,7 @@ package struct WhoisServer: Service {
     let host: String
     let port: Int
     let answer: WhoisAnswer
+    let connections: ConnectionTable
     let logger: Logger
     /// Told the port once the server listens.
     let onOpen: @Sendable (Int) -> Void
@@ -18,31 +19,29 @@ package struct WhoisServer: Service {
         host: String,
         port: Int,
         answer: WhoisAnswer,
+        connections: ConnectionTable,
         logger: Logger,
         onOpen: @escaping @Sendable (Int) -> Void = { _ in }
     ) {
         self.host = host
         self.port = port
         self.answer = answer
+        self.connections = connections
         self.logger = logger
         self.onOpen = onOpen
     }
 
-    /// Connections at a time. Each lasts as long as somebody takes to send a line, and ten seconds at most.
-    private static let connectionLimit = 256
-    private static let patience = TimeAmount.seconds(10)
-
     package func run() async throws {
-        let (answer, logger) = (answer, logger)
-        let counter = ConnectionCounter(limit: Self.connectionLimit)
+        let (answer, connections) = (answer, connections)
         let channel: any Channel
         do {
-            channel = try await ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
+            // One event loop, so that accepting can't run ahead of evicting.
+            channel = try await ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton.next())
                 .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
                 .childChannelInitializer { channel in
                     channel.eventLoop.makeCompletedFuture {
                         try channel.pipeline.syncOperations.addHandler(
-                            WhoisConnection(answer: answer, counter: counter, patience: Self.patience)
+                            WhoisConnection(answer: answer, watch: try connections.watch(channel))
                         )
                     }
                 }

@@ -1,0 +1,102 @@
+import HTTPTypes
+import Hummingbird
+import NIOCore
+import Numbering
+import Registry
+
+/// Gives a streamed response a slot, and ends it when its key or session is no longer valid.
+///
+/// The API and the console pass every response of unknown length through here, so a new route needs no code of its own.
+/// Readers that stall are dropped by the listener.
+package struct StreamGuard: Sendable {
+    /// The key or session was revoked, expired or lost rights while its response was being written.
+    package struct AccessEnded: Error {}
+
+    private let sessions: Sessions
+    private let settings: StreamSettings
+    private let slots: StreamSlots
+
+    package init(sessions: Sessions, configuration: APIConfiguration) {
+        self.sessions = sessions
+        settings = configuration.streams
+        slots = configuration.streamSlots
+    }
+
+    /// Guards a response of unknown length.
+    ///
+    /// - Parameters:
+    ///   - response: The route's response, whose body has not been written yet.
+    ///   - access: The caller and the token that identified it, or `nil` for a public response.
+    ///   - eventKind: The limit that applies if the response is an event stream.
+    /// - Returns: The response with a guarded body.
+    /// - Throws: `overloaded` when the caller's share of the slots is used up.
+    package func guarding(
+        _ response: Response,
+        for access: (caller: Caller, token: Substring)?,
+        eventKind: StreamKind
+    ) throws(Problem) -> Response {
+        let kind: StreamKind =
+            switch response.headers[.contentType] {
+            case "text/event-stream": eventKind
+            case "application/gzip": .snapshots
+            default: .exports
+            }
+        guard let slot = slots.take(kind, for: access?.caller, limit: settings.limit(of: kind)) else {
+            let name = kind == eventKind ? "event streams" : kind.rawValue
+            throw Problem(.overloaded, "this node has no room for more of your \(name); close one, or use another node")
+        }
+        let body = response.body
+        var guarded = response
+        guarded.body = ResponseBody { writer in
+            defer { withExtendedLifetime(slot) {} }
+            guard let access else { return try await body.write(writer) }
+            do {
+                try await write(body, to: CancellableWriter(base: writer), while: access)
+            } catch is AccessEnded where kind == eventKind {
+                // An event stream may end after any event. A download must break off, or it would look complete.
+                try await writer.finish(nil)
+            }
+        }
+        return guarded
+    }
+
+    /// The check has its own task, because the body may be busy, asleep or waiting for a stalled reader.
+    private func write(
+        _ body: ResponseBody,
+        to writer: CancellableWriter,
+        while access: (caller: Caller, token: Substring)
+    ) async throws {
+        let isComplete = try await withThrowingTaskGroup(of: Bool.self) { group in
+            group.addTask {
+                try await body.write(writer)
+                return true
+            }
+            group.addTask {
+                repeat {
+                    try await Task.sleep(for: settings.credentialInterval)
+                } while (try? await sessions.authentication(by: access.token))?.caller == access.caller
+                return false
+            }
+            defer { group.cancelAll() }
+            return try await group.next() ?? false
+        }
+        guard isComplete else { throw AccessEnded() }
+        try await writer.base.finish(nil)
+    }
+}
+
+/// Stops a body that never checks for cancellation itself, and leaves the end of the response to the guard.
+///
+/// `@unchecked`: only the task that writes the body uses it, and the guard after that task has ended.
+private struct CancellableWriter: ResponseBodyWriter, @unchecked Sendable {
+    var base: any ResponseBodyWriter
+
+    mutating func write(_ buffer: ByteBuffer) async throws {
+        // A download to a fast reader might never suspend, and it shares its thread with the check and with other clients.
+        await Task.yield()
+        try Task.checkCancellation()
+        try await base.write(buffer)
+    }
+
+    consuming func finish(_ trailingHeaders: HTTPFields?) async throws {}
+}

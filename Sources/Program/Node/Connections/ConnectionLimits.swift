@@ -1,0 +1,26 @@
+import NIOCore
+
+/// How many connections a listener keeps, and how long it waits for a client.
+package struct ConnectionLimits: Sendable {
+    /// Open connections. One more evicts the connection that has kept the node waiting the longest.
+    package var count: Int
+    /// From the start of the connection, or the first byte of a later request, to the end of the headers. It includes
+    /// the TLS handshake.
+    package var headers = TimeAmount.seconds(10)
+    /// How far a request body or a client's reading of a response may fall behind `minimumRate`.
+    package var transfer = TimeAmount.seconds(10)
+    /// In bytes per second.
+    package var minimumRate = 1_024
+    /// Between requests. It is longer than the minute that clients and load balancers usually wait, so they close first.
+    package var idle = TimeAmount.seconds(75)
+    /// How often timeouts are checked.
+    package var sweepInterval = TimeAmount.seconds(1)
+
+    package init(count: Int = 4_096) {
+        self.count = count
+    }
+
+    /// Connections that are kept free of requests in progress, so that a new client always finds one to evict. It is
+    /// also how many connections a listener accepts at once.
+    var headroom: Int { min(max(count / 8, 1), 256) }
+}
