@@ -73,7 +73,7 @@ def order(gaining, look):
 
 def answer(losing, gaining, firm, path, look):
     """The losing desk rejects one number, which is ordered again with the right account, and agrees to all others."""
-    firm.open("/my-numbers").shows("Telnyx LLC (073H) asks for numbers of yours")
+    firm.open("/my-numbers").shows("Telnyx LLC has asked to port 300 of your numbers on Sat, Jan 16, 10:00 PM ET")
     look(firm, "my-numbers-asked-for")
     losing.open("/ports").shows("Waits for you")
     look(losing, "losing-desk")

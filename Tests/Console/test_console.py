@@ -13,6 +13,7 @@ from browser import Demo, Page, browser
 from carriers import carrier_tests
 from company import company_tests
 from contacts import contact_tests
+from customers import customer_tests
 from harness import check_page, failures, links, some_of_each_kind, test
 from passkeys import passkey_tests
 from porting import porting_tests
@@ -195,6 +196,7 @@ def tests(demo, person):
 
     carrier_tests(demo, person, pages)
     porting_tests(demo, person, pages)
+    customer_tests(demo, person)
     contact_tests(demo, person, pages)
     passkey_tests(demo, person, pages)
     company_tests(demo, person, pages)

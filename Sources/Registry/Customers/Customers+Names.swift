@@ -7,6 +7,15 @@ struct CarriersCustomer: Hashable {
     var ocn: OCN?
 }
 
+extension Caller {
+    /// The carrier among whose customers a reference is looked up, in a request that may name a carrier.
+    ///
+    /// Only a system administrator chooses it. Otherwise errors would tell a carrier which customers another one has.
+    func customerDirectory(for named: OCN?) -> OCN? {
+        role == .systemAdministrator ? named : carrier
+    }
+}
+
 /// Customers are named by id or by their carrier's reference; records have ids.
 extension Customers {
     /// Changes with the customer by id whom they may name by reference.
@@ -28,15 +37,12 @@ extension Customers {
             {
                 return id
             }
-            throw problem(name, "is no customer; `e164 customer list` shows them")
+            throw problem(name, "is not the ID of an existing customer")
         case .reference(let reference):
             guard let ocn else { throw problem(name, CustomerID.rule) }
             let found = await ids(by: reference, ocn)
             guard let id = found.first else {
-                throw problem(
-                    name,
-                    "is neither id nor reference of a customer of \(ocn); `e164 customer add` makes one"
-                )
+                throw problem(name, "is not the ID or reference of a customer of \(ocn); add the customer first")
             }
             guard found.count == 1 else { throw problem(name, "is the reference of several customers; take an id") }
             return id

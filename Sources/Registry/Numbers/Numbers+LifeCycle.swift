@@ -80,14 +80,12 @@ extension Numbers {
     /// Takes a number out of service.
     public func suspend(_ number: TelephoneNumber, _ request: RegistryRequest) async -> Answer<Versioned<NumberRecord>>
     {
-        let suspend = SuspendNumber(context: records.context(request), number: number)
-        return await records.run(RegisterKeys.key(number), suspend.decide)
+        await records.perform(.suspend, on: number, request)
     }
 
     /// Puts a number back into its holder's service.
     public func resume(_ number: TelephoneNumber, _ request: RegistryRequest) async -> Answer<Versioned<NumberRecord>> {
-        let resume = ResumeNumber(context: records.context(request), number: number)
-        return await records.run(RegisterKeys.key(number), resume.decide)
+        await records.perform(.resume, on: number, request)
     }
 
     /// Notes that a number was passed on to another carrier or a reseller.
@@ -117,9 +115,7 @@ extension Numbers {
         _ locks: NumberLocks?,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<NumberRecord>> {
-        let locks = locks ?? .own(of: request.caller.role)
-        let lock = LockNumber(context: records.context(request), number: number, locks: locks)
-        return await records.runEndingPort(of: number, lock.decide, request)
+        await records.perform(.lock(locks), on: number, request)
     }
 
     /// Lifts locks of a number.
@@ -130,9 +126,7 @@ extension Numbers {
         _ locks: NumberLocks?,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<NumberRecord>> {
-        let locks = locks ?? .own(of: request.caller.role)
-        let unlock = UnlockNumber(context: records.context(request), number: number, locks: locks)
-        return await records.run(RegisterKeys.key(number), unlock.decide)
+        await records.perform(.unlock(locks), on: number, request)
     }
 
     // MARK: - The registry's hold
@@ -149,7 +143,8 @@ extension Numbers {
             id: records.identifiers.recordID(at: context.now),
             gusi: records.identifiers.gusi()
         )
-        return await records.runEndingPort(of: number, quarantine.decide, request)
+        let command = Command(key: RegisterKeys.key(number), decide: quarantine.decide)
+        return await PortOrderExit(records: records, caller: request.caller).run(command, on: number)
     }
 
     // MARK: - Making commands

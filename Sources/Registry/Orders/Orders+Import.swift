@@ -33,7 +33,7 @@ extension Orders {
             rows.compactMap(\.changes.alternativeProvider)
         )
         let customers = await numbers.customers.ids(
-            of: rows.lazy.map { ($0.changes.customer, $0.ocn ?? request.caller.carrier) }
+            of: rows.lazy.map { ($0.changes.customer, request.caller.customerDirectory(for: $0.ocn)) }
         )
         let context = records.context(request)
         var report = ImportReport()
@@ -70,9 +70,8 @@ extension Orders {
                 facts: numbers.facts(about: row.number, knowing: &facts)
             )
             // What plan or records.tables forbid needs no round, unless the carrier may have the number already.
-            if let refusal = numbers.earlyRefusal(allocate),
-                records.registers.local(RegisterKeys.key(row.number)) == nil
-            {
+            let refusal = numbers.earlyRefusal(allocate)
+            if let refusal, records.registers.local(RegisterKeys.key(row.number)) == nil {
                 report.problems.append(.init(line: row.line, reason: .rejected(refusal)))
                 continue
             }
@@ -81,14 +80,17 @@ extension Orders {
                 Item(
                     number: row.number,
                     command: Self.importCommand(allocate),
-                    countedFor: numbers.quotaHolder(row.number, ocn, allocate.facts, request.caller)
+                    // A row that cannot allocate uses no quota, least of all another carrier's.
+                    countedFor: refusal == nil
+                        ? numbers.quotaHolder(row.number, ocn, allocate.facts, request.caller) : nil
                 )
             )
         }
         items = await counted(items)
-        let open = zip(lines, items).filter { $0.1.refusal == nil }
+        let open = zip(lines, items).filter { $0.1.earlyOutcome == nil }
         for (line, item) in zip(lines, items) {
             if let refusal = item.refusal { report.problems.append(.init(line: line, reason: .rejected(refusal))) }
+            if item.isUnavailable { report.problems.append(.init(line: line, reason: .unavailable)) }
         }
         for (row, answer) in zip(open, await records.runInBulk(open.map(\.1.command))) {
             report.note(answer, line: row.0, requestID: request.id)
@@ -102,7 +104,10 @@ extension Orders {
     private static func importCommand(_ allocate: AllocateNumber) -> Command<NumberRecord> {
         let update = UpdateNumber(context: allocate.context, number: allocate.number, changes: allocate.changes)
         return Command(key: RegisterKeys.key(allocate.number)) { current, version in
-            guard let current, !current.isAvailable(at: allocate.context.now), current.ocn == allocate.ocn else {
+            // As for single requests, a port that is due has changed the carrier, and a reservation is allocated.
+            guard let current, !current.isAvailable(at: allocate.context.now), current.state != .reserved,
+                current.settled(at: allocate.context.now).ocn == allocate.ocn
+            else {
                 return allocate.decide(current: current, version: version)
             }
             // The record remembers what the request did at its first attempt, and that command's digest.

@@ -11,6 +11,15 @@ extension Orders {
         var refusal: Refusal?
         /// The carrier whose quota of the open pool it counts for; `nil` when for none's.
         var countedFor: OCN?
+        /// Whether the quota could not be checked, so the command must not run.
+        var isUnavailable = false
+        /// Takes the number out of its port order; `nil` unless the action ends ports. The same for all items of an order.
+        var exit: PortOrderExit?
+
+        /// The outcome of an item whose command is not run.
+        var earlyOutcome: OrderReport.Outcome? {
+            refusal.map { .rejected($0) } ?? (isUnavailable ? .unavailable : nil)
+        }
     }
 
     /// The same items, with a refusal for those that are more than their carrier may take of the open pool. What is counted
@@ -25,7 +34,9 @@ extension Orders {
         switch await numbers.quota.take(wanted.count, for: ocn) {
         case .done(let count, _): taken = count
         case .rejected(let reason): refusal = reason
-        case .unknown, .unavailable, .unreadable: return items
+        case .unknown, .unavailable, .unreadable:
+            for place in wanted { (items[place].isUnavailable, items[place].countedFor) = (true, nil) }
+            return items
         }
         if taken < wanted.count, taken > 0, case .rejected(let reason) = await numbers.quota.take(1, for: ocn) {
             refusal = reason
@@ -61,11 +72,12 @@ extension Orders {
     ) async throws(OrderError) -> [Item] {
         let context = records.context(request)
         var order = order
-        order.changes = self.numbers.locatedHere(order.changes)
+        if order.operation == .allocate { _ = try holder(order, request) }
+        order.changes = await self.numbers.located(order.changes)
         do throws(FieldError) {
             order.changes = try await self.numbers.customers.naming(
                 order.changes,
-                at: order.ocn ?? request.caller.carrier
+                at: request.caller.customerDirectory(for: order.ocn)
             )
         } catch {
             throw .refused(.field(error))
@@ -82,9 +94,16 @@ extension Orders {
                 let command = Command(key: RegisterKeys.key(number), decide: update.decide)
                 return Item(number: number, command: command, refusal: self.numbers.earlyRefusal(refusal, of: command))
             }
-        case .lock, .unlock, .suspend, .resume:
-            return numbers.map { Item(number: $0, command: Self.command(order, $0, context)) }
+        case .lock: return items(.lock(order.locks), numbers, context)
+        case .unlock: return items(.unlock(order.locks), numbers, context)
+        case .suspend: return items(.suspend, numbers, context)
+        case .resume: return items(.resume, numbers, context)
         }
+    }
+
+    private func items(_ action: NumberAction, _ numbers: [TelephoneNumber], _ context: CommandContext) -> [Item] {
+        let exit = action.exit(records, context.caller)
+        return numbers.map { Item(number: $0, command: action.command(on: $0, context), exit: exit) }
     }
 
     /// What the numbers have in common is looked up once, and kept once while they wait for their turn.
@@ -123,23 +142,6 @@ extension Orders {
 
         init(_ allocate: AllocateNumber) {
             self.allocate = allocate
-        }
-    }
-
-    /// The operations that need to know nothing but the number's record.
-    private static func command(
-        _ order: Order,
-        _ number: TelephoneNumber,
-        _ context: CommandContext
-    ) -> Command<NumberRecord> {
-        let key = RegisterKeys.key(number)
-        let locks = order.locks ?? .own(of: context.caller.role)
-        return switch order.operation {
-        case .lock: Command(key: key, decide: LockNumber(context: context, number: number, locks: locks).decide)
-        case .unlock: Command(key: key, decide: UnlockNumber(context: context, number: number, locks: locks).decide)
-        case .suspend: Command(key: key, decide: SuspendNumber(context: context, number: number).decide)
-        case .resume: Command(key: key, decide: ResumeNumber(context: context, number: number).decide)
-        case .allocate, .release, .update: preconditionFailure("these are made with what they have to know")
         }
     }
 }

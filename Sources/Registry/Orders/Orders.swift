@@ -91,13 +91,11 @@ public final class Orders: Sendable {
 
     func decide(_ items: [Item]) async -> [OrderReport.Result] {
         let items = await counted(items)
-        let open = items.filter { $0.refusal == nil }
-        var answers = await records.runInBulk(open.map(\.command)).makeIterator()
+        let open = items.filter { $0.earlyOutcome == nil }
+        var decided = await records.results(of: open.map(\.command), on: open.map(\.number), exit: open.first?.exit)
+            .makeIterator()
         let results = items.map { item in
-            if let refusal = item.refusal {
-                return OrderReport.Result(number: item.number, outcome: .rejected(refusal))
-            }
-            return OrderReport.Result(number: item.number, outcome: answers.next().map(Self.outcome) ?? .unknown)
+            OrderReport.Result(number: item.number, outcome: item.earlyOutcome ?? decided.next()?.outcome ?? .unknown)
         }
         await giveBack(items, results)
         return results
@@ -116,7 +114,7 @@ public final class Orders: Sendable {
     func rehearsal(of items: [Item]) async -> [OrderReport.Result] {
         let open = items.filter { $0.refusal == nil }
         var answers = await records.rehearse(open.map(\.command)).makeIterator()
-        return items.map { item in
+        let results = items.map { item in
             let outcome: OrderReport.Outcome
             if let refusal = item.refusal {
                 outcome = .rejected(refusal)
@@ -129,6 +127,8 @@ public final class Orders: Sendable {
             }
             return OrderReport.Result(number: item.number, outcome: outcome)
         }
+        guard let exit = items.first?.exit else { return results }
+        return await exit.rehearse(blockedIn: results)
     }
 
     /// Gives back what an order took. The numbers age then, as after any release.

@@ -1,6 +1,6 @@
 /// Adds an OCN, or changes what a draft says about one.
 ///
-/// Where its calls go is the carrier's own to say; the rest is the registry's.
+/// A carrier sets its own routing, and its OCN managers set its contacts. Only the registry changes the rest.
 /// Deactivating it freezes allocation, not ports out: a closing sees to it that no allocation is under way any more.
 public struct PutOCN: Sendable {
     public var context: CommandContext
@@ -21,7 +21,7 @@ public struct PutOCN: Sendable {
 
     /// Decides from the OCN's present record and its version; without a record they are `nil` and 0.
     public func decide(current: OCNRecord?, version: UInt64) -> Decision<OCNRecord> {
-        let operation: Operation = mustExist && draft.isRouting ? .setRouting : .manageOCNs
+        let operation = operation
         var digest = context.digest(of: operation)
         draft.combine(into: &digest)
         if let answer = context.repetition(of: operation, digest: digest, in: current) {
@@ -57,6 +57,15 @@ public struct PutOCN: Sendable {
         }
         context.sign(&record, operation: operation, digest: digest, version: version, previous: current?.provenance)
         return .write(record)
+    }
+
+    private var operation: Operation {
+        if mustExist, draft.isRouting {
+            return .setRouting
+        }
+        // An administrator's API key that is scoped to `manageOCNs` covers contacts too.
+        return mustExist && draft.isContacts && context.caller.role != .systemAdministrator
+            ? .manageAccounts : .manageOCNs
     }
 
     private static func refusal(of record: OCNRecord) -> Refusal? {

@@ -22,6 +22,13 @@ public struct OCNDraft: Hashable, Sendable {
         return self != rest && rest == OCNDraft()
     }
 
+    /// Whether it changes the contacts and nothing else, which the carrier's own OCN managers may do.
+    var isContacts: Bool {
+        var rest = self
+        rest.contacts = nil
+        return contacts != nil && rest == OCNDraft()
+    }
+
     /// The carrier's routing with what the draft says of it.
     func routing(after current: CarrierRouting) -> CarrierRouting {
         var routing = current

@@ -26,7 +26,7 @@ struct CustomerPINController: Sendable {
                 ),
                 handle: setPIN
             )
-        ]
+        ] + CustomerProtectionController(records: records, customers: customers, ports: ports).routes
     }
 
     private func setPIN(_ call: Call) async throws(Problem) -> Response {

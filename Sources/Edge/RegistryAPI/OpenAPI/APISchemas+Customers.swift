@@ -44,6 +44,46 @@ extension APISchemas {
                     "items": {"type": "object", "required": ["number", "outcome"]}}}}
             """
         ),
+        (
+            "CustomerPorts",
+            """
+            {"type": "object", "required": ["items", "numberCount", "lockedCount", "isComplete"], "properties": {
+                "items": {"type": "array", "items": {"$ref": "#/components/schemas/CustomerPort"}},
+                "numberCount": \(count), "lockedCount": \(count),
+                "isComplete": {"type": "boolean",
+                    "description": "False if only the first \(RegistryLimits().customerPINSize) numbers were examined."}}}
+            """
+        ),
+        (
+            "CustomerPort",
+            """
+            {"type": "object",
+                "description": "The customer's numbers in one port order, or its single ports to one carrier.",
+                "required": ["id", "gaining", "company", "count", "approvedCount", "dueAt", "canStop", "numbers"],
+                "properties": {
+                "id": {"type": "string"}, "gaining": \(ocnText), "company": \(optionalText),
+                "count": \(count), "approvedCount": \(count), "dueAt": \(time),
+                "canStop": {"type": "boolean", "description": "False from a minute before an order's due date."},
+                "numbers": {"type": "array", "items": \(numberText)}}}
+            """
+        ),
+        (
+            "CustomerPortStop",
+            """
+            {"type": "object", "additionalProperties": false, "properties": {
+                "port": {"type": ["string", "null"], "description": "The ID of a pending port. Omit it to stop all."}}}
+            """
+        ),
+        (
+            "CustomerActionReport",
+            """
+            {"type": "object", "required": ["id", "counts", "failures"], "properties": {
+                "id": {"type": "string", "description": "The request's idempotency key."},
+                "counts": {"type": "object", "additionalProperties": \(count)},
+                "failures": {"type": "array", "description": "The numbers that are not done, each with the reason.",
+                    "items": {"type": "object", "required": ["number", "outcome"]}}}}
+            """
+        ),
     ]
 
     private static let details = #""reference": \#(optionalText), "contact": \#(contact)"#

@@ -47,11 +47,13 @@ extension RegistryClient {
         state: String? = nil,
         companyType: String? = nil,
         status: String? = nil,
+        contacts: [JSONValue]? = nil,
         version: Int? = nil,
         id: RequestID? = nil
     ) async throws(ClientError) -> JSONValue {
         let body = JSONValue.object(omittingNil: [
             ("ocn", .string(ocn)),
+            ("contacts", contacts.map { .array($0) }),
             ("company", .string(ifPresent: company)),
             ("state", .string(ifPresent: state)),
             ("companyType", .string(ifPresent: companyType)),

@@ -1,3 +1,4 @@
+import HTTPTypes
 import Hummingbird
 import Numbering
 import Registry
@@ -17,57 +18,133 @@ struct OwnNumbersPages: Sendable {
             PageRoute(.get, "/my-numbers", .operation(.listOwnNumbers)) { visit in try await list(visit) },
             PageRoute(.post, "/my-numbers/pin", .operation(.listOwnNumbers), handle: setPIN),
             PageRoute(.post, "/my-numbers/actions", .operation(.listOwnNumbers), handle: act),
+            PageRoute(.post, "/my-numbers/stop", .operation(.listOwnNumbers), handle: stop),
+            PageRoute(.post, "/my-numbers/lock", .operation(.listOwnNumbers)) { try await setLocks($0, to: true) },
+            PageRoute(.post, "/my-numbers/unlock", .operation(.listOwnNumbers)) { try await setLocks($0, to: false) },
         ]
     }
 
+    // MARK: - The list
+
     private func list(_ visit: Visit, problem: Explanation? = nil, results: Model? = nil) async throws -> Response {
         let values = visit.query
-        var query = HoldingsQuery(limit: Self.pageSize)
-        query.text = try values.read("q", "must be at most 100 characters, with a letter or digit") { SearchText($0) }
-        query.after = try values.read("cursor", "leads nowhere: begin at the first page") { HoldingsCursor($0) }
-        let page = try await numbers.list(query, caller: visit.person()).value(visit.site)
+        let reviewed = values["port"]
+        // The live filter replaces only the list, so it need not wait for a scan of all numbers.
+        let isLiveFilter = reviewed == nil && visit.request.headers[.known("X-Requested-With")] == "fetch"
+        let overview =
+            isLiveFilter
+            ? nil : try await ports.overview(of: try Self.customer(visit), caller: visit.person()).value(visit.site)
+        let (entries, next) =
+            if let reviewed {
+                try await page(of: overview?.ports.first { $0.id == reviewed }?.numbers ?? [], visit)
+            } else {
+                try await filteredPage(visit)
+            }
         let ticked = Set(visit.form.all("number"))
         var model: Model = [
-            "q": values["q"] ?? "", "isFiltered": values["q"] != nil, "isEmpty": page.items.isEmpty && page.next == nil,
-            "rows": page.items.map { entry -> Model in
-                var row = visit.site.rowModel(entry, now: page.asOf, caller: visit.caller)
+            "q": values["q"] ?? "", "isFiltered": values["q"] != nil, "isEmpty": entries.isEmpty && next == nil,
+            "isReview": reviewed != nil,
+            "rows": entries.map { entry -> Model in
+                var row = visit.site.rowModel(entry, now: visit.now, caller: visit.caller)
                 row["isTicked"] = ticked.contains(entry.record.number.description)
                 row["isLocked"] = !entry.record.locks.isDisjoint(with: NumberRecord.portLocks)
                 return row
             },
-            "operations": Self.operations.map { ["value": $0.rawValue, "text": $0.verb] as Model },
-            "pinDays": "\(ports.policy.pinDays)", "asOf": visit.site.timeModel(page.asOf),
+            "operations": Order.Operation.menu(Self.operations, chosen: nil),
+            "pinDays": "\(ports.policy.pinDays)", "asOf": visit.site.timeModel(visit.now),
         ]
-        if let next = page.next {
+        if let next {
             let rest = values.query(without: ["cursor"])
-            model["more"] =
-                "/my-numbers?" + (rest.isEmpty ? "" : rest + "&") + "cursor=" + next.description.percentEncoded
+            model["more"] = "/my-numbers?" + (rest.isEmpty ? "" : rest + "&") + "cursor=" + next.percentEncoded
         }
         if let ocn = visit.caller?.ocn { model["carrier"] = visit.site.carrierModel(ocn) }
-        model["moves"] = await moves(page.items, visit)
+        if let overview {
+            model.merge(CustomerOverviewModel.make(overview, only: reviewed, visit.site)) { _, new in new }
+        }
         if let problem { model["problem"] = AlertModel.make(problem) }
         if let results { model["results"] = results }
         return visit.page("my-numbers", title: "My numbers", model, status: problem?.status ?? .ok)
     }
 
-    /// The ports of these numbers that are told of above the list.
-    private static let shownMoves = 3
+    private static let cursorRule = "leads nowhere: begin at the first page"
 
-    /// Where numbers are on their way to, and when they get there: a port order once for all its numbers.
-    private func moves(_ entries: [Versioned<NumberRecord>], _ visit: Visit) async -> [Model] {
-        var seen: Set<String> = []
-        var moves: [Model] = []
-        for record in entries.map(\.record) {
-            guard moves.count < Self.shownMoves else { break }
-            guard let port = record.settled(at: visit.now).port, port.isOpen,
-                seen.insert(port.order?.uuid ?? record.number.digits).inserted,
-                case .done(.held(let entry), _) = await numbers.show(record.number, caller: visit.caller),
-                let text = PortModel(visit, entry)?.outlook
-            else { continue }
-            moves.append(["text": text, "path": "/numbers/\(record.number)#porting"])
-        }
-        return moves
+    /// One page of the numbers that match the filter, and the cursor of the next page.
+    private func filteredPage(_ visit: Visit) async throws -> ([Versioned<NumberRecord>], String?) {
+        let values = visit.query
+        var query = HoldingsQuery(limit: Self.pageSize)
+        query.text = try values.read("q", "must be at most 100 characters, with a letter or digit") { SearchText($0) }
+        query.after = try values.read("cursor", Self.cursorRule) { HoldingsCursor($0) }
+        let page = try await numbers.list(query, caller: visit.person()).value(visit.site)
+        return (page.items, page.next?.description)
     }
+
+    /// One page of the numbers of a pending port, and the cursor of the next page.
+    private func page(of all: [TelephoneNumber], _ visit: Visit) async throws -> ([Versioned<NumberRecord>], String?) {
+        let last = try visit.query.read("cursor", Self.cursorRule) { TelephoneNumber(digits: $0) }
+        let rest = all.drop { number in last.map { number.digits <= $0.digits } ?? false }
+        let shown = rest.prefix(Self.pageSize)
+        var entries: [Versioned<NumberRecord>] = []
+        for number in shown {
+            let status = try await numbers.show(number, consistency: .local, caller: visit.caller).value(visit.site)
+            if case .held(let entry) = status { entries.append(entry) }
+        }
+        return (entries, rest.count > shown.count ? shown.last?.digits : nil)
+    }
+
+    private static func customer(_ visit: Visit) throws -> CustomerID {
+        guard let id = visit.caller?.customer else { throw Explanation.notFound }
+        return id
+    }
+
+    // MARK: - All numbers at once
+
+    private func stop(_ visit: Visit) async throws -> Response {
+        try await visit.failing({ try await list(visit, problem: $0) }) {
+            guard let port = visit.form["port"] else { throw Self.portNotFound }
+            let answer = try await ports.stopPorts(of: Self.customer(visit), portID: port, visit.command())
+            if case .rejected(.notFound) = answer { throw Self.portNotFound }
+            return try await report(try answer.value(visit.site), visit) { count in
+                count == 0
+                    ? "This port had already ended. Your numbers stay with your carrier."
+                    : "Stopped the port of \(CustomerOverviewModel.numbers(count))."
+            }
+        }
+    }
+
+    private static let portNotFound = Explanation(
+        .notFound,
+        "not-found",
+        "This port is no longer pending.",
+        detail: "It may have completed. If numbers are missing from the list, contact your carrier.",
+        advice: "Nothing was changed."
+    )
+
+    private func setLocks(_ visit: Visit, to isLocked: Bool) async throws -> Response {
+        try await visit.failing({ try await list(visit, problem: $0) }) {
+            let answer = try await ports.setLocks(of: Self.customer(visit), isLocked: isLocked, visit.command())
+            return try await report(try answer.value(visit.site), visit) { count in
+                "Your port lock is now \(isLocked ? "on" : "off") for \(CustomerOverviewModel.numbers(count))."
+            }
+        }
+    }
+
+    /// Returns to the list with a notice if every number is done, and otherwise shows the numbers that are not.
+    private func report(
+        _ results: [OrderReport.Result],
+        _ visit: Visit,
+        notice: (_ count: Int) -> String
+    ) async throws -> Response {
+        let failures = results.filter { !$0.isDone }
+        guard !failures.isEmpty else { return visit.redirect("/my-numbers", notice: notice(results.count)) }
+        let counts = [("done", results.count - failures.count), ("not done", failures.count)]
+        let model: Model = [
+            "counts": counts.map { ["name": $0.0, "count": CountWords.grouped($0.1)] as Model },
+            "rows": failures.prefix(100).map { OrderPages.row($0, isDryRun: false, visit.site) },
+        ]
+        return try await list(visit, results: model)
+    }
+
+    // MARK: - Selected numbers
 
     /// The numbers that are ticked; `nil` for all of them.
     private static func picked(_ visit: Visit) throws -> [TelephoneNumber]? {
@@ -78,7 +155,7 @@ struct OwnNumbersPages: Sendable {
     }
 
     private func setPIN(_ visit: Visit) async throws -> Response {
-        guard let id = visit.caller?.customer else { throw Explanation.notFound }
+        let id = try Self.customer(visit)
         return try await visit.failing({ try await list(visit, problem: $0) }) {
             let issued = try await ports.setPIN(ofCustomer: id, try Self.picked(visit), visit.command())
             return CustomerPINPage.make(try issued.value(visit.site), visit, back: "/my-numbers")
@@ -91,7 +168,7 @@ struct OwnNumbersPages: Sendable {
                 Self.operations.contains(operation)
             else { throw Explanation.field("operation", "must be one of the list") }
             guard let picked = try Self.picked(visit) else {
-                throw Explanation.field("number", "must be ticked one by one: all at once get a PIN only")
+                throw Explanation.field("number", "must be selected in the list")
             }
             let order = Order(operation: operation, selection: .numbers(picked))
             let report = try await orderPages.run(order, visit)

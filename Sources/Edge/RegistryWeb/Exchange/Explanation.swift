@@ -119,6 +119,9 @@ package struct Explanation: Error, Sendable {
             advice = "Nothing was changed. Whoever set the lock has to lift it first."
         case .portPending(let since):
             title = "A port of this number is under way, since \(TimeWords.ago(since, now: now))."
+        case .portOrdered:
+            title = "The number is part of a pending port order."
+            detail = "Stop or cancel its port first."
         case .portState(let state):
             title = "The port is not in a state for this."
             detail = "It is \(PortWords.state(state).lowercasedFirst) now."

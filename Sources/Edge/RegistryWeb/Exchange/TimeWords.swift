@@ -72,6 +72,23 @@ enum TimeWords {
         return "\(weekday), \(date(reading)), \(reading.description.dropFirst(11).prefix(5)) \(name(of: zone))"
     }
 
+    private static let zoneAbbreviations = [
+        "America/Halifax": "AT", "America/New_York": "ET", "America/Chicago": "CT", "America/Denver": "MT",
+        "America/Los_Angeles": "PT",
+    ]
+
+    /// A due date in the number's time zone, such as `Sat, Jan 9, 10:00 PM ET`.
+    static func dueDate(_ time: Timestamp, _ zone: CivilZone) -> String {
+        let reading = zone.reading(time)
+        let parts = reading.description.prefix(16).split { !$0.isNumber }.compactMap { Int($0) }
+        guard parts.count == 5 else { return clock(time, zone) }
+        let (month, day, hour, minute) = (parts[1], parts[2], parts[3], parts[4])
+        let weekday = weekdays[Int(reading.millisecondsSinceEpoch / 86_400_000 % 7)]
+        let timeOfDay = "\((hour + 11) % 12 + 1):\(minute < 10 ? "0" : "")\(minute) \(hour < 12 ? "AM" : "PM")"
+        let zoneName = zoneAbbreviations[zone.name] ?? name(of: zone)
+        return "\(weekday.prefix(3)), \(months[month - 1].prefix(3)) \(day), \(timeOfDay) \(zoneName)"
+    }
+
     /// As `New York time`; what has no place is called by its own name.
     static func name(of zone: CivilZone) -> String {
         zone.name.split(separator: "/").dropFirst().last.map { $0.replacing("_", with: " ") + " time" } ?? zone.name

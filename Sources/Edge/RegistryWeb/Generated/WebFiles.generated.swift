@@ -125,6 +125,14 @@ File(name: "blocks", text: #"""
 {{/content}}
 {{/layout}}
 """#),
+File(name: "carrier-contacts", text: #"""
+<section class="card form-card mt-3" aria-labelledby="contacts-title"><h2 id="contacts-title">Contacts</h2>
+{{#recipients}}<p class="muted">{{recipients}}</p>{{/recipients}}{{^recipients}}<p class="banner banner-warn rounded-banner" role="status">Nobody gets this carrier's port notices, so a port-out can be auto-approved unnoticed. {{#canEdit}}Add a contact with an email address, or invite an OCN manager.{{/canEdit}}{{^canEdit}}Ask a system administrator to add a contact with an email address.{{/canEdit}}</p>{{/recipients}}
+{{#canEdit}}<form method="post" action="/ocns/{{ocn}}/contacts">{{>hidden}}<input type="hidden" name="version" value="{{version}}">
+{{#contacts}}<div class="contact-row"><div class="row g-2 align-items-end"><div class="col-md-3"><label class="form-label" for="contactName{{index}}">{{#isSaved}}Name{{/isSaved}}{{^isSaved}}Name of a new contact{{/isSaved}}</label><input class="form-control" id="contactName{{index}}" name="contactName{{index}}" value="{{name}}" maxlength="100" data-field="contacts.name"></div><div class="col-md-4"><label class="form-label" for="contactMail{{index}}">Email</label><input class="form-control" id="contactMail{{index}}" name="contactMail{{index}}" type="email" value="{{mail}}" maxlength="254"></div><div class="col-md-3"><label class="form-label" for="contactPhone{{index}}">Phone</label><input class="form-control" id="contactPhone{{index}}" name="contactPhone{{index}}" type="tel" value="{{telephone}}" maxlength="32"></div>{{#isSaved}}<div class="col-md-2"><label class="form-check"><input class="form-check-input" type="checkbox" name="contactRemove{{index}}" value="1"{{#isRemoved}} checked{{/isRemoved}}> Remove</label></div>{{/isSaved}}</div></div>
+{{/contacts}}<button class="btn btn-accent">Save contacts</button></form>{{/canEdit}}
+{{^canEdit}}{{#hasContacts}}<ul class="mb-0">{{#contacts}}{{#isSaved}}<li>{{name}} {{mail}} {{telephone}}</li>{{/isSaved}}{{/contacts}}</ul>{{/hasContacts}}{{/canEdit}}</section>
+"""#),
 File(name: "carrier", text: #"""
 <span class="carrier"><span class="carrier-name" title="{{company}}">{{company}}</span> <a class="ocn" href="/ocns/{{ocn}}">{{ocn}}</a></span>
 """#),
@@ -393,7 +401,7 @@ File(name: "holdings", text: #"""
 {{^isEmpty}}<fieldset class="filter-bar actions"><legend class="visually-hidden">Do something to several numbers</legend>
 <label class="form-check" hidden><input class="form-check-input" type="checkbox" data-tick="number"> All on this page</label>
 <label class="form-check"><input class="form-check-input" type="checkbox" name="all" value="1"> All that match</label>
-<select class="form-select w-choice" name="operation" aria-label="What to do">{{#operations}}<option value="{{value}}"{{#selected}} selected{{/selected}}>{{text}}</option>{{/operations}}</select>
+<select class="form-select w-choice" name="operation" aria-label="What to do">{{>operations}}</select>
 <span class="for-update"><select class="form-select w-choice" name="field" aria-label="Field">{{#fields}}<option value="{{value}}"{{#selected}} selected{{/selected}}>{{text}}</option>{{/fields}}</select> <input class="form-control w-number" name="value" value="{{typed.value}}" data-field="cnam location_zip tags customer reference otc rao bsp alt_spid routingNumber service_indicator" maxlength="200" placeholder="New value" aria-label="New value"></span>
 <button class="btn btn-accent" name="run" value="dry">Try first</button><button class="btn btn-outline" name="run" value="real">Carry out</button></fieldset>{{/isEmpty}}
 </form></section>
@@ -720,20 +728,24 @@ File(name: "messages", text: #"""
 File(name: "my-numbers", text: #"""
 {{<layout}}
 {{$content}}
-<div class="page-head"><div><h1>My numbers</h1>{{#carrier}}<p class="muted">Served by {{company}} ({{ocn}})</p>{{/carrier}}</div></div>
+<div class="page-head"><div><h1>My numbers</h1><p class="muted">{{#totals}}{{totals}} {{/totals}}{{#carrier}}Served by {{company}} ({{ocn}}){{/carrier}}</p></div>
+<div class="button-row">{{#lockAll}}<form method="post" action="/my-numbers/lock" data-confirm="Nobody can port a locked number. Pending ports are stopped, and porting PINs are revoked." data-confirm-title="Lock {{lockAll}}">{{>hidden}}<button class="btn btn-accent">Lock all numbers</button></form>{{/lockAll}}{{#unlockAll}}<form method="post" action="/my-numbers/unlock" data-confirm="Other carriers can request ports again. Locks set by your carrier or the registry stay in place." data-confirm-title="Unlock {{unlockAll}}">{{>hidden}}<button class="btn btn-outline">Unlock all</button></form>{{/unlockAll}}</div></div>
 {{#problem}}{{>alert}}{{/problem}}
-{{#moves}}<p class="banner banner-warn rounded-banner" role="status">{{text}} <a href="{{path}}">Look at one of them</a></p>{{/moves}}
+{{#limit}}<p class="banner banner-warn rounded-banner">You have more than {{limit}} numbers. The totals and pending ports cover the first {{limit}} only. To stop a port, select its numbers in the list and lock them.</p>{{/limit}}
+{{#pendingPorts}}<div class="banner banner-warn rounded-banner port-banner" role="status"><p>{{text}}</p><div class="button-row">{{^isReview}}<a class="btn btn-outline btn-sm" href="/my-numbers?port={{id}}">Review</a>{{/isReview}}{{#canStop}}<form method="post" action="/my-numbers/stop" data-confirm="{{question}}" data-confirm-title="Stop the port of {{count}}">{{>hidden}}<input type="hidden" name="port" value="{{id}}"><button class="btn btn-outline-danger btn-sm">Stop this port</button></form>{{/canStop}}</div></div>
+{{/pendingPorts}}
 {{#results}}<section aria-labelledby="results-title" id="order-results"><h2 class="section-title" id="results-title">What happened</h2>
 <div class="counts">{{#counts}}<div class="count"><span class="figure">{{count}}</span><span>{{name}}</span></div>{{/counts}}</div>{{>outcome-table}}</section>{{/results}}
-<form class="filter-bar" action="/my-numbers" data-live="#results" role="search" aria-label="Filter"><input class="form-control grow" name="q" value="{{q}}" maxlength="100" placeholder="Digits, caller name or place" aria-label="Digits, caller name or place"><button class="btn btn-outline">Filter</button></form>
+{{#isReview}}<p>{{^isEmpty}}The list shows the numbers in this port. {{/isEmpty}}<a href="/my-numbers">Show all numbers</a></p>{{/isReview}}
+{{^isReview}}<form class="filter-bar" action="/my-numbers" data-live="#results" role="search" aria-label="Filter"><input class="form-control grow" name="q" value="{{q}}" maxlength="100" placeholder="Digits, caller name or place" aria-label="Digits, caller name or place"><button class="btn btn-outline">Filter</button></form>{{/isReview}}
 <section id="results" aria-live="polite"><form method="post" action="/my-numbers/actions" class="card table-card">{{>hidden}}<div class="table-responsive"><table class="table table-stack holdings"><thead><tr><th scope="col" data-sort>Number</th><th scope="col" data-sort>State</th><th scope="col" data-sort>Caller name</th><th scope="col" data-sort>Place</th><th scope="col">Port lock</th></tr></thead><tbody>
 {{#rows}}<tr><td class="number-cell ticked">{{#number}}<input class="form-check-input" type="checkbox" name="number" value="{{e164}}" aria-label="Pick {{national}}"{{#isTicked}} checked{{/isTicked}}><a href="{{path}}">{{national}}</a><small>{{e164}}</small>{{/number}}</td><td>{{#state}}{{>state}}{{/state}}{{#isPorting}}<small class="d-block"><a class="state state-pending" href="{{#number}}{{path}}{{/number}}#porting"><span class="state-dot" aria-hidden="true"></span>port pending</a></small>{{/isPorting}}</td><td>{{cnam}}</td><td class="place-cell">{{place}}</td><td data-label="port lock">{{#isLocked}}<span class="tag tag-ok">on</span>{{/isLocked}}{{^isLocked}}<span class="muted">off</span>{{/isLocked}}</td></tr>
 {{/rows}}</tbody></table></div>
-{{#isEmpty}}<div class="empty">{{#isFiltered}}<strong>No number is like this.</strong><p><a href="/my-numbers">Show all of them</a></p>{{/isFiltered}}{{^isFiltered}}<strong>No numbers yet.</strong><p>Your carrier says which numbers are yours.</p>{{/isFiltered}}</div>{{/isEmpty}}
+{{#isEmpty}}<div class="empty">{{#isReview}}<strong>This port is no longer pending.</strong>{{/isReview}}{{^isReview}}{{#isFiltered}}<strong>No number is like this.</strong><p><a href="/my-numbers">Show all of them</a></p>{{/isFiltered}}{{^isFiltered}}<strong>No numbers yet.</strong><p>Your carrier says which numbers are yours.</p>{{/isFiltered}}{{/isReview}}</div>{{/isEmpty}}
 <div class="table-foot muted"><span>{{#asOf}}As of {{>time}}{{/asOf}}</span>{{#more}}<a class="btn btn-outline btn-sm" href="{{more}}" rel="next">Next</a>{{/more}}</div>
 {{^isEmpty}}<fieldset class="filter-bar actions"><legend class="visually-hidden">Do something to several numbers</legend>
 <label class="form-check" hidden><input class="form-check-input" type="checkbox" data-tick="number"> All on this page</label>
-<select class="form-select w-choice" name="operation" aria-label="What to do">{{#operations}}<option value="{{value}}">{{text}}</option>{{/operations}}</select><button class="btn btn-outline">Carry out</button>
+<select class="form-select w-choice" name="operation" aria-label="What to do">{{>operations}}</select><button class="btn btn-outline">Carry out</button>
 <button class="btn btn-outline" formaction="/my-numbers/pin"><svg class="icon" aria-hidden="true"><use href="{{assets}}/icons.svg#key"/></svg>One PIN for those ticked</button><button class="btn btn-accent" formaction="/my-numbers/pin" name="all" value="1"><svg class="icon" aria-hidden="true"><use href="{{assets}}/icons.svg#key"/></svg>One PIN for all</button></fieldset>
 <p class="muted px-3">Whoever shows the PIN may move these numbers to another carrier, each once. It is good for {{pinDays}} days.</p>{{/isEmpty}}
 </form></section>
@@ -834,8 +846,8 @@ File(name: "ocn", text: #"""
 {{#problem}}{{>alert}}{{/problem}}
 <div class="cards">
 <section class="card"><h2>Blocks</h2>{{#hasBlocks}}<div class="chips">{{#blocks}}<a class="chip" href="/blocks/{{block}}">{{text}}</a>{{/blocks}}</div>{{#hasMoreBlocks}}<p class="mt-2 mb-0"><a href="/blocks?ocn={{ocn}}">All blocks</a></p>{{/hasMoreBlocks}}{{/hasBlocks}}{{^hasBlocks}}<p class="muted mb-0">Holds no block.</p>{{/hasBlocks}}</section>
-{{#hasContacts}}<section class="card"><h2>Contacts</h2><ul class="mb-0">{{#contacts}}<li>{{name}} {{mail}} {{telephone}}</li>{{/contacts}}</ul></section>{{/hasContacts}}
 </div>
+{{#desk}}{{>carrier-contacts}}{{/desk}}
 {{#canRoute}}<section class="card form-card mt-3" aria-labelledby="routing-title"><h2 id="routing-title">Where calls go</h2><p class="muted">To the switch of the routing number; calls of some area codes may go to others, one a line.</p><form method="post" action="/ocns/{{ocn}}/routing" class="row g-3 align-items-end">{{>hidden}}<input type="hidden" name="version" value="{{version}}">
 <div class="col-sm-4"><label class="form-label" for="routingNumber">Routing number</label><input class="form-control" id="routingNumber" name="routingNumber" value="{{routingNumber}}" maxlength="32" placeholder="+12125550000"></div><div class="col-sm-6"><label class="form-label" for="routing">Area codes</label><textarea class="form-control" id="routing" name="routing" rows="2" placeholder="917 +19175550000">{{routing}}</textarea></div><div class="col-sm-2"><button class="btn btn-accent w-100">Save</button></div></form></section>{{/canRoute}}
 {{#canSign}}<section class="card form-card mt-3" aria-labelledby="certificates-title"><h2 id="certificates-title">Certificates for calls</h2>
@@ -865,6 +877,9 @@ File(name: "ocns", text: #"""
 {{/content}}
 {{/layout}}
 """#),
+File(name: "operations", text: #"""
+{{#operations}}<option value="{{value}}"{{#selected}} selected{{/selected}}{{#isRelease}} data-confirm="The numbers are disconnected and start aging. They lose their customer, PIN, password and contacts at once." data-confirm-title="Release the selected numbers"{{/isRelease}}>{{text}}</option>{{/operations}}
+"""#),
 File(name: "order", text: #"""
 {{<layout}}
 {{$content}}
@@ -888,7 +903,7 @@ File(name: "orders", text: #"""
 <div class="counts">{{#counts}}<div class="count"><span class="figure">{{count}}</span><span>{{name}}</span></div>{{/counts}}</div>{{>outcome-table}}{{#isShortened}}<p class="muted">The first 200 are shown.</p>{{/isShortened}}</section>{{/results}}
 <form method="post" action="/orders" class="card form-card" id="order-form">{{>hidden}}
 <div class="row g-3">
-<div class="col-sm-4"><label class="form-label" for="operation">What</label><select class="form-select" id="operation" name="operation">{{#operations}}<option value="{{value}}"{{#selected}} selected{{/selected}}>{{text}}</option>{{/operations}}</select></div>
+<div class="col-sm-4"><label class="form-label" for="operation">What</label><select class="form-select" id="operation" name="operation">{{>operations}}</select></div>
 {{#isAdministrator}}<div class="col-sm-4"><label class="form-label" for="ocn">For the carrier (OCN)</label><input class="form-control" id="ocn" name="ocn" value="{{ocn}}" maxlength="4" data-check="ocn"></div>{{/isAdministrator}}
 </div>
 <fieldset class="choices"><legend class="form-label">Which</legend>
@@ -1209,7 +1224,7 @@ File(name: "take-over", text: #"""
 <div class="row g-3 mt-1"><div class="col-sm-4"><label class="form-label" for="ocn">Carrier of rows that name none</label><input class="form-control" id="ocn" name="ocn" value="{{ocn}}" maxlength="4"></div><div class="col-sm-8"><label class="form-label" for="source">Where it comes from, for the histories</label><input class="form-control" id="source" name="source" value="{{source}}" maxlength="100"></div></div>
 <progress class="mt-3" value="0" max="1" id="import-progress" aria-label="Progress" hidden></progress>
 <div class="button-row"><button class="btn {{#results.isDryRun}}btn-outline{{/results.isDryRun}}{{^results.isDryRun}}btn-accent{{/results.isDryRun}}" name="run" value="dry">Try first</button><button class="btn {{#results.isDryRun}}btn-accent{{/results.isDryRun}}{{^results.isDryRun}}btn-outline{{/results.isDryRun}}" name="run" value="real">Take over</button></div>
-<p class="muted mt-2 mb-0">Columns: <code>number</code>, <code>ocn</code>, <code>state</code>, <code>state_until</code>, <code>created_at</code>, <code>ported</code>, <code>ported_from</code>, <code>original_ocn</code>, <code>lock</code>, <code>reference</code>, <code>cnam</code> and others of the <a href="/help#fields">glossary</a>. For whole inventories there is <code>e164 number take-over</code>.</p>
+<p class="muted mt-2 mb-0">Columns: <code>number</code>, <code>ocn</code>, <code>state</code>, <code>state_until</code>, <code>created_at</code>, <code>ported</code>, <code>ported_from</code>, <code>original_ocn</code>, <code>lock</code>, <code>reference</code>, <code>cnam</code> and others of the <a href="/help#fields">glossary</a>. Split an inventory that is larger than 8 MB into several files.</p>
 </form>
 {{/content}}
 {{/layout}}
@@ -1631,6 +1646,8 @@ progress { width: 100%; height: .7rem; accent-color: var(--accent); border-radiu
 .node-cards { display: grid; grid-template-columns: repeat(auto-fit, minmax(240px, 1fr)); gap: 1rem; } .node-card { margin: 0; display: flex; flex-direction: column; } .node-card form { margin-top: auto; } .node-card h2 { display: flex; gap: .5rem; align-items: center; }
 .spark { width: 100%; height: 36px; display: block; } .spark polyline { fill: none; stroke: var(--accent); stroke-width: 1.5; vector-effect: non-scaling-stroke; }
 .links { width: 100%; max-height: 260px; } .links line { stroke: var(--line-2); stroke-width: 2; } .links line.bad { stroke: var(--danger); stroke-dasharray: 5 4; } .links circle { fill: var(--surface); stroke: var(--ok); stroke-width: 2.5; } .links circle.bad { stroke: var(--amber); } .links text { fill: var(--ink); font-size: 13px; text-anchor: middle; dominant-baseline: central; } .links text.small { fill: var(--ink-2); font-size: 10.5px; paint-order: stroke; stroke: var(--surface); stroke-width: 6px; }
+.port-banner { display: flex; flex-wrap: wrap; gap: .5rem 1rem; align-items: center; justify-content: space-between; margin-bottom: .75rem; font-size: 1rem; } .port-banner p { flex: 1 1 20rem; margin: 0; } .port-banner .button-row { margin: 0; } .port-banner .btn:not(:hover) { background: var(--surface); }
+.contact-row { margin-bottom: .75rem; padding-bottom: .75rem; border-bottom: 1px solid var(--line); }
 .quorum-banner { flex-direction: row; flex-wrap: wrap; gap: .7rem; align-items: center; }
 dialog { border: 1px solid var(--line); border-radius: 14px; background: var(--surface); color: var(--ink); max-width: 440px; padding: 1.3rem; box-shadow: 0 20px 60px rgb(0 0 0 / .3); } dialog::backdrop { background: rgb(10 20 20 / .45); } dialog h2 { font-size: 1.1rem; margin-bottom: .5rem; }
 .drop { border: 2px dashed var(--line-2); border-radius: 12px; padding: .8rem; } .drop.over { border-color: var(--accent); background: var(--accent-soft); }
@@ -1853,9 +1870,11 @@ const prepareMasks = root => {
 
 // Questions before what can't be taken back.
 const prepareQuestions = root => {
-  for (const form of root.querySelectorAll("form[data-confirm], form:has(button[data-confirm])")) {
+  for (const form of root.querySelectorAll("form[data-confirm], form:has(button[data-confirm], option[data-confirm])")) {
     form.addEventListener("submit", event => {
-      const { confirm, confirmTitle } = (event.submitter?.dataset.confirm ? event.submitter : form).dataset;
+      // A menu's choice can need confirmation too, except in a dry run.
+      const choice = event.submitter?.value === "dry" ? null : form.querySelector("option[data-confirm]:checked");
+      const { confirm, confirmTitle } = (event.submitter?.dataset.confirm ? event.submitter : choice ?? form).dataset;
       if (form.dataset.confirmed || !confirm) return;
       event.preventDefault();
       const dialog = element("dialog", { "aria-labelledby": "dialog-title" });

@@ -81,6 +81,13 @@ struct HoldingsActionPages: Sendable {
 }
 
 extension Order.Operation {
+    /// The options of a bulk action menu. A release asks for confirmation, as it does for a single number.
+    static func menu(_ operations: [Order.Operation], chosen: String?) -> [Model] {
+        operations.map {
+            ["value": $0.rawValue, "text": $0.verb, "selected": $0.rawValue == chosen, "isRelease": $0 == .release]
+        }
+    }
+
     /// What a button says.
     var verb: String {
         switch self {

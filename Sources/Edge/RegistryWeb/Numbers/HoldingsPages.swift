@@ -38,10 +38,7 @@ struct HoldingsPages: Sendable {
         model["filters"] = query.pairs.filter { Self.address.contains($0.name) }.map { pair -> Model in
             ["name": pair.name, "value": pair.value]
         }
-        model["operations"] = Choices.model(
-            HoldingsActionPages.operations.map { ($0.rawValue, $0.verb) },
-            chosen: visit.form["operation"]
-        )
+        model["operations"] = Order.Operation.menu(HoldingsActionPages.operations, chosen: visit.form["operation"])
         model["fields"] = Choices.model(
             HoldingsActionPages.fields(visit.caller).map { ($0.name, FieldWords.label($0.name)) },
             chosen: visit.form["field"]

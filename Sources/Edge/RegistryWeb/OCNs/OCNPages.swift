@@ -20,6 +20,7 @@ struct OCNPages: Sendable {
             PageRoute(.get, "/ocns/{ocn}", .anybody) { visit in try await show(visit) },
             PageRoute(.post, "/ocns/{ocn}", .operation(.manageOCNs), handle: change),
             PageRoute(.post, "/ocns/{ocn}/routing", .operation(.setRouting), handle: route),
+            PageRoute(.post, "/ocns/{ocn}/contacts", .operation(.manageAccounts), handle: setContacts),
         ]
     }
 
@@ -119,10 +120,7 @@ struct OCNPages: Sendable {
             model["provider"] = IdentityProviderModel.make(identityProviders, ocn, visit)
         }
         if visit.may(.manageOCNs, .common) || visit.caller?.carrier == ocn {
-            model["contacts"] = record.contacts.map { contact -> Model in
-                ["name": contact.name, "mail": contact.mail, "telephone": contact.telephone?.description ?? ""]
-            }
-            model["hasContacts"] = !record.contacts.isEmpty
+            model["desk"] = CarrierContactsForm.model(record, visit)
         }
         if let caller = visit.caller, visit.may(.readHistory, .init(ocn: ocn)),
             case .done(let history, _) = await ocns.history(of: ocn, caller: caller)
@@ -147,6 +145,17 @@ struct OCNPages: Sendable {
             )
         } catch let explanation as Explanation where !explanation.isUnknown {
             return try await show(visit, problem: explanation)
+        }
+    }
+
+    /// Replaces the carrier's contacts with the rows of the form.
+    private func setContacts(_ visit: Visit) async throws -> Response {
+        let ocn = try ocn(visit)
+        return try await visit.failing({ try await show(visit, problem: $0) }) {
+            var draft = OCNDraft()
+            draft.contacts = try CarrierContactsForm.contacts(visit)
+            _ = try await ocns.put(ocn, draft, mustExist: true, visit.command()).value(visit.site)
+            return visit.redirect("/ocns/\(ocn)", notice: "The contacts are saved.")
         }
     }
 

@@ -32,8 +32,8 @@ struct OrderPages: Sendable {
             "isAdministrator": visit.caller?.role == .systemAdministrator, "ocn": form["ocn"] ?? "",
             "csv": form.raw("csv") ?? "", "count": form["count"] ?? "", "areaCode": form["areaCode"] ?? "",
             "contains": form["contains"] ?? "", "first": form["first"] ?? "", "cnam": form["cnam"] ?? "",
-            "operations": Choices.model(
-                Order.Operation.allCases.map { ($0.rawValue, $0.verb) },
+            "operations": Order.Operation.menu(
+                Order.Operation.allCases,
                 chosen: form["operation"] ?? Order.Operation.allocate.rawValue
             ), "allOrNothing": form.flag("allOrNothing"),
             "isMatching": (form["how"] ?? "matching") == "matching", "isRange": form["how"] == "range",

@@ -9,7 +9,8 @@ struct CustomerCommand: AsyncParsableCommand {
         abstract: "Look after the customers of your company: whom its numbers are for.",
         subcommands: [
             CustomerList.self, CustomerShow.self, CustomerAdd.self, CustomerEdit.self, CustomerRemove.self,
-            CustomerPIN.self, CustomerHistory.self,
+            CustomerPIN.self, CustomerPorts.self, CustomerStop.self, CustomerLock.self, CustomerUnlock.self,
+            CustomerHistory.self,
         ]
     )
 

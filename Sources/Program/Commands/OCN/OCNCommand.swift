@@ -9,7 +9,8 @@ struct OCNCommand: AsyncParsableCommand {
         abstract: "Look after OCNs: the companies that can hold numbers.",
         subcommands: [
             OCNList.self, OCNShow.self, OCNAdd.self, OCNEdit.self, OCNActivate.self, OCNDeactivate.self,
-            OCNHistory.self, OCNImport.self, OCNCertificateCommand.self, OCNIdentityProviderCommand.self,
+            OCNContacts.self, OCNHistory.self, OCNImport.self, OCNCertificateCommand.self,
+            OCNIdentityProviderCommand.self,
         ]
     )
 

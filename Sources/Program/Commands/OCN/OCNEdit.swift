@@ -32,6 +32,7 @@ struct OCNAdd: AsyncParsableCommand {
     var company: String
 
     @OptionGroup var details: OCNDetails
+    @OptionGroup var contacts: OCNContactOptions
     @OptionGroup var replacement: ReplacementOptions
     @OptionGroup var request: RequestOptions
     @OptionGroup var rehearsal: RehearsalOptions
@@ -39,6 +40,7 @@ struct OCNAdd: AsyncParsableCommand {
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
     func run() async throws {
+        let contacts = try contacts.values()
         try await client.run(change: rehearsal.apply) { client in
             let record = try await replacement.adding("OCN \(ocn)", edit: "e164 ocn edit") {
                 () async throws(ClientError) in
@@ -48,6 +50,7 @@ struct OCNAdd: AsyncParsableCommand {
                     state: details.state,
                     companyType: details.companyType,
                     status: details.status,
+                    contacts: contacts,
                     version: replacement.version,
                     id: request.id
                 )
@@ -65,11 +68,13 @@ struct OCNEdit: AsyncParsableCommand {
         commandName: "edit",
         abstract: "Change what is said about an OCN.",
         discussion: """
-            A carrier says itself where its calls go; the rest is for system administrators.
+            A carrier sets its own routing. Its OCN managers set its contacts, in a command that changes nothing else. \
+            The other options are for system administrators.
 
             Examples:
               e164 ocn edit 9104 --status inactive
               e164 ocn edit 9104 --routing-number +12125550000 --area-routing 917=+19175550000
+              e164 ocn edit 9104 --contact "Port Desk <ports@carrier-a.example> +12125550100"
             """
     )
 
@@ -80,6 +85,7 @@ struct OCNEdit: AsyncParsableCommand {
     var company: String?
 
     @OptionGroup var details: OCNDetails
+    @OptionGroup var contacts: OCNContactOptions
 
     @Option(help: ArgumentHelp("The number of the switch that calls go to; empty for none.", valueName: "number"))
     var routingNumber: String?
@@ -97,7 +103,7 @@ struct OCNEdit: AsyncParsableCommand {
     func validate() throws {
         guard
             company != nil || details.state != nil || details.companyType != nil || details.status != nil
-                || routingNumber != nil || !areaRouting.isEmpty
+                || routingNumber != nil || !areaRouting.isEmpty || contacts.isGiven
         else {
             throw ValidationError("Say what to change")
         }
@@ -117,11 +123,13 @@ struct OCNEdit: AsyncParsableCommand {
 
     func run() async throws {
         let areas = try areas()
+        let contacts = try contacts.values()
         let changes = JSONValue.object(omittingNil: [
             ("company", .string(ifPresent: company)),
             ("state", .string(ifPresent: details.state)),
             ("companyType", .string(ifPresent: details.companyType)),
             ("status", .string(ifPresent: details.status)),
+            ("contacts", contacts.map { .array($0) }),
             ("routingNumber", .string(ifPresent: routingNumber)),
             ("routingNumbers", areas.isEmpty ? nil : .object(areas)),
         ])

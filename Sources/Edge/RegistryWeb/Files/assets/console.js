@@ -186,9 +186,11 @@ const prepareMasks = root => {
 
 // Questions before what can't be taken back.
 const prepareQuestions = root => {
-  for (const form of root.querySelectorAll("form[data-confirm], form:has(button[data-confirm])")) {
+  for (const form of root.querySelectorAll("form[data-confirm], form:has(button[data-confirm], option[data-confirm])")) {
     form.addEventListener("submit", event => {
-      const { confirm, confirmTitle } = (event.submitter?.dataset.confirm ? event.submitter : form).dataset;
+      // A menu's choice can need confirmation too, except in a dry run.
+      const choice = event.submitter?.value === "dry" ? null : form.querySelector("option[data-confirm]:checked");
+      const { confirm, confirmTitle } = (event.submitter?.dataset.confirm ? event.submitter : choice ?? form).dataset;
       if (form.dataset.confirmed || !confirm) return;
       event.preventDefault();
       const dialog = element("dialog", { "aria-labelledby": "dialog-title" });

@@ -1,0 +1,49 @@
+import Numbering
+import Registry
+
+/// The top of `/my-numbers`: totals, the buttons for all numbers, and a banner for each pending port.
+enum CustomerOverviewModel {
+    /// `only`: the ID of the one port to show; `nil` shows all.
+    static func make(_ overview: CustomerOverview, only id: String?, _ site: Site) -> Model {
+        var model: Model = [
+            "pendingPorts": overview.ports.filter { id == nil || $0.id == id }.map { banner($0, site) }
+        ]
+        if overview.numberCount > 0 {
+            model["totals"] =
+                "\(numbers(overview.numberCount)), \(CountWords.grouped(overview.lockedCount)) locked by you."
+        }
+        guard overview.isComplete else {
+            model["limit"] = CountWords.grouped(site.records.limits.customerPINSize)
+            return model
+        }
+        if overview.lockedCount < overview.numberCount { model["lockAll"] = numbers(overview.numberCount) }
+        if overview.lockedCount > 0 { model["unlockAll"] = numbers(overview.lockedCount) }
+        return model
+    }
+
+    /// Such as `1 number` or `20,000 numbers`.
+    static func numbers(_ count: Int) -> String {
+        CountWords.grouped(count) + (count == 1 ? " number" : " numbers")
+    }
+
+    private static func banner(_ port: PendingPort, _ site: Site) -> Model {
+        let count = port.numbers.count
+        let gaining = site.records.tables.company(of: port.gaining) ?? site.carrier(port.gaining)
+        let zone = port.numbers.first.map { site.ports.calendar(of: $0).zone } ?? .utc
+        let (first, last) = (TimeWords.dueDate(port.dueAt, zone), TimeWords.dueDate(port.lastDueAt, zone))
+        let when = first == last ? "on \(first)" : "between \(first) and \(last)"
+        let subject = "\(CountWords.grouped(count)) of your numbers"
+        var text =
+            switch port.approvedCount {
+            case count: "\(subject) will be ported to \(gaining) \(when)."
+            case 0: "\(gaining) has asked to port \(subject) \(when)."
+            default: "\(gaining) has asked to port \(subject) \(when). Approved: \(numbers(port.approvedCount))."
+            }
+        if !port.canStop { text += " It is too late to stop this port." }
+        return [
+            "id": port.id, "text": text, "canStop": port.canStop, "count": numbers(count),
+            "question": "\(count == 1 ? "The number stays" : "The numbers stay") with your current carrier. "
+                + "\(gaining) can request the port again unless you lock \(count == 1 ? "it" : "them").",
+        ]
+    }
+}

@@ -1,0 +1,72 @@
+import HTTPTypes
+import Numbering
+import Registry
+import RegistryAPI
+
+/// A carrier's contacts on its page: a row of the form for each, and who gets port notices as a result.
+enum CarrierContactsForm {
+    static func model(_ record: OCNRecord, _ visit: Visit) -> Model {
+        let canEdit = visit.may(.manageAccounts, .init(ocn: record.ocn))
+        // An empty row adds a contact.
+        let contacts = (record.contacts + [OCNRecord.Contact(name: "")]).prefix(PutOCN.maximumContactCount)
+        let rows = contacts.enumerated().map { index, contact -> Model in
+            [
+                "index": "\(index)", "isSaved": index < record.contacts.count,
+                "name": visit.form.raw("contactName\(index)") ?? contact.name,
+                "mail": visit.form.raw("contactMail\(index)") ?? contact.mail,
+                "telephone": visit.form.raw("contactPhone\(index)") ?? contact.telephone?.description ?? "",
+                "isRemoved": visit.form.flag("contactRemove\(index)"),
+            ]
+        }
+        return [
+            "canEdit": canEdit, "contacts": rows, "hasContacts": !record.contacts.isEmpty,
+            "recipients": recipients(record, namingManagers: canEdit, visit.records) ?? "",
+        ]
+    }
+
+    /// Says who gets the carrier's port notices; `nil` if nobody does.
+    private static func recipients(_ record: OCNRecord, namingManagers: Bool, _ records: Records) -> String? {
+        let contacts = record.contacts.compactMap { MailAddress($0.mail)?.text }
+        guard contacts.isEmpty else { return "Port notices go to \(contacts.joined(separator: ", "))." }
+        let managers = records.tables.accounts.map(\.record)
+            .filter { $0.role == .ocnManager && $0.ocn == record.ocn && !$0.isDisabled }.map(\.mail.text)
+        guard !managers.isEmpty else { return nil }
+        return "No contact has an email address, so port notices go to the carrier's OCN managers"
+            + (namingManagers ? ": \(managers.joined(separator: ", "))." : ".")
+    }
+
+    /// The rows of the form, without those that are empty or marked for removal.
+    static func contacts(_ visit: Visit) throws -> [OCNRecord.Contact] {
+        let form = visit.form
+        var contacts: [OCNRecord.Contact] = []
+        for index in 0..<PutOCN.maximumContactCount where !form.flag("contactRemove\(index)") {
+            let (name, mail, phone) = ("contactName\(index)", "contactMail\(index)", "contactPhone\(index)")
+            guard form[name] != nil || form[mail] != nil || form[phone] != nil else { continue }
+            guard let text = form[name] else { throw problem(name, "Enter the name of a person or a desk.") }
+            var contact = OCNRecord.Contact(name: text, mail: form[mail] ?? "")
+            guard contact.mail.isEmpty || MailAddress(contact.mail) != nil else {
+                throw problem(mail, "Enter an email address such as ports@carrier-a.example.")
+            }
+            if let text = form[phone] {
+                guard let number = try? visit.site.configuration.api.number(text) else {
+                    throw problem(phone, "Enter a phone number such as (212) 555-0100.")
+                }
+                contact.telephone = number
+            }
+            contacts.append(contact)
+        }
+        return contacts
+    }
+
+    private static func problem(_ field: String, _ detail: String) -> Explanation {
+        var explanation = Explanation(
+            .unprocessableContent,
+            "field",
+            "The contacts were not saved.",
+            detail: detail,
+            advice: "Nothing was changed."
+        )
+        explanation.field = field
+        return explanation
+    }
+}

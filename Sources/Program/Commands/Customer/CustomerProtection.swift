@@ -1,0 +1,174 @@
+import ArgumentParser
+import Formats
+import RegistryClient
+
+/// `e164 customer ports`.
+struct CustomerPorts: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "ports",
+        abstract: "List the pending ports of your numbers, as a customer.",
+        discussion: """
+            Each row is one port order, or all single ports to one carrier. The JSON format includes the numbers.
+
+            Example:
+              e164 customer ports
+            """
+    )
+
+    @OptionGroup(title: "Output") var output: OutputOptions
+    @OptionGroup(title: "Cluster") var client: ClientOptions
+
+    func run() async throws {
+        try await client.run { client in
+            let own = try await OwnCustomer(client)
+            let columns = ["id", "gaining", "company", "count", "approvedCount", "dueAt", "canStop"]
+            RecordPrinter("id", columns: columns, output).show(list: own.ports)
+            if own.overview["isComplete"] == .bool(false) {
+                Terminal.say("Only your first \(own.count("numberCount")) numbers were examined.")
+            } else if own.ports.isEmpty, !output.quiet {
+                Terminal.say("None of your numbers has a pending port.")
+            }
+        }
+    }
+}
+
+/// `e164 customer stop`.
+struct CustomerStop: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "stop",
+        abstract: "Stop pending ports of your numbers, as a customer.",
+        discussion: """
+            Other customers' numbers in the same port order are not affected. The gaining carrier can request the port \
+            again unless you lock the numbers.
+
+            Examples:
+              e164 customer stop
+              e164 customer stop 3fa85f64c2d1
+            """
+    )
+
+    @Argument(help: "The ID of a port from `e164 customer ports`. If omitted, all pending ports are stopped.")
+    var port: String?
+
+    @OptionGroup var options: CustomerActionOptions
+
+    func run() async throws {
+        try await options.run("Stopped the port of") { own in
+            let chosen = own.ports.filter { port == nil || $0["id"]?.text == port }
+            let count = chosen.reduce(0) { $0 + ($1["count"]?.integer ?? 0) }
+            return "Stop the port of \(OwnCustomer.numbers(count))?"
+        } action: { client, customer in
+            try await client.stopPorts(ofCustomer: customer, port: port, id: options.request.id)
+        }
+    }
+}
+
+/// `e164 customer lock`.
+struct CustomerLock: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "lock",
+        abstract: "Lock all your numbers against porting, as a customer.",
+        discussion: """
+            This also stops their pending ports and revokes their porting PINs.
+
+            Example:
+              e164 customer lock
+            """
+    )
+
+    @OptionGroup var options: CustomerActionOptions
+
+    func run() async throws {
+        try await options.run("Locked") { own in
+            "Lock \(OwnCustomer.numbers(own.count("numberCount")))? Pending ports are stopped and PINs are revoked."
+        } action: { client, customer in
+            try await client.lockNumbers(ofCustomer: customer, id: options.request.id)
+        }
+    }
+}
+
+/// `e164 customer unlock`.
+struct CustomerUnlock: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "unlock",
+        abstract: "Lift your port lock from all your numbers, as a customer.",
+        discussion: """
+            Locks set by your carrier or the registry stay in place.
+
+            Example:
+              e164 customer unlock
+            """
+    )
+
+    @OptionGroup var options: CustomerActionOptions
+
+    func run() async throws {
+        try await options.run("Unlocked") { own in
+            "Unlock \(OwnCustomer.numbers(own.count("lockedCount")))? Other carriers can then request ports again."
+        } action: { client, customer in
+            try await client.unlockNumbers(ofCustomer: customer, id: options.request.id)
+        }
+    }
+}
+
+/// The options of a command that changes all numbers of the logged-in customer.
+struct CustomerActionOptions: ParsableArguments {
+    @OptionGroup var confirmation: Confirmation
+    @OptionGroup var request: RequestOptions
+    @OptionGroup(title: "Output") var output: OutputOptions
+    @OptionGroup(title: "Cluster") var client: ClientOptions
+
+    /// Asks for confirmation, runs the action, and exits with the status of the worst outcome.
+    ///
+    /// `verb`: begins the summary, as in "Locked 53 numbers."
+    fileprivate func run(
+        _ verb: String,
+        question: (OwnCustomer) -> String,
+        action: (RegistryClient, _ customer: String) async throws -> JSONValue
+    ) async throws {
+        try await client.run { client in
+            let own = try await OwnCustomer(client)
+            try confirmation.ask(question(own))
+            let report = try await action(client, own.id)
+            let failures = report["failures"]?.elements ?? []
+            if !output.quiet, !failures.isEmpty || output.format != .table {
+                let rows = failures.map { failure in
+                    let reason = failure["code"] == nil ? "" : "\(Problem(item: failure))"
+                    return [failure["number"]?.text ?? "", failure["outcome"]?.text ?? "", reason]
+                }
+                PrintedRows(columns: ["number", "outcome", "reason"], rows: rows).write(as: output.format, json: report)
+            }
+            let done = report["counts"]?["done"]?.integer ?? 0
+            Terminal.say("\(verb) \(OwnCustomer.numbers(done)).")
+            guard !failures.isEmpty else { return }
+            let outcomes = Set(failures.map { $0["outcome"]?.text })
+            guard outcomes != ["rejected"] else {
+                Terminal.complain("the change was rejected for \(OwnCustomer.numbers(failures.count))")
+                throw ExitStatus.refused.code
+            }
+            Terminal.complain("some numbers could not be confirmed; it is safe to run the command again")
+            throw outcomes.contains("unknown") ? ExitStatus.unknown.code : ExitStatus.unavailable.code
+        }
+    }
+}
+
+/// The customer that is logged in, with its totals and pending ports.
+private struct OwnCustomer {
+    let id: String
+    let overview: JSONValue
+
+    init(_ client: RegistryClient) async throws {
+        guard let id = try await client.whoAmI()["customer"]?.text else {
+            Terminal.complain("this command is for a customer's users; log in with a customer account")
+            throw ExitStatus.notAllowed.code
+        }
+        self.id = id
+        overview = try await client.pendingPorts(ofCustomer: id)
+    }
+
+    var ports: [JSONValue] { overview["items"]?.elements ?? [] }
+
+    func count(_ name: String) -> Int { overview[name]?.integer ?? 0 }
+
+    static func numbers(_ count: Int) -> String { count == 1 ? "1 number" : "\(count) numbers" }
+}

@@ -1,0 +1,80 @@
+import ArgumentParser
+import Formats
+import Numbering
+import RegistryClient
+
+/// The options that set a carrier's contacts.
+struct OCNContactOptions: ParsableArguments {
+    @Option(
+        name: .customLong("contact"),
+        help: ArgumentHelp(
+            "A contact that gets port notices, as \"Name <email> phone\"; email and phone are optional. Repeat it for "
+                + "several. They replace all current contacts.",
+            valueName: "contact"
+        )
+    )
+    var texts: [String] = []
+
+    @Flag(help: "Remove all contacts. Port notices then go to the carrier's OCN managers.")
+    var noContacts = false
+
+    var isGiven: Bool { noContacts || !texts.isEmpty }
+
+    func validate() throws {
+        guard !noContacts || texts.isEmpty else { throw ValidationError("Use --contact or --no-contacts, not both") }
+        _ = try values()
+    }
+
+    /// The contacts as the API takes them; `nil` leaves them unchanged.
+    func values() throws -> [JSONValue]? {
+        isGiven ? try texts.map(Self.contact) : nil
+    }
+
+    private static func contact(_ text: String) throws -> JSONValue {
+        let problem = ValidationError(
+            "'\(text)' is not a valid contact. Write it as \"Port Desk <ports@carrier-a.example> +12125550100\""
+        )
+        guard let parts = text.wholeMatch(of: /\s*([^<>]+?)\s*(?:<([^<>]*)>\s*([^<>]*?)\s*)?/) else { throw problem }
+        let name = String(parts.1)
+        // A bare email address is its own name. Taking it as a name only would silently drop the notices.
+        let mail = parts.2.map(String.init) ?? (name.contains("@") ? name : "")
+        guard mail.isEmpty || MailAddress(mail) != nil else { throw problem }
+        let phone = parts.3.flatMap { $0.isEmpty ? nil : String($0) }
+        return .object(omittingNil: [
+            ("name", .string(name)), ("mail", .string(mail)), ("telephone", .string(ifPresent: phone)),
+        ])
+    }
+}
+
+/// `e164 ocn contacts`.
+struct OCNContacts: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "contacts",
+        abstract: "List a carrier's contacts.",
+        discussion: """
+            Contacts with an email address get the carrier's port notices. If there are none, its OCN managers do.
+
+            Example:
+              e164 ocn contacts 9104
+            """
+    )
+
+    @Argument(help: "The OCN, such as 9104 or 073H.")
+    var ocn: String
+
+    @OptionGroup(title: "Output") var output: OutputOptions
+    @OptionGroup(title: "Cluster") var client: ClientOptions
+
+    func run() async throws {
+        try await client.run { client in
+            guard let contacts = try await client.ocn(ocn)["contacts"]?.elements else {
+                Terminal.complain("only the carrier itself and system administrators can see its contacts")
+                throw ExitStatus.notAllowed.code
+            }
+            RecordPrinter("mail", columns: ["name", "mail", "telephone"], output).show(list: contacts)
+            if !output.quiet, contacts.allSatisfy({ MailAddress($0["mail"]?.text ?? "") == nil }) {
+                Terminal.say("No contact has an email address, so port notices go to the carrier's OCN managers.")
+            }
+        }
+    }
+}

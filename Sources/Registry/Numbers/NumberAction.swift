@@ -1,0 +1,59 @@
+import Numbering
+import Wire
+
+/// An action that depends only on the number's own record. Single and bulk requests both get their commands here.
+enum NumberAction: Sendable {
+    /// `nil` means the lock of the caller's role.
+    case lock(NumberLocks?)
+    case unlock(NumberLocks?)
+    case suspend
+    case resume
+
+    func command(on number: TelephoneNumber, _ context: CommandContext) -> Command<NumberRecord> {
+        let key = RegisterKeys.key(number)
+        let own = NumberLocks.own(of: context.caller.role)
+        return switch self {
+        case .lock(let locks):
+            Command(key: key, decide: LockNumber(context: context, number: number, locks: locks ?? own).decide)
+        case .unlock(let locks):
+            Command(key: key, decide: UnlockNumber(context: context, number: number, locks: locks ?? own).decide)
+        case .suspend: Command(key: key, decide: SuspendNumber(context: context, number: number).decide)
+        case .resume: Command(key: key, decide: ResumeNumber(context: context, number: number).decide)
+        }
+    }
+
+    /// How the action takes a number out of its port order; `nil` for an action that never ends a port.
+    func exit(_ records: Records, _ caller: Caller) -> PortOrderExit? {
+        switch self {
+        case .lock: PortOrderExit(records: records, caller: caller)
+        case .unlock, .suspend, .resume: nil
+        }
+    }
+}
+
+extension Records {
+    func perform(
+        _ action: NumberAction,
+        on number: TelephoneNumber,
+        _ request: RegistryRequest
+    ) async -> Answer<Versioned<NumberRecord>> {
+        let command = action.command(on: number, context(request))
+        guard let exit = action.exit(self, request.caller) else { return await run(command) }
+        return await exit.run(command, on: number)
+    }
+
+    /// Runs one command for each number, concurrently, and reports each outcome.
+    ///
+    /// `exit`: takes numbers out of port orders that block their commands; `nil` reports those as rejected.
+    func results(
+        of commands: [Command<NumberRecord>],
+        on numbers: [TelephoneNumber],
+        exit: PortOrderExit? = nil
+    ) async -> [OrderReport.Result] {
+        let results = zip(numbers, await runInBulk(commands)).map {
+            OrderReport.Result(number: $0, outcome: Orders.outcome($1))
+        }
+        guard let exit else { return results }
+        return await exit.rerun(commands, blockedIn: results)
+    }
+}

@@ -1,0 +1,125 @@
+import Numbering
+import Replication
+import Wire
+
+/// Takes numbers out of their port orders for commands that end a port: a lock, a registry hold or a cancellation.
+///
+/// A port order is authoritative for its numbers, so such a command is first refused with `portOrdered`. That refusal also
+/// shows that the number's own rules permit the command, and that the number is the caller's. Single and bulk actions both
+/// continue here: one change of the order removes all affected numbers, and then their commands run again.
+final class PortOrderExit: Sendable {
+    private let records: Records
+    private let caller: Caller
+
+    init(records: Records, caller: Caller) {
+        self.records = records
+        self.caller = caller
+    }
+
+    // MARK: - One number
+
+    func run(_ command: Command<NumberRecord>, on number: TelephoneNumber) async -> Answer<Versioned<NumberRecord>> {
+        let answer = await records.run(command)
+        guard case .rejected(.portOrdered(let id)) = answer else { return answer }
+        return await records.run(removal(of: [number], from: id)).flatMap { order in
+            await records.attempt(retry(command, after: order.record))
+        }
+    }
+
+    // MARK: - Many numbers
+
+    /// Runs the commands that a port order blocked. `commands[i]` belongs to `results[i]`.
+    func rerun(
+        _ commands: [Command<NumberRecord>],
+        blockedIn results: [OrderReport.Result]
+    ) async -> [OrderReport.Result] {
+        await resolve(results) { removal, indices in
+            await records.run(removal).flatMap { order in
+                let retries = indices.map { retry(commands[$0], after: order.record) }
+                let outcomes = zip(retries, await records.outcomes(of: retries)).map {
+                    Orders.outcome(.other($0.answer($1)))
+                }
+                return .done(outcomes, isRepetition: false)
+            }
+        }
+    }
+
+    /// Reports what `rerun` would do, and writes nothing.
+    func rehearse(blockedIn results: [OrderReport.Result]) async -> [OrderReport.Result] {
+        await resolve(results) { removal, indices in
+            let answer = await records.rehearse([removal]).first ?? .unavailable(.noQuorum)
+            return answer.map { _ in indices.map { _ in OrderReport.Outcome.done(version: 0) } }
+        }
+    }
+
+    /// Completes cancellations that a port order blocked. For these, leaving the order is the whole change.
+    func cancel(blockedIn results: [OrderReport.Result]) async -> [OrderReport.Result] {
+        await resolve(results) { removal, indices in
+            await records.run(removal).flatMap { order in
+                // The order already decides. If these writes fail, the nodes' background work repeats them.
+                _ = await records.settle(indices.map { results[$0].number }, under: order.record)
+                return .done(indices.map { _ in OrderReport.Outcome.done(version: 0) }, isRepetition: false)
+            }
+        }
+    }
+
+    /// Replaces the results that port orders blocked, one order at a time.
+    ///
+    /// `finish`: gets the command that removes the numbers from one order, and their indices. It returns their outcomes.
+    private func resolve(
+        _ results: [OrderReport.Result],
+        _ finish: (Command<PortOrderRecord>, [Int]) async -> Answer<[OrderReport.Outcome]>
+    ) async -> [OrderReport.Result] {
+        var blocked: [Identifier: [Int]] = [:]
+        for (index, result) in results.enumerated() {
+            if case .rejected(.portOrdered(let id)) = result.outcome { blocked[id, default: []].append(index) }
+        }
+        var resolved = results
+        for (id, indices) in blocked.sorted(by: { $0.value[0] < $1.value[0] }) {
+            let answer = await finish(removal(of: indices.map { results[$0].number }, from: id), indices)
+            if case .done(let outcomes, _) = answer {
+                for (index, outcome) in zip(indices, outcomes) { resolved[index].outcome = outcome }
+            } else {
+                let failure = Orders.outcome(.other(answer.withoutValue() ?? .unknown))
+                for index in indices { resolved[index].outcome = failure }
+            }
+        }
+        return resolved
+    }
+
+    // MARK: - Commands
+
+    /// Removes those of the numbers that are still in the order.
+    ///
+    /// Numbers never return to an order, so this is idempotent without the caller's request ID, which the parts of one
+    /// job share. It names the order's current version, so a gaining carrier cannot block it with a burst of changes.
+    private func removal(of numbers: [TelephoneNumber], from id: Identifier) -> Command<PortOrderRecord> {
+        // A cancellation depends on neither policy nor business days.
+        let template = ChangePortOrder(
+            context: records.context(records.ownRequest(of: caller)),
+            step: .cancel,
+            numbers: numbers,
+            policy: PortingPolicy(),
+            calendar: BusinessCalendar(zone: .utc)
+        )
+        return Command(key: RegisterKeys.key(portOrder: id)) { [customer = caller.customer] current, version in
+            guard let current else { return .refuse(.notFound) }
+            // This refusal makes `Records.run` record the deadline that has passed, and try again.
+            guard !current.isOvertaken(by: template.context.now) else { return .refuse(.portOrderUnread(id)) }
+            let remaining = (template.numbers ?? []).filter { number in
+                if case .left = current.fate(of: number) { false } else { true }
+            }
+            guard !remaining.isEmpty else { return .repeated(current) }
+            var change = template
+            change.numbers = remaining
+            change.customer = customer
+            change.context.expectedVersion = version
+            return change.decide(current: current, version: version)
+        }
+    }
+
+    /// Decides under the order as the removal left it, which a dry run could not read back.
+    private func retry(_ command: Command<NumberRecord>, after order: PortOrderRecord) -> Command<NumberRecord> {
+        (records.isTimeCertain ? command : command.endingNothing).under(order, at: records.now)
+    }
+}

@@ -1,0 +1,138 @@
+import Numbering
+import Wire
+
+/// What a customer's user can do to all of the customer's numbers in one action.
+extension Ports {
+    /// The customer's numbers and pending ports, from this node's local replica.
+    public func overview(of id: CustomerID, caller: Caller) async -> Answer<CustomerOverview> {
+        var overview = CustomerOverview()
+        var ports: [String: PendingPort] = [:]
+        var orders: [Identifier: PortOrderRecord?] = [:]
+        let now = records.now
+        let scan = await scanNumbers(of: id, caller) { stored in
+            var record = stored.settled(at: now)
+            var canStop = true
+            if let orderID = record.boundOrder {
+                // An order can hold 20,000 numbers, so each is decoded once.
+                let order: PortOrderRecord? =
+                    orders[orderID]
+                    ?? records.local(RegisterKeys.key(portOrder: orderID), as: PortOrderRecord.self)?.record
+                    .settled(at: now)
+                orders[orderID] = order
+                if let order {
+                    record = record.settled(at: now, under: order).showing(order)
+                    canStop = order.state != .moving
+                }
+            }
+            // A port that came due has taken the number away, even if no node has recorded that yet.
+            guard record.customer == id else { return }
+            overview.numberCount += 1
+            if record.locks.contains(.subscriberPort) { overview.lockedCount += 1 }
+            guard let port = record.port, port.isOpen else { return }
+            ports[PendingPort.id(of: port, id), default: PendingPort(port, of: id, canStop: canStop)]
+                .add(record.number, port)
+        }
+        overview.ports = ports.values.sorted { ($0.dueAt, $0.id) < ($1.dueAt, $1.id) }
+        return scan.map { isComplete in
+            overview.isComplete = isComplete
+            return overview
+        }
+    }
+
+    /// Cancels pending ports of the customer's numbers. Other customers' numbers stay in their orders.
+    ///
+    /// Every number is checked against a majority, so a port that this node has not heard of yet is stopped too.
+    ///
+    /// `portID`: the `id` of a `PendingPort`; `nil` stops all of them.
+    /// - Returns: a result for each number that had a pending port. It is empty if the port has ended already, and the
+    ///   answer is `notFound` if none of the customer's numbers has that port, as after it completed.
+    public func stopPorts(
+        of id: CustomerID,
+        portID: String?,
+        _ request: RegistryRequest
+    ) async -> Answer<[OrderReport.Result]> {
+        await allNumbers(of: id, for: .cancelPort, request.caller).flatMap { numbers in
+            let context = context(forMany: request)
+            let calendar = BusinessCalendar(zone: .utc)
+            let commands = numbers.map { number in
+                // A cancellation depends on neither the gaining carrier's status nor business days.
+                let cancel = MovePort(
+                    context: context,
+                    number: number,
+                    step: .cancel,
+                    gainingRecord: nil,
+                    policy: policy,
+                    calendar: calendar
+                )
+                return Command<NumberRecord>(key: RegisterKeys.key(number)) { current, version in
+                    guard let port = current?.port, portID == nil || portID == PendingPort.id(of: port, id) else {
+                        return .refuse(.portState(.idle))
+                    }
+                    return cancel.decide(current: current, version: version)
+                }
+            }
+            let attempts = await records.results(of: commands, on: numbers).filter {
+                if case .rejected(.portState(.idle)) = $0.outcome { false } else { true }
+            }
+            guard portID == nil || !attempts.isEmpty else { return .rejected(.notFound) }
+            let pending = attempts.filter { if case .rejected(.portState) = $0.outcome { false } else { true } }
+            let exit = PortOrderExit(records: records, caller: request.caller)
+            return .done(await exit.cancel(blockedIn: pending), isRepetition: false)
+        }
+    }
+
+    /// Sets or lifts the customer's port lock on all of its numbers. A lock also stops their ports and revokes their PINs.
+    public func setLocks(
+        of id: CustomerID,
+        isLocked: Bool,
+        _ request: RegistryRequest
+    ) async -> Answer<[OrderReport.Result]> {
+        let action: NumberAction = isLocked ? .lock(nil) : .unlock(nil)
+        return await allNumbers(of: id, for: isLocked ? .lockNumber : .unlockNumber, request.caller).flatMap { all in
+            let context = context(forMany: request)
+            let commands = all.map { action.command(on: $0, context) }
+            let results = await records.results(of: commands, on: all, exit: action.exit(records, request.caller))
+            return .done(results, isRepetition: false)
+        }
+    }
+
+    /// One expected version cannot apply to many records.
+    private func context(forMany request: RegistryRequest) -> CommandContext {
+        records.context(RegistryRequest(id: request.id, caller: request.caller))
+    }
+
+    private func allNumbers(
+        of id: CustomerID,
+        for operation: Numbering.Operation,
+        _ caller: Caller
+    ) async -> Answer<[TelephoneNumber]> {
+        if let denial = records.denial(of: operation, caller: caller, resource: .init(ocn: id.ocn, customer: id)) {
+            return .rejected(denial)
+        }
+        var all: [TelephoneNumber] = []
+        let scan = await scanNumbers(of: id, caller) { all.append($0.number) }
+        guard case .done(false, _) = scan else { return scan.map { _ in all } }
+        let rule = "exceed the \(records.limits.customerPINSize) that one action can change; select fewer at a time"
+        return .rejected(.field(FieldError(field: "numbers", value: "", rule: rule)))
+    }
+
+    /// Visits the customer's numbers in ascending order, up to the limit of one request.
+    ///
+    /// - Returns: whether all of them were visited.
+    private func scanNumbers(of id: CustomerID, _ caller: Caller, _ visit: (NumberRecord) -> Void) async -> Answer<Bool>
+    {
+        if let denial = records.denial(of: .listOwnNumbers, caller: caller, resource: .init(customer: id)) {
+            return .rejected(denial)
+        }
+        var query = HoldingsQuery(limit: records.limits.pageSize)
+        var room = records.limits.customerPINSize
+        while true {
+            let answer = await numbers.list(query, caller: caller)
+            guard case .done(let page, _) = answer else { return answer.map { _ in false } }
+            for entry in page.items.prefix(room) { visit(entry.record) }
+            room -= page.items.count
+            guard room >= 0, let next = page.next else { return .done(room >= 0, isRepetition: false) }
+            query.after = next
+        }
+    }
+}

@@ -1,0 +1,131 @@
+import Numbering
+import Registry
+import Synchronization
+
+/// Two customers of Verizon, `acme` and `bolt` by reference, and shortcuts to give them numbers that Telnyx then orders.
+public final class CustomerWorld: Sendable {
+    public let fixture: RegistryFixture
+    public let acme: CustomerID
+    public let bolt: CustomerID
+    private let counters = Mutex((requests: 0, numbers: 0))
+
+    /// Days between a port order and its due date.
+    public static let notice = 14
+    /// Marks every part of a port order that customers must not see.
+    public static let secret = "SECRET"
+
+    public struct NotDone: Error {
+        let answer: String
+    }
+
+    public init(_ given: RegistryFixture? = nil) async throws {
+        let fixture: RegistryFixture
+        if let given { fixture = given } else { fixture = try await RegistryFixture() }
+        var ids: [CustomerID] = []
+        for name in ["acme", "bolt"] {
+            var draft = CustomerDraft()
+            draft.name = name
+            draft.reference = name
+            let request = RegistryFixture.request("add-\(name)", fixture.verizonCaller)
+            guard case .done(let entry, _) = await fixture.registry.customers.add(draft, request) else {
+                throw FixtureError()
+            }
+            ids.append(entry.record.id)
+        }
+        self.fixture = fixture
+        acme = ids[0]
+        bolt = ids[1]
+    }
+
+    public func value<Value>(_ answer: Answer<Value>) throws -> Value {
+        guard case .done(let value, _) = answer else { throw NotDone(answer: "\(answer)") }
+        return value
+    }
+
+    /// A request with a new ID.
+    public func request(_ caller: Caller) -> RegistryRequest {
+        let count = counters.withLock {
+            $0.requests += 1
+            return $0.requests
+        }
+        return RegistryFixture.request("world-\(count)", caller)
+    }
+
+    public func user(of customer: CustomerID) -> Caller {
+        Caller(role: .customer, ocn: customer.ocn, actor: "user@\(customer.code).example", customer: customer)
+    }
+
+    /// A session token of a new user of the customer.
+    public func logIn(to customer: CustomerID) async throws -> String {
+        let (accounts, carrier, origin) = (fixture.registry.accounts, fixture.verizonCaller, RequestOrigin())
+        guard let mail = MailAddress("user@\(customer.code).example") else { throw FixtureError() }
+        var draft = AccountDraft()
+        draft.name = "Ann"
+        draft.role = .customer
+        draft.customer = customer
+        _ = try value(await accounts.make(mail, draft, request(carrier)))
+        let code = try value(await accounts.invite(mail, request(carrier))).code?.text ?? ""
+        let password = "correct horse battery"
+        _ = try value(await accounts.setPassword(of: .account(mail), code: code, to: password, from: origin))
+        return try value(await fixture.registry.sessions.logIn(.account(mail), password: password, from: origin))
+            .token.text
+    }
+
+    /// The next unused numbers, from +1 212 736 0000 on.
+    public func numbers(_ count: Int) -> [TelephoneNumber] {
+        let end = counters.withLock {
+            $0.numbers += count
+            return $0.numbers
+        }
+        return (end - count..<end).map { RegistryFixture.number("+\(12_127_360_000 + $0)") }
+    }
+
+    public func allocate(_ count: Int, to customer: CustomerID) async throws -> [TelephoneNumber] {
+        let numbers = numbers(count)
+        let changes = try NumberChanges(["customer": customer.description])
+        let order = Order(operation: .allocate, selection: .numbers(numbers), changes: changes)
+        let report = try await fixture.registry.orders.place(order, request(fixture.verizonCaller))
+        guard report.results.allSatisfy(\.isDone) else { throw FixtureError() }
+        return numbers
+    }
+
+    /// Places a port order of Telnyx.
+    public func order(_ numbers: [TelephoneNumber]) async throws -> Identifier {
+        let draft = PortOrderDraft(
+            numbers: numbers,
+            dueAt: fixture.clock.now.adding(days: Self.notice),
+            reference: Self.secret,
+            details: try PortDetails(name: Self.secret, accountNumber: Self.secret),
+            remarks: Self.secret
+        )
+        let report = try value(await fixture.registry.portOrders.place(draft, request(fixture.telnyxCaller)))
+        guard let id = report.order?.record.id else { throw NotDone(answer: "\(report.obstacles)") }
+        return id
+    }
+
+    public func approve(_ id: Identifier) async throws {
+        _ = try value(await fixture.registry.portOrders.change(id, .approve, request(fixture.verizonCaller)))
+    }
+
+    public func portOrder(_ id: Identifier) async throws -> PortOrderRecord {
+        try value(await fixture.registry.portOrders.show(id, caller: fixture.telnyxCaller)).record
+    }
+
+    /// `nil` for an available number.
+    public func record(_ number: TelephoneNumber) async throws -> NumberRecord? {
+        let status = try value(await fixture.registry.numbers.show(number, caller: fixture.administrator))
+        guard case .held(let entry) = status else { return nil }
+        return entry.record
+    }
+
+    /// Submits an order as a job and waits for its end.
+    public func finish(_ order: Order, _ request: RegistryRequest) async throws -> OrderJob {
+        var job = try await fixture.registry.orders.submit(order, request)
+        let deadline = ContinuousClock.now + .seconds(60)
+        while !job.step.isEnd, ContinuousClock.now < deadline {
+            await Task.yield()
+            job = try value(await fixture.registry.orders.job(request.id, caller: request.caller))
+        }
+        return job
+    }
+}
