@@ -27,6 +27,7 @@ public final class Registry: Sendable {
     public let apiKeys: APIKeys
     public let sessions: Sessions
     public let accounts: Accounts
+    public let erasures: Erasures
     public let reports: Reports
     public let changes: Changes
     public let messages: Messages
@@ -159,6 +160,7 @@ public final class Registry: Sendable {
             secrets: secrets,
             messenger: messenger
         )
+        erasures = Erasures(records: records, customers: customers)
         reports = Reports(records: records, blocks: blocks, blockHolders: blockHolders)
         changes = Changes(records: records)
         messages = Messages(records: records, messenger: messenger)
@@ -209,7 +211,9 @@ public final class Registry: Sendable {
             try? await Task.sleep(for: .milliseconds(200))
         }
         while let firstAccount, tables.account(firstAccount.mail) == nil, !Task.isCancelled {
-            if case .done = await accounts.bootstrap(firstAccount) { break }
+            let answer = await accounts.bootstrap(firstAccount)
+            if case .done = answer { break }
+            if answer.refusal == .exists { break }
             try? await Task.sleep(for: .milliseconds(200))
         }
         tables.markLoaded()
@@ -238,8 +242,13 @@ public final class Registry: Sendable {
 
     /// Runs what the registry does by itself, until the task is cancelled: ports that are due, closings that are open, and
     /// jobs that nobody works on, this node's own from before and those of nodes that are away. Forgets certificates that are over.
-    public func work() async {
+    ///
+    /// With `retentionDays`, it also erases personal data that has been erasable for that long.
+    public func work(retentionDays: Int? = nil) async {
         await withTaskGroup { group in
+            if let retentionDays {
+                group.addTask { [erasures] in await erasures.applyRetention(dailyAfterDays: retentionDays) }
+            }
             group.addTask { [blockHolders, records] in await blockHolders.loadAll(from: records.registers) }
             group.addTask { [orders] in await orders.resumeJobs(every: .seconds(5)) }
             group.addTask { [ports] in await ports.completeWhenDue() }

@@ -63,6 +63,7 @@ struct AuthorisationTableTests {
         (.requestBlock, [.denied, .ownOCN, .ownOCN, .any]),
         (.manageIdentityProvider, [.denied, .denied, .ownOCN, .any]),
         (.assignMailDomains, [.denied, .denied, .denied, .any]),
+        (.eraseData, [.denied, .ownOCN, .ownOCN, .any]),
     ]
     /// What a customer may otherwise than a subscriber.
     static let customers: [Operation: Permission] = [

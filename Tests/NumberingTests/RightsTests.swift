@@ -71,6 +71,7 @@ struct RightsTests {
         (.requestBlock, "---", "y--", "y--"),
         (.manageIdentityProvider, "---", "---", "y--"),
         (.assignMailDomains, "---", "---", "---"),
+        (.eraseData, "---", "y--", "y--"),
     ]
 
     /// What a customer may for whatever is its own.

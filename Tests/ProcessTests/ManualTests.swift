@@ -23,6 +23,7 @@ struct ManualTests {
         Page(file: "docs/CONFIGURATION.md"),
         Page(file: "docs/API.md", hasDemo: true),
         Page(file: "docs/ACCOUNTS.md", hasDemo: true),
+        Page(file: "docs/ERASURE.md", hasDemo: true),
         Page(file: "docs/CONSOLE.md"),
         Page(file: "docs/SWITCHES.md", hasDemo: true),
         Page(file: "docs/PERFORMANCE.md"),

@@ -232,7 +232,9 @@ public final class MemoryRegisters: Registers {
         let baseHash = base?.hash ?? .none
         let hash = VersionHash.hash(number: number, base: baseHash, content: content)
         let version = Version(number: number, base: baseHash, content: content, hash: hash)
-        state.registers[key, default: []].append(version)
+        // A real node rewrites its history a moment later, and hides the difference until then.
+        let history = Redaction(key, current: version).applied(to: state.registers[key] ?? [])
+        state.registers[key] = history + [version]
         state.lastPosition += 1
         state.positions[key] = state.lastPosition
         let old = base.map { RegistryIndex.rows(of: key, $0) } ?? []
@@ -335,6 +337,12 @@ public final class MemoryRegisters: Registers {
 
     public func history(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> [Version] {
         state.withLock { ($0.registers[key] ?? []).filter { numbers.contains($0.number) } }
+    }
+
+    public func keys(withContent isWanted: @escaping @Sendable (UnsafeRawBufferPointer) -> Bool) async -> [RegisterKey]
+    {
+        let registers = state.withLock { $0.registers }
+        return registers.filter { $0.value.contains { $0.content.withUnsafeBytes(isWanted) } }.keys.sorted()
     }
 
     public func changes(after position: UInt64, limit: Int) async -> FeedPage {

@@ -152,7 +152,8 @@ public enum RegisterKeys {
 
     // MARK: - Prefixes, for scans
 
-    private static let portOrderPrefix = "qp"
+    /// What the keys of all port orders begin with.
+    public static let portOrderPrefix = "qp"
 
     /// What the keys of all records of a kind begin with.
     public static func prefix(_ kind: RegisterKind) -> String { String(kind.rawValue) }

@@ -139,6 +139,7 @@ public enum RegistryAPI {
                 sessions: registry.sessions,
                 accounts: registry.accounts
             ).routes
+            + ErasureController(erasures: registry.erasures).routes
             + SubscriberController(accounts: registry.accounts).routes
             + ContactController(accounts: registry.accounts, configuration: configuration).routes
             + OutboxController(

@@ -29,18 +29,20 @@ struct RegistryTasks: Service {
     private let registry: Registry
     private let firstKey: BootstrapKey
     private let firstAccount: BootstrapAccount?
+    private let retentionDays: Int?
 
     init(_ registry: Registry, _ configuration: NodeConfiguration) throws {
         guard let firstKey = BootstrapKey(configuration.firstKey) else { throw ConfigurationError("no first key") }
         self.registry = registry
         self.firstKey = firstKey
         firstAccount = configuration.firstAccount.flatMap { BootstrapAccount($0) }
+        retentionDays = configuration.erasure?.afterDays
     }
 
     func run() async throws {
         await cancelWhenGracefulShutdown {
             await registry.start(firstKey: firstKey, firstAccount: firstAccount)
-            await registry.work()
+            await registry.work(retentionDays: retentionDays)
         }
         // A service that returns would end the node.
         try? await gracefulShutdown()

@@ -77,8 +77,9 @@ extension Accounts {
             requestID: records.identifiers.requestID()
         )
         return await records.run(
-            Command<AccountRecord>(key: RegisterKeys.key(account.mail)) { current, _ in
-                current.map { .repeated($0) } ?? .write(record)
+            Command<AccountRecord>(key: RegisterKeys.key(account.mail)) { current, version in
+                // An erased account has a version but no record, and must not come back with its first password.
+                current.map { .repeated($0) } ?? (version == 0 ? .write(record) : .refuse(.exists))
             }
         )
     }

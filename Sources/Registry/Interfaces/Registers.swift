@@ -46,10 +46,13 @@ public protocol Registers: Sendable {
 
     /// The versions with these numbers that the cluster remembers, ascending; fetches from neighbours what this node
     /// missed. Gaps that nobody reachable can fill stay out, as do numbers above the version that this node knows to be
-    /// chosen.
+    /// chosen. The current version's erasure rules have been applied to them.
     ///
     /// `numbers`: At most some thousand; all of them are in memory at once.
     func history(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> [Version]
+
+    /// Returns the registers with a version on this node whose bytes pass a test. Reads the whole store.
+    func keys(withContent isWanted: @escaping @Sendable (UnsafeRawBufferPointer) -> Bool) async -> [RegisterKey]
 
     /// A page of this node's feed: each register once, at the position of its latest acceptance, chosen versions only.
     /// It ends before what is not known to be chosen, so that no change is passed over.

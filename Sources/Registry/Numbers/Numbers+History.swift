@@ -69,7 +69,8 @@ extension Numbers {
             provenance: record.provenance,
             changes: changes,
             hash: version.hash,
-            base: version.base
+            base: version.base,
+            erasure: HistoryErasure(version)
         )
     }
 }

@@ -10,6 +10,7 @@ public struct HistoryEntry<Change: Sendable>: Sendable {
     public let hash: ValueHash
     /// The hash of the version before; `.none` for the first.
     public let base: ValueHash
+    public let erasure: HistoryErasure
 }
 
 /// A part of the versions of a record, oldest first.

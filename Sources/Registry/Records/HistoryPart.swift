@@ -16,6 +16,8 @@ struct HistoryPart<Record: StoredRecord> {
     let numbers: ClosedRange<UInt64>
     /// The latest version's number.
     let last: UInt64
+    /// The last version that an erasure may have changed; 0 if there was none.
+    let erasedThrough: UInt64
 
     /// The version after which the next part begins.
     var next: UInt64? { numbers.upperBound < last ? numbers.upperBound : nil }
@@ -27,8 +29,7 @@ struct HistoryPart<Record: StoredRecord> {
         if expected > 1, previous == nil { return .missing(version: expected - 1) }
         for (version, record) in entries {
             guard version.number == expected else { return .missing(version: expected) }
-            let hash = VersionHash.hash(number: version.number, base: version.base, content: version.content)
-            guard hash == version.hash else { return .wrongHash(version: version.number) }
+            guard version.matchesHash(erasedThrough: erasedThrough) else { return .wrongHash(version: version.number) }
             guard version.base == (previous?.hash ?? .none) else { return .brokenChain(version: version.number) }
             guard record != nil else { return .unreadable(version: version.number) }
             previous = version
@@ -55,7 +56,8 @@ extension Records {
             entries: entries.filter { $0.version.number > window.after },
             base: entries.first { $0.version.number == window.after },
             numbers: numbers,
-            last: last
+            last: last,
+            erasedThrough: Redaction(key, current: registers.local(key)?.version).through
         )
     }
 }

@@ -27,7 +27,8 @@ extension Records {
                     provenance: record.provenance,
                     changes: Self.changes(from: previous, to: record),
                     hash: version.hash,
-                    base: version.base
+                    base: version.base,
+                    erasure: HistoryErasure(version)
                 )
             )
             previous = record

@@ -116,9 +116,9 @@ public final class Records: Sendable {
         return denial == .denied(.otherNumber) || denial == .denied(.otherOCN) ? .notHolder : denial
     }
 
-    /// Whether a caller looks after an account.
+    /// Whether a caller manages an account. Nobody manages an erased one, which keeps it out of lists and the change feed.
     func administers(_ account: AccountRecord, _ caller: Caller) -> Bool {
-        denial(of: account.administration, caller: caller, resource: account.resource) == nil
+        !account.isErased && denial(of: account.administration, caller: caller, resource: account.resource) == nil
     }
 
     /// Whether a caller is responsible for what is here, so that all of its history is open.

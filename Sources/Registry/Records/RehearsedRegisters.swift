@@ -83,6 +83,10 @@ struct RehearsedRegisters: Registers {
         await registers.history(key, numbers)
     }
 
+    func keys(withContent isWanted: @escaping @Sendable (UnsafeRawBufferPointer) -> Bool) async -> [RegisterKey] {
+        await registers.keys(withContent: isWanted)
+    }
+
     func changes(after position: UInt64, limit: Int) async -> FeedPage {
         await registers.changes(after: position, limit: limit)
     }

@@ -6,6 +6,8 @@ import Synchronization
 /// closes it.
 final class Database: Sendable {
     private let current: Mutex<OpenDatabase?>
+    private let writeLock = Mutex(())
+    private let purgeCanceled = Atomic(false)
 
     init(_ database: OpenDatabase) {
         current = Mutex(database)
@@ -15,6 +17,18 @@ final class Database: Sendable {
     var open: OpenDatabase {
         guard let database = current.withLock({ $0 }) else { preconditionFailure("the store is closed") }
         return database
+    }
+
+    /// Runs `body` while the storage queue writes no batch, for a write that depends on what was just read.
+    func excludingWrites(_ body: () -> Void) {
+        writeLock.withLock { _ in body() }
+    }
+
+    var isPurgeCanceled: Bool { purgeCanceled.load(ordering: .acquiring) }
+
+    func cancelPurge() {
+        purgeCanceled.store(true, ordering: .releasing)
+        open.cancelManualCompactions()
     }
 
     func close() {

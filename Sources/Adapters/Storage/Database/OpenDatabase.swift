@@ -50,6 +50,9 @@ final class OpenDatabase: @unchecked Sendable {
         let options: [OpaquePointer?] = ColumnFamily.allCases.map { settings.forFamily($0) }
         var handles = [OpaquePointer?](repeating: nil, count: names.count)
         let general = settings.general
+        // The manifest names the first and last row of every file it ever listed, and an index row can hold a person's name.
+        // With this limit RocksDB starts a new manifest at each change of files, so it forgets the deleted ones.
+        rocksdb_options_set_max_manifest_file_size(general, 1)
         let database = try DatabaseError.checked { message in
             rocksdb_open_column_families(
                 general,
@@ -180,6 +183,20 @@ final class OpenDatabase: @unchecked Sendable {
         defer { rocksdb_flushoptions_destroy(options) }
         for family in families { try DatabaseError.checked { rocksdb_flush_cf(database, options, family, $0) } }
     }
+
+    /// Rewrites the files of a key range down to the last level, which drops replaced and deleted rows. Waits for that.
+    func compact(_ family: ColumnFamily, from first: [UInt8], through last: [UInt8]) {
+        let options = rocksdb_compactoptions_create()
+        defer { rocksdb_compactoptions_destroy(options) }
+        rocksdb_compactoptions_set_exclusive_manual_compaction(options, 0)
+        // kForceOptimized. Otherwise a file that overlaps no other one reaches the last level with its tombstones.
+        rocksdb_compactoptions_set_bottommost_level_compaction(options, 3)
+        let (first, last) = (first.map(CChar.init(bitPattern:)), last.map(CChar.init(bitPattern:)))
+        rocksdb_compact_range_cf_opt(database, handle(family), options, first, first.count, last, last.count)
+    }
+
+    /// Ends a running `compact`, and makes later calls return at once.
+    func cancelManualCompactions() { rocksdb_disable_manual_compaction(database) }
 
     func makeIterator(_ family: ColumnFamily, _ options: OpaquePointer) -> OpaquePointer {
         guard let iterator = rocksdb_create_iterator_cf(database, options, handle(family)) else {

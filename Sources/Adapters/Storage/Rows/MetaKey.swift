@@ -19,6 +19,9 @@ enum MetaKey {
     static let membership = [UInt8]("membership".utf8)
     static let sealed = [UInt8]("sealed".utf8)
 
+    /// The version of a register whose erasure is complete in this store's files.
+    static func purged(_ key: RegisterKey) -> [UInt8] { [UInt8]("purged/".utf8) + key.bytes }
+
     private static let witnessPrefix = [UInt8]("witness/".utf8)
 
     /// The most that is known of another node's store: two numbers.

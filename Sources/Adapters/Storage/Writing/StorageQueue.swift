@@ -159,11 +159,13 @@ final class StorageQueue: Sendable {
         var builder = BatchBuilder(rules: rules)
         builder.add(writes, to: batch)
         if builder.mustSync { batch.put(.meta, MetaKey.commitSequence, [UInt8](ordered: sequence)) }
-        do {
-            if !batch.isEmpty { try database.write(batch, synced: builder.mustSync) }
-        } catch {
-            // Never a second try (safety rule 22).
-            fail(.write(error.text))
+        self.database.excludingWrites {
+            do throws(DatabaseError) {
+                if !batch.isEmpty { try database.write(batch, synced: builder.mustSync) }
+            } catch {
+                // Never a second try (safety rule 22).
+                fail(.write(error.text))
+            }
         }
         // In this order: who does not find a position in the overlay any more looks at the settled one again.
         tail.note(writes)

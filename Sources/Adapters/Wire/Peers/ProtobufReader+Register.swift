@@ -80,7 +80,8 @@ extension ProtobufReader {
             case .bytes(1): key = try registerKey()
             case .bytes(2):
                 try check(versions.count + 1, "versions", limit: PeerBatchCodec.historyVersionLimit)
-                versions.append(try version("versions"))
+                // Only the history has erased versions. A vote always goes by the hash of the content.
+                versions.append(try version("versions").withOriginalHash)
             default: try skip(tag)
             }
         }

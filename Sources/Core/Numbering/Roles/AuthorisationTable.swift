@@ -159,6 +159,7 @@ public enum AuthorisationTable {
         // Whoever sets the provider can get in as anybody of the carrier.
         case .manageIdentityProvider: Row(.denied, .denied, .ownOCN, .any)
         case .assignMailDomains: Row(.denied,    .denied, .denied, .any)
+        case .eraseData:       Row(.denied,      .ownOCN, .ownOCN, .any)
         }
     }
 

@@ -72,6 +72,8 @@ public enum Operation: String, CaseIterable, Sendable {
     case manageIdentityProvider
     /// Which domains of mail addresses are a carrier's.
     case assignMailDomains
+    /// Removes personal data from a record and its history, for good.
+    case eraseData
 
     /// Whether an API key can be for it: whoever logs in, sets passwords and looks after sessions is a person.
     public var isForAPIKeys: Bool {

@@ -169,7 +169,10 @@ struct AccountController: Sendable {
     private func history(_ call: Call) async throws(Problem) -> Response {
         let mail = try mail(call)
         let (window, verify) = try call.historyWindow()
-        let history = try await accounts.history(of: mail, window, caller: try call.identifiedCaller()).get()
+        let caller = try call.identifiedCaller()
+        var answer = await accounts.history(of: mail, window, caller: caller)
+        if let erased = await accounts.history(ofErased: mail, window, caller: caller) { answer = erased }
+        let history = try answer.get()
         return .json { $0.history(history, key: ("mail", mail.text), verify: verify) }
     }
 

@@ -47,6 +47,7 @@ extension JSONWriter {
             begin(entry.version, entry.provenance)
             for item in entry.changes { change(&self, item) }
             endArray()
+            members(of: entry.erasure)
             member("hash", Self.text(entry.hash))
             member("previousHash", entry.base == .none ? nil : Self.text(entry.base))
             endObject()

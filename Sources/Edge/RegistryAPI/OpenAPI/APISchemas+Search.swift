@@ -187,6 +187,7 @@ extension APISchemas {
                         "changes": {"type": "array", "items": {"type": "object", "required": ["field", "old", "new"],
                             "properties": {"field": {"type": "string"}, "old": \(optionalText),
                                 "new": \(optionalText)}}},
+                        \(erasureInHistory),
                         "hash": {"type": "string", "pattern": "^[0-9a-f]{32}$"},
                         "previousHash": {"type": ["string", "null"], "pattern": "^[0-9a-f]{32}$"}}}},
                 "verified": {"type": "boolean"}, "flaw": {"type": "string"}}}

@@ -8,7 +8,7 @@ enum APISchemas {
     static let all: [JSONValue.Member] =
         (numberSchemas + portSchemas + portOrderSchemas + searchSchemas + lookUpSchemas + routeSchemas + orderSchemas
         + reportSchemas + historySchemas + tableSchemas + accountSchemas + customerSchemas + blockRequestSchemas
-        + administrationSchemas + hookSchemas + identityProviderSchemas + nodeSchemas).map {
+        + administrationSchemas + hookSchemas + identityProviderSchemas + erasureSchemas + nodeSchemas).map {
             .init($0.name, read($0.schema))
         }
 

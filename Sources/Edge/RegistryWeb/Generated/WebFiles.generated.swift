@@ -244,6 +244,27 @@ File(name: "customers", text: #"""
 File(name: "deadline", text: #"""
 <div class="deadline{{#isNear}} deadline-near{{/isNear}}"><progress value="{{percent}}" max="100" aria-label="{{percent}} % of the time has passed"></progress><span>{{what}} {{#at}}{{>time}}{{/at}}{{#clock}} ({{clock}}){{/clock}}</span></div>
 """#),
+File(name: "erase", text: #"""
+{{<layout}}
+{{$content}}
+<div class="page-head"><div><h1>Erase personal data</h1><p class="muted">Removes personal data from a record and its history on every node. You see what will be erased before anything changes.</p></div></div>
+{{#problem}}{{>alert}}{{/problem}}
+{{#review}}<section class="card form-card" aria-labelledby="review-title"><h2 id="review-title">{{record}}</h2>
+{{#hasData}}<p>This data will be erased from {{counts}}:</p>
+<ul>{{#items}}<li>{{text}}</li>{{/items}}</ul>
+<p>{{kept}}</p>{{/hasData}}
+{{^hasData}}<p>There is nothing for you to erase in this record.</p>{{/hasData}}
+{{#hasRemaining}}<p>Other carriers' versions also have erasable data. Those carriers or a system administrator can erase it.</p>{{/hasRemaining}}
+{{#hasData}}<p><strong>This can't be undone.</strong> Existing backups still have the data.</p>
+<form method="post" action="/erase">{{>hidden}}<input type="hidden" name="kind" value="{{kind}}"><input type="hidden" name="record" value="{{record}}"><input type="hidden" name="version" value="{{version}}">
+<div class="button-row"><button class="btn btn-outline-danger">Erase this data</button><a class="btn btn-outline" href="/erase">Cancel</a></div></form>{{/hasData}}</section>{{/review}}
+<form method="post" action="/erase/review" class="card form-card" aria-label="Choose a record">{{>hidden}}<div class="row g-3">
+<div class="col-sm-6"><label class="form-label" for="kind">Kind of record</label><select class="form-select" id="kind" name="kind">{{#kinds}}<option value="{{value}}"{{#isChosen}} selected{{/isChosen}}>{{label}}</option>{{/kinds}}</select></div>
+<div class="col-sm-6"><label class="form-label" for="record">Record</label><input class="form-control" id="record" name="record" value="{{record}}" maxlength="254" autocomplete="off" required></div></div>
+<div class="button-row"><button class="btn btn-accent">Review erasure</button></div></form>
+{{/content}}
+{{/layout}}
+"""#),
 File(name: "error", text: #"""
 {{<layout}}
 {{$content}}
@@ -1235,7 +1256,7 @@ File(name: "time", text: #"""
 File(name: "timeline", text: #"""
 <ol class="timeline">
 {{#history}}<li><div class="timeline-head"><strong>{{operation}}</strong> <span class="muted">by {{actor}}{{#role}}, {{role}}{{/role}}, at {{node}}{{#source}}, from {{source}}{{/source}}</span> {{#time}}{{>time}}{{/time}} <span class="version">v{{version}}</span></div>
-<ul class="changes">{{#changes}}<li><span class="change-field">{{label}}</span> <span>{{#isSecret}}<span class="muted">changed</span>{{/isSecret}}{{^isSecret}}{{#hasOld}}<del>{{old}}</del>{{/hasOld}}{{#hasNew}} <ins>{{new}}</ins>{{/hasNew}}{{^hasNew}} <span class="muted">removed</span>{{/hasNew}}{{/isSecret}}</span></li>{{/changes}}</ul></li>{{/history}}
+{{#erasure}}<p class="muted mb-1">{{erasure}}</p>{{/erasure}}<ul class="changes">{{#changes}}<li><span class="change-field">{{label}}</span> <span>{{#isSecret}}<span class="muted">changed</span>{{/isSecret}}{{^isSecret}}{{#hasOld}}<del>{{old}}</del>{{/hasOld}}{{#hasNew}} <ins>{{new}}</ins>{{/hasNew}}{{^hasNew}} <span class="muted">removed</span>{{/hasNew}}{{/isSecret}}</span></li>{{/changes}}</ul></li>{{/history}}
 </ol>
 """#),
     ]

@@ -5,7 +5,7 @@ import Registry
 enum HistoryModel {
     static func make(_ history: NumberHistory, _ site: Site, limit: Int) -> [Model] {
         history.entries.reversed().prefix(limit).map { entry in
-            var model = frame(entry.version, entry.provenance, site)
+            var model = frame(entry, site)
             model["changes"] = entry.changes.map { change -> Model in
                 [
                     "field": change.field.name, "label": FieldWords.label(change.field.name),
@@ -19,7 +19,7 @@ enum HistoryModel {
 
     static func make(_ history: TableHistory, _ site: Site, limit: Int) -> [Model] {
         history.entries.reversed().prefix(limit).map { entry in
-            var model = frame(entry.version, entry.provenance, site)
+            var model = frame(entry, site)
             model["changes"] = entry.changes.map { change -> Model in
                 [
                     "field": change.field, "label": FieldWords.label(change.field), "old": shown(change.old),
@@ -31,16 +31,18 @@ enum HistoryModel {
         }
     }
 
-    private static func frame(_ version: UInt64, _ provenance: Provenance, _ site: Site) -> Model {
+    private static func frame<Change>(_ entry: HistoryEntry<Change>, _ site: Site) -> Model {
+        let provenance = entry.provenance
         // What was due by time, or followed from a port order, a node wrote down.
         let isOwn = provenance.actor.hasPrefix("node:")
         var model: Model = [
-            "version": "\(version)", "operation": provenance.operation.words,
+            "version": "\(entry.version)", "operation": provenance.operation.words,
             "actor": isOwn ? "the registry" : provenance.actor, "role": isOwn ? "" : provenance.role.words,
             "node": "n\(provenance.node)", "time": site.timeModel(provenance.time),
             "requestID": provenance.requestID.text,
         ]
         if let source = provenance.source { model["source"] = source }
+        if let sentence = entry.erasure.sentence { model["erasure"] = sentence }
         return model
     }
 

@@ -127,6 +127,7 @@ enum Navigation {
                 Item(path: "/keys", text: "API keys", icon: "key", access: .operation(.manageAPIKeys)),
                 Item(path: "/hooks", text: "Webhooks", icon: "bell", access: .operation(.manageHooks)),
                 Item(path: "/people", text: "People", icon: "people", access: .operation(.manageAccounts)),
+                Item(path: "/erase", text: "Erase data", icon: "trash", access: .operation(.eraseData)),
             ]
         ),
         (

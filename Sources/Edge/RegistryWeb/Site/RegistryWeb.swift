@@ -61,6 +61,7 @@ public enum RegistryWeb {
             ImportPages(orders: registry.orders, rehearsal: registry.rehearsal().orders).routes,
             ReportPages(reports: registry.reports).routes,
             KeyPages(apiKeys: registry.apiKeys).routes,
+            ErasurePages(erasures: registry.erasures, rehearsal: registry.rehearsal().erasures).routes,
             HookPages(hooks: registry.hooks).routes,
             AccountPages(accounts: registry.accounts).routes,
             PortPages(ports: registry.ports, portOrders: registry.portOrders).routes,

@@ -61,10 +61,18 @@ struct HistoryPrinter {
 
     private static func changes(_ version: JSONValue) -> [String] {
         let source = version["source"]?.text.map { ["from \($0)"] } ?? []
-        return source
+        return source + erasures(version)
             + (version["changes"]?.elements ?? [])
             .filter { !selfEvident.contains($0["field"]?.text ?? "") }
             .map(sentence)
+    }
+
+    /// What the version ordered to be erased, and what was erased from it.
+    private static func erasures(_ version: JSONValue) -> [String] {
+        let ordered = (version["erases"]?.elements ?? []).map { rule in
+            "erases \(rule["data"]?.text ?? "") through version \(rule["throughVersion"]?.text ?? "")"
+        }
+        return ordered + (version["erased"].map { ["erased: \(RecordPrinter.text($0))"] } ?? [])
     }
 
     /// As "cnam: JANE DOE -> JOHN DOE".

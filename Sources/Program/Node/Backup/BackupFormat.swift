@@ -21,7 +21,7 @@ import Replication
 ///     content  4 bytes length, big-endian, then the content
 ///
 /// The versions of a register follow each other, ascending; the last of them is what was decided. Each is checked against its
-/// own hash, which nodes compute the same way.
+/// own hash, which nodes compute the same way. An erased version has its original hash, and its content names that hash.
 enum BackupFormat {
     static let magic = Array("e164.space backup 1\n".utf8)
     /// What all versions of the format begin with.

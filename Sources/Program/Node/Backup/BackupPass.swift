@@ -90,13 +90,17 @@ struct BackupPass {
         for register in found where !Self.isLeft(register.chosen.key) {
             let key = register.chosen.key
             guard !others.contains(key) else { continue }
-            let isWhole = UInt64(register.versions.count) == register.chosen.version?.number
+            let redaction = Redaction(key, current: register.chosen.version)
+            // An erasure since the register was read may have rewritten its history, even the version that was current.
+            let isWhole =
+                UInt64(register.versions.count) == register.chosen.version?.number
+                && !register.versions.contains { $0.number > redaction.through && $0.isErased }
             if !register.chosen.isPending, !RegistryIndex.keepsHistory(of: key), let version = register.chosen.version {
                 plain.append((key, [version]))
             } else if register.chosen.isPending || !isWhole {
                 others.insert(key)
             } else {
-                plain.append((key, register.versions))
+                plain.append((key, redaction.applied(to: register.versions)))
             }
         }
         try await file.write { [plain] writer in
@@ -113,9 +117,9 @@ struct BackupPass {
 
     /// One register as a majority has it, with the versions before; from neighbours where this node missed some.
     private func write(_ key: RegisterKey) async throws {
-        guard let chosen = try await driver.decided(key) else { return }
+        guard var chosen = try await driver.decided(key) else { return }
         driver.learn(key, chosen)
-        let last = chosen.version.number
+        var last = chosen.version.number
         for _ in 0..<50 where driver.chosenLocally(key)?.version.number ?? 0 < last {
             try await Task.sleep(for: .milliseconds(20))
         }
@@ -124,12 +128,17 @@ struct BackupPass {
         try await file.write { try $0.add(key, []) }
         while first < last {
             let end = min(last - 1, first + ReplicaDriver.historyWindow - 1)
-            let earlier = await driver.history(key, first...end)
+            let found = await driver.history(key, first...end)
+            // An erased version needs the version that ordered the erasure, also if that was chosen a moment ago.
+            if let local = driver.chosenLocally(key), Redaction(key, current: local.version).orderedIn > last {
+                (chosen, last) = (local, local.version.number)
+            }
+            let earlier = Redaction(key, current: chosen.version).applied(to: found)
             written += UInt64(earlier.count)
             try await file.write { try $0.more(key, earlier) }
             first = end + 1
         }
-        try await file.write { try $0.more(key, [chosen.version]) }
+        try await file.write { [chosen] in try $0.more(key, [chosen.version]) }
         let missing = last - 1 - written
         if missing > 0 { update { $0.missingVersions += missing } }
     }

@@ -55,7 +55,7 @@ struct BackupReader {
             switch kind {
             case .head: throw BackupError.damaged(path, "it has two heads")
             case .end:
-                if let open { try body(open.key, open.versions, true) }
+                if let open { try body(open.key, try checkLast(open.key, open.versions), true) }
                 try finish(bytes)
                 return
             case .versions:
@@ -73,7 +73,9 @@ struct BackupReader {
                             open?.versions.append(version)
                         }
                     } else {
-                        if let present = open { try body(present.key, present.versions, true) }
+                        if let present = open {
+                            try body(present.key, try checkLast(present.key, present.versions), true)
+                        }
                         open = (key, [version])
                         registers += 1
                     }
@@ -83,6 +85,12 @@ struct BackupReader {
             }
         }
         throw BackupError.damaged(path, "its end is missing: it was cut off, or the backup did not end")
+    }
+
+    /// Only earlier versions can be erased ones: nodes vote on the last, so it needs the hash of its content.
+    private func checkLast(_ key: RegisterKey, _ versions: [Version]) throws(BackupError) -> [Version] {
+        guard versions.last?.isErased == true else { return versions }
+        throw BackupError.damaged(path, "the current version of \(key) is marked as erased")
     }
 
     private func finish(_ end: [UInt8]) throws {
@@ -112,10 +120,11 @@ struct BackupReader {
         let base = ValueHash(high: try number(8), low: try number(8))
         let hash = ValueHash(high: try number(8), low: try number(8))
         let content = [UInt8](try take(Int(number(4))))
-        guard position > 0, VersionHash.hash(number: position, base: base, content: content) == hash else {
+        let version = position > 0 ? Version(number: position, base: base, content: content, hash: hash) : nil
+        guard let version, version.matchesHash(erasedThrough: .max) else {
             throw BackupError.damaged(path, "version \(position) of \(key) does not have its hash")
         }
-        return (key, Version(number: position, base: base, content: content, hash: hash))
+        return (key, version)
     }
 
     /// The next frame; `nil` at the end of the file.

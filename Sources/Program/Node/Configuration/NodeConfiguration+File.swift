@@ -52,6 +52,9 @@ extension NodeConfiguration {
         guard (policy.monthlyFromPool ?? 0) >= 0, (policy.monthlyFromPool ?? 0) <= 1_000_000_000 else {
             throw ConfigurationError("'policy.monthlyFromPool' must be 0 to 1000000000")
         }
+        guard (1...36_500).contains(erasure?.afterDays ?? 1) else {
+            throw ConfigurationError("'erasure.afterDays' must be 1 to 36500")
+        }
         _ = try portingPolicy()
         _ = try sessionPolicy()
         for member in members {

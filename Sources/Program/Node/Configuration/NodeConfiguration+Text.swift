@@ -92,6 +92,10 @@ extension NodeConfiguration {
             #  domain: example.net         # where passkeys are good, if nodes have hosts of their own below it
             #  privateNetworks: ["10.1.0.0/16"]    # where identity providers may be beside the public internet
 
+            # Erases personal data this many days after it becomes erasable, on all nodes; see docs/ERASURE.md.
+            \(Self.section("erasure", erasure) ?? "#erasure:")
+            #  afterDays: 730
+
             # How messages reach people. Passwords and keys can stand in the environment variables E164_SMTP_PASSWORD,
             # E164_MANDRILL_KEY and E164_TWILIO_TOKEN instead.
             \(Self.section("messages", messages) ?? "#messages:")

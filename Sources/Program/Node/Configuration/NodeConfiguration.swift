@@ -101,6 +101,12 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
         public var holidays: [String]?
     }
 
+    /// Automatic erasure of personal data.
+    public struct Erasure: Codable, Equatable, Sendable {
+        /// How many days data is kept after it becomes erasable.
+        public var afterDays: Int
+    }
+
     /// How people log in; the same on every node.
     public struct LogIn: Codable, Equatable, Sendable {
         /// The roles that need a passkey besides the password, or alone; `nil` for none.
@@ -222,6 +228,8 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
     public var policy: Policy
     public var porting: Porting?
     public var logIn: LogIn?
+    /// `nil` erases only on request.
+    public var erasure: Erasure?
     /// `nil` sends nothing.
     public var messages: Messages?
     /// `nil` sends events to the public internet alone.

@@ -6,6 +6,10 @@ extension IndexRules {
     package static let registry = IndexRules(
         lasting: { RegistryIndex.lastingRows(of: $0) },
         keepsHistory: { RegistryIndex.keepsHistory(of: $0) },
-        { RegistryIndex.rows(of: $0, $1) }
+        { key, version in
+            var rows = RegistryIndex.rows(of: key, version)
+            if let row = RegistryIndex.erasureRow(of: key, version) { rows.append(row) }
+            return rows
+        }
     )
 }

@@ -1,4 +1,5 @@
 import Paxos
+import Registry
 import Replication
 import Wire
 
@@ -14,9 +15,13 @@ extension ReplicaDriver {
         guard numbers.lowerBound <= last else { return [] }
         let numbers = numbers.lowerBound...last
         let own = await ownHistory(key, numbers)
-        guard own.count < numbers.count else { return own }
-        return await whole(own, of: key, numbers)
+        let versions = own.count < numbers.count ? await whole(own, of: key, numbers) : own
+        // An erasure applies from the moment it is chosen, before this node or its peers have rewritten their rows.
+        return redaction(of: key).applied(to: versions)
     }
+
+    /// The erasure rules of the version that this node knows to be chosen.
+    func redaction(of key: RegisterKey) -> Redaction { Redaction(key, current: chosenLocally(key)?.version) }
 
     /// Closes the gaps of a part of a history, from its end down: a version is trusted when the one after it names its
     /// hash, so the walk begins at a version of this node's own.
@@ -52,11 +57,8 @@ extension ReplicaDriver {
             let pull = PeerMessage.historyPull(key, from: numbers.lowerBound, through: numbers.upperBound)
             for node in neighbours { self.send(pull, to: node) }
         }
-        let sound = others.filter { version in
-            numbers.contains(version.number)
-                && VersionHash.hash(number: version.number, base: version.base, content: version.content)
-                    == version.hash
-        }
+        let erased = redaction(of: key).through
+        let sound = others.filter { numbers.contains($0.number) && $0.matchesHash(erasedThrough: erased) }
         let chain = HistoryChain.complete(own, numbers, before: next, with: sound)
         let known = Set(own.map(\.number))
         let missed = chain.filter { !known.contains($0.number) }

@@ -52,6 +52,12 @@ extension ReplicaDriver: Registers {
         await forgetStoreIndex(rows)
     }
 
+    package func keys(
+        withContent isWanted: @escaping @Sendable (UnsafeRawBufferPointer) -> Bool
+    ) async -> [RegisterKey] {
+        await onReaderQueue { $0.keys(withContent: isWanted) }
+    }
+
     package func changes(after position: UInt64, limit: Int) async -> FeedPage {
         let page = await feedPage(after: position, limit: limit)
         let entries = page.entries.compactMap { entry in

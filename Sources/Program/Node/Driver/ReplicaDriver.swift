@@ -3,6 +3,7 @@ import Logging
 import NIOCore
 import PeerTransport
 import Paxos
+import Registry
 import Replication
 import Storage
 import Synchronization
@@ -58,6 +59,7 @@ package final class ReplicaDriver: Sendable {
     private let ticker = Mutex<RepeatedTask?>(nil)
     private let inbox: Inbox<Item>
     private let historyRepair: HistoryRepair
+    private let erasureSweeper: ErasureSweeper
     private let latestStatus: Mutex<ReplicaStatus>
     private let latestMarks: Mutex<FeedMarks>
     private let observers = Mutex<[(kinds: KindSet, handler: @Sendable (RegisterKey, Accepted) -> Void)]>([])
@@ -113,6 +115,7 @@ package final class ReplicaDriver: Sendable {
         let owner = Owner()
         inbox = Inbox { eventLoop.execute { owner.driver?.drain() } }
         historyRepair = HistoryRepair { gap in await owner.driver?.repair(gap) }
+        erasureSweeper = ErasureSweeper(store: store, logger: logger)
         owner.driver = self
         store.start { [weak self] commit in self?.inbox.append(.input(.durable(through: commit))) }
         let interval = TimeAmount.milliseconds(ReplicaDriver.tickMilliseconds)
@@ -175,6 +178,7 @@ package final class ReplicaDriver: Sendable {
     package func stop() async {
         await withCheckedContinuation { inbox.append(.drainStopped($0)) }
         ticker.withLock { $0.take() }?.cancel()
+        await erasureSweeper.stop()
     }
 
     // MARK: - The replica's event loop
@@ -207,6 +211,8 @@ package final class ReplicaDriver: Sendable {
             replica.step(.fence(request: waiters.add(waiter), round: round, deadline: deadline), now: now)
         case .historyFound(let key, let versions):
             guard !isStopping, !isFull else { return }
+            // The peer may not have carried out an erasure yet.
+            let versions = redaction(of: key).applied(to: versions)
             // Beside the core's own writes, and told as durable with those before.
             store.enqueue(versions.map { .history(key, $0) }, through: enqueuedThrough)
         case .drainStopped(let continuation):
@@ -245,6 +251,7 @@ package final class ReplicaDriver: Sendable {
         replica.step(.tick, now: now)
         ticks += 1
         if ticks % 20 == 0 { look() }
+        if ticks % 200 == 0 { erasureSweeper.wake() }
         carryOut(replica.takeEffects())
         if !isHalted { batches.flush(by: sender) }
     }

@@ -1,0 +1,147 @@
+public import Paxos
+public import Replication
+
+/// Removes data from a store: first from its rows, then from its files. All of it blocks on the disk.
+///
+/// The store does not know what is personal. Its caller decides, and these writes need no sync because the caller repeats
+/// them until `markPurged` is on disk. See "Erasure" in `DESIGN.md`.
+extension Store {
+    /// History rows in one batch.
+    private static let rewriteBatch = 256
+
+    /// Replaces the history rows of a register up to a version number, and returns whether any changed.
+    ///
+    /// `rewrite` returns `nil` to keep a row. A change removes the register's purge mark.
+    public func rewriteHistory(of key: RegisterKey, through last: UInt64, _ rewrite: (Version) -> Version?) -> Bool {
+        reading { database in
+            var isChanged = false
+            let end = HistoryRow.key(key, last) + [0]
+            let rows = RowIterator(database, .history, from: HistoryRow.key(key, 1), to: end, isPassing: true)
+            while rows.isValid {
+                let batch = WriteBatch(database)
+                for _ in 0..<Self.rewriteBatch where rows.isValid {
+                    let version = try HistoryRow.decode(rows.value, number: try HistoryRow.number(rows.key))
+                    rows.next()
+                    guard let replacement = rewrite(version) else { continue }
+                    var value: [UInt8] = []
+                    HistoryRow.encode(replacement, into: &value)
+                    batch.put(.history, HistoryRow.key(key, version.number), value)
+                }
+                guard !batch.isEmpty else { continue }
+                batch.delete(.meta, MetaKey.purged(key))
+                try write(batch, to: database)
+                isChanged = true
+            }
+            try rows.check()
+            return isChanged
+        }
+    }
+
+    /// Deletes the index rows under a prefix that belong to a register but not to its current version.
+    ///
+    /// - Parameters:
+    ///   - prefix: What the rows begin with.
+    ///   - rules: The rules that the store was opened with.
+    ///   - owner: Returns the register of a row, or `nil` for a row to leave alone.
+    public func removeStaleIndexRows(prefix: [UInt8], rules: IndexRules, owner: ([UInt8]) -> RegisterKey?) {
+        var last: [UInt8]?
+        while !database.isPurgeCanceled {
+            let rows = indexScan(prefix: prefix, after: last, limit: 4_096)
+            for row in rows {
+                guard let key = owner(row) else { continue }
+                // An acceptance between the check and the deletion could write the same row for a live version.
+                database.excludingWrites {
+                    let versions = [register(key)?.accepted.version, chosenVersion(key)?.version].compactMap(\.self)
+                    if !versions.contains(where: { rules.rows(key, $0).contains(row) }) { forgetIndex([row]) }
+                }
+            }
+            guard rows.count == 4_096 else { return }
+            last = rows.last
+        }
+    }
+
+    /// Rewrites the files that may hold replaced rows of these registers, and drops the write-ahead log.
+    ///
+    /// - Returns: `false` if `cancelPurge` cut it short.
+    public func purgeFiles(of keys: [RegisterKey], includingIndex: Bool) -> Bool {
+        reading { database in
+            try flush(database)
+            // One range for each kind of record: a range from a block to a session would include every number.
+            for keys in Dictionary(grouping: keys, by: \.kindByte).values {
+                guard let first = keys.min(), let last = keys.max() else { continue }
+                for family in [ColumnFamily.register, .history] {
+                    database.compact(family, from: first.bytes, through: last.bytes + [1])
+                }
+            }
+            // A deleted index row can be anywhere, and its tombstone repeats it.
+            if includingIndex { database.compact(.index, from: [0], through: [0xff]) }
+            return !self.database.isPurgeCanceled
+        }
+    }
+
+    /// Whether the disk has room for the files that a purge writes before it deletes the old ones.
+    public var hasRoomToPurge: Bool {
+        guard !isDiskNearlyFull, let free = DiskSpace.freeBytes(at: path) else { return false }
+        return !CompactionPause.isDue(free: free, stored: database.open.fileBytes, isPaused: true)
+    }
+
+    /// Ends a purge that is running, and keeps later ones from doing anything. For a node that stops.
+    public func cancelPurge() { database.cancelPurge() }
+
+    /// The version of a register whose erasure is complete in this store's files; 0 if there is none.
+    public func purgedVersion(of key: RegisterKey) -> UInt64 {
+        reading { database in
+            try database.get(.meta, MetaKey.purged(key)) { row in try row.map { try MetaKey.number($0) } ?? 0 }
+        }
+    }
+
+    /// Records that the erasures ordered by these versions are complete in this store's files.
+    public func markPurged(_ versions: [(key: RegisterKey, version: UInt64)]) {
+        reading { database in
+            let batch = WriteBatch(database)
+            for (key, version) in versions { batch.put(.meta, MetaKey.purged(key), [UInt8](ordered: version)) }
+            try write(batch, to: database)
+            // The flush also starts a new manifest. The last one still names the first and last rows of the old files.
+            try flush(database)
+        }
+    }
+
+    /// Returns the registers with a current or earlier version whose content passes a test. Reads the whole store.
+    public func keys(withContent isWanted: (UnsafeRawBufferPointer) -> Bool) -> [RegisterKey] {
+        reading { database in
+            var keys: Set<RegisterKey> = []
+            // Registers come first, so that a version that moves into the history meanwhile is found there.
+            for family in [ColumnFamily.register, .history] {
+                let rows = RowIterator(database, family, from: [0], to: nil, isPassing: true)
+                while rows.isValid {
+                    // A history row's key ends with a zero byte and the version number.
+                    let name = rows.key.dropLast(family == .history ? 9 : 0)
+                    if isWanted(rows.value), let key = RegisterKey(checking: UnsafeRawBufferPointer(rebasing: name)) {
+                        keys.insert(key)
+                    }
+                    rows.next()
+                }
+                try rows.check()
+            }
+            return keys.sorted()
+        }
+    }
+
+    private func write(_ batch: borrowing WriteBatch, to database: OpenDatabase) throws(DatabaseError) {
+        do throws(DatabaseError) {
+            try database.write(batch, synced: false)
+        } catch {
+            layout.markFailed(error.text)
+            throw error
+        }
+    }
+
+    private func flush(_ database: OpenDatabase) throws(DatabaseError) {
+        do throws(DatabaseError) {
+            try database.flush()
+        } catch {
+            layout.markFailed(error.text)
+            throw error
+        }
+    }
+}

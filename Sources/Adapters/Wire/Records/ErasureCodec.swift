@@ -1,0 +1,167 @@
+import Numbering
+import Paxos
+
+/// What an erased version has in front of the rest of its record.
+public struct ErasureMark: Hashable, Sendable {
+    /// The hash of the original content, which the next version names as its base.
+    public var hash: ValueHash
+    /// What was removed from the version.
+    public var subjects: Set<ErasureRule.Subject>
+
+    public init(hash: ValueHash, subjects: Set<ErasureRule.Subject>) {
+        self.hash = hash
+        self.subjects = subjects
+    }
+}
+
+/// Reads and writes the fields of `proto/erasure.proto`, which any record may have.
+///
+/// The decoders of records skip them, and `RecordCodec.encode(_:over:)` carries the rules into every later version.
+public enum ErasureCodec {
+    private static let ruleField: UInt32 = 1_000
+    private static let markField: UInt32 = 1_001
+
+    /// Returns a record's rules. A rule with a subject that only a newer program knows is left out.
+    public static func rules(in content: [UInt8]) -> [ErasureRule] {
+        var rules: [ErasureRule] = []
+        content.withUnsafeBytes { source in
+            var reader = ProtobufReader(source)
+            while let tag = try? reader.tag() {
+                guard tag == .bytes(ruleField) else {
+                    if (try? reader.skip(tag)) == nil { break }
+                    continue
+                }
+                guard var fields = try? reader.message() else { break }
+                if let rule = try? fields.erasureRule() { rules.append(rule) }
+            }
+        }
+        return rules
+    }
+
+    /// Returns the mark of an erased version, or `nil` for any other content.
+    ///
+    /// Every other record starts with its provenance, so no value that a client sends can pass for a mark.
+    public static func mark(in content: [UInt8]) -> ErasureMark? {
+        content.withUnsafeBytes { source in
+            var reader = ProtobufReader(source)
+            guard (try? reader.tag()) == .bytes(markField), var fields = try? reader.message() else { return nil }
+            return try? fields.erasureMark()
+        }
+    }
+
+    /// Returns a record followed by its rules, and preceded by a mark if it is an erased version.
+    ///
+    /// - Parameters:
+    ///   - record: An encoded record. Rules and a mark that it has already are dropped.
+    ///   - rules: All of its rules.
+    ///   - mark: `nil` for a new version.
+    /// - Returns: The content of the version.
+    public static func content(_ record: [UInt8], rules: [ErasureRule], mark: ErasureMark? = nil) -> [UInt8] {
+        var writer = ProtobufWriter(capacity: record.count + 64)
+        if let mark { writer.message(markField) { $0.write(mark) } }
+        writer.fields(ownFields(of: record))
+        for rule in rules { writer.message(ruleField) { $0.write(rule) } }
+        return writer.bytes
+    }
+
+    private static func ownFields(of record: [UInt8]) -> [UInt8] {
+        record.withUnsafeBytes { source in
+            var fields: [UInt8] = []
+            var reader = ProtobufReader(source)
+            var start = 0
+            while let tag = try? reader.tag(), (try? reader.skip(tag)) != nil {
+                if tag.field != ruleField, tag.field != markField { fields += reader.bytes(since: start) }
+                start = reader.position
+            }
+            return fields
+        }
+    }
+}
+
+extension Version {
+    /// Whether data was erased from this version.
+    public var isErased: Bool { ErasureCodec.mark(in: content) != nil }
+
+    /// Whether the content has the version's hash or, in an erased version, names it.
+    ///
+    /// Nothing can prove the rest of an erased version's content, so callers also check that a rule reaches it.
+    public func matchesHash(erasedThrough last: UInt64) -> Bool {
+        guard let mark = ErasureCodec.mark(in: content) else {
+            return VersionHash.hash(number: number, base: base, content: content) == hash
+        }
+        return number <= last && mark.hash == hash
+    }
+
+    /// The same version under its original hash, if it is an erased one whose hash was computed from its content.
+    var withOriginalHash: Version {
+        guard let mark = ErasureCodec.mark(in: content) else { return self }
+        return Version(number: number, base: base, content: content, hash: mark.hash)
+    }
+}
+
+extension ErasureRule.Subject: WireCoded {
+    var wireCode: UInt64 {
+        switch self {
+        case .formerSubscribers: 0
+        case .portDetails: 1
+        case .customer: 2
+        case .portOrder: 3
+        case .account: 4
+        case .emailAddress: 5
+        }
+    }
+
+    init?(wireCode: UInt64) {
+        guard let subject = Self.allCases.first(where: { $0.wireCode == wireCode }) else { return nil }
+        self = subject
+    }
+}
+
+extension ProtobufWriter {
+    fileprivate mutating func write(_ rule: ErasureRule) {
+        varint(1, rule.subject.wireCode)
+        varint(2, rule.through)
+        ocn(3, rule.carrier)
+        if let digest = rule.addressDigest { presentFixed32(4, digest) }
+        varint(5, rule.orderedIn)
+    }
+
+    fileprivate mutating func write(_ mark: ErasureMark) {
+        fixed64(1, mark.hash.high)
+        fixed64(2, mark.hash.low)
+        varint(3, mark.subjects.reduce(UInt64(0)) { $0 | 1 << $1.wireCode })
+    }
+}
+
+extension ProtobufReader {
+    fileprivate mutating func erasureRule() throws(WireError) -> ErasureRule {
+        var rule = ErasureRule(.formerSubscribers, through: 0)
+        while let tag = try tag() {
+            switch tag {
+            case .varint(1): rule.subject = try code("rules.subject")
+            case .varint(2): rule.through = try varint()
+            case .fixed32(3): rule.carrier = try ocn("rules.carrier")
+            case .fixed32(4): rule.addressDigest = try fixed32()
+            case .varint(5): rule.orderedIn = try varint()
+            default: try skip(tag)
+            }
+        }
+        return rule
+    }
+
+    fileprivate mutating func erasureMark() throws(WireError) -> ErasureMark {
+        var high: UInt64 = 0
+        var low: UInt64 = 0
+        var bits: UInt64 = 0
+        while let tag = try tag() {
+            switch tag {
+            case .fixed64(1): high = try fixed64()
+            case .fixed64(2): low = try fixed64()
+            case .varint(3): bits = try varint()
+            default: try skip(tag)
+            }
+        }
+        let subjects = ErasureRule.Subject.allCases.filter { (bits >> $0.wireCode) & 1 == 1 }
+        return ErasureMark(hash: ValueHash(high: high, low: low), subjects: Set(subjects))
+    }
+}

@@ -1,0 +1,157 @@
+import Hummingbird
+import Numbering
+import Registry
+import RegistryAPI
+
+/// `/erase`: chooses a record, shows what an erasure would remove, and carries it out after a confirmation.
+///
+/// Every step is a POST, so that no email address ends up in a URL.
+struct ErasurePages: Sendable {
+    let erasures: Erasures
+    /// The same over records that write nothing.
+    let rehearsal: Erasures
+
+    private enum Kind: String, CaseIterable {
+        case number
+        case customer
+        case portOrder
+        case account
+
+        var label: String {
+            switch self {
+            case .number: "Telephone number"
+            case .customer: "Removed customer (ID or your reference)"
+            case .portOrder: "Finished port order (ID)"
+            case .account: "Disabled account (email address)"
+            }
+        }
+
+        var kept: String {
+            switch self {
+            case .number: "The current subscriber's data stays, and so do the number's carriers, states and dates."
+            case .customer: "The customer's ID stays. Erase its former numbers separately."
+            case .portOrder: "The carriers, numbers, dates and outcome stay."
+            case .account:
+                "The account's API keys are revoked. Its address stays on disk as the key of an empty record."
+            }
+        }
+    }
+
+    var routes: [PageRoute] {
+        [
+            PageRoute(.get, "/erase", .operation(.eraseData)) { visit in page(visit) },
+            PageRoute(.post, "/erase/review", .operation(.eraseData), handle: review),
+            PageRoute(.post, "/erase", .operation(.eraseData), handle: confirm),
+        ]
+    }
+
+    private func review(_ visit: Visit) async throws -> Response {
+        try await visit.failing({ page(visit, problem: $0) }) {
+            let (kind, report) = try await Self.erase(visit, with: rehearsal)
+            let subjects = ErasureRule.Subject.allCases.filter(report.subjects.contains)
+            let review: Model = [
+                "kind": kind.rawValue, "record": visit.form["record"] ?? "", "kept": kind.kept,
+                "version": "\(report.baseVersion)", "hasData": !subjects.isEmpty, "counts": Self.counts(report),
+                "items": subjects.map { ["text": $0.details] as Model }, "hasRemaining": report.remainingVersions > 0,
+            ]
+            return page(visit, review: review)
+        }
+    }
+
+    private func confirm(_ visit: Visit) async throws -> Response {
+        try await visit.failing({ page(visit, problem: $0) }) {
+            let (_, report) = try await Self.erase(visit, with: erasures)
+            let notice =
+                report.subjects.isEmpty
+                ? "There was nothing left to erase." : "Erased data from \(Self.counts(report))."
+            return visit.redirect("/erase", notice: notice)
+        }
+    }
+
+    private func page(_ visit: Visit, review: Model? = nil, problem: Explanation? = nil) -> Response {
+        var model: Model = [
+            "record": visit.form["record"] ?? "",
+            "kinds": Kind.allCases.map { kind -> Model in
+                ["value": kind.rawValue, "label": kind.label, "isChosen": kind.rawValue == visit.form["kind"]]
+            },
+        ]
+        if let review { model["review"] = review }
+        if let problem { model["problem"] = AlertModel.make(problem) }
+        return visit.page("erase", title: "Erase personal data", model, status: problem?.status ?? .ok)
+    }
+
+    private static func erase(_ visit: Visit, with erasures: Erasures) async throws -> (Kind, ErasureReport) {
+        guard let kind = visit.form["kind"].flatMap(Kind.init(rawValue:)), let text = visit.form["record"] else {
+            throw Explanation.field("record", "is required")
+        }
+        let command = try visit.command()
+        let answer: Answer<ErasureReport>
+        switch kind {
+        case .number:
+            guard let number = try? visit.site.configuration.api.number(text) else {
+                throw Explanation.field("record", "must be a telephone number")
+            }
+            answer = await erasures.erase(number, command)
+        case .customer:
+            answer = await erasures.erase(CustomerName(text), command)
+        case .portOrder:
+            guard let id = Identifier(uuid: text) else {
+                throw Explanation.field("record", "must be a port order's ID")
+            }
+            answer = await erasures.erase(portOrder: id, command)
+        case .account:
+            guard let mail = MailAddress(text) else { throw Explanation.field("record", "must be an email address") }
+            answer = await erasures.erase(account: mail, command)
+        }
+        return (kind, try answer.value(visit.site))
+    }
+
+    /// For example "3 versions, 1 account, 12 other records".
+    private static func counts(_ report: ErasureReport) -> String {
+        var counts = [(report.versions, "version")]
+        if report.accounts > 0 { counts.append((report.accounts, "account")) }
+        if report.otherRecords > 0 { counts.append((report.otherRecords, "other record")) }
+        return counts.map { count, noun in "\(count) \(noun)\(count == 1 ? "" : "s")" }.joined(separator: ", ")
+    }
+}
+
+extension ErasureRule.Subject {
+    /// The short name, for the history.
+    fileprivate var words: String {
+        switch self {
+        case .formerSubscribers: "former subscribers' data"
+        case .portDetails: "port details"
+        case .customer: "the customer's data"
+        case .portOrder: "the order's details"
+        case .account: "the account's data"
+        case .emailAddress: "an email address"
+        }
+    }
+
+    fileprivate var details: String {
+        switch self {
+        case .formerSubscribers:
+            "Former subscribers: caller name, location, contacts, billing fields, notes, tags, reference and customer"
+        case .portDetails: "Finished ports: subscriber name, account number, postal code and authorization date"
+        case .customer: "The customer's name, reference and contact"
+        case .portOrder: "The order's subscriber name, account number, postal code, reference and remarks"
+        case .account: "Account names, passwords, passkeys and identity provider links"
+        case .emailAddress:
+            "Email addresses in sessions, API keys, and the history of records that the accounts changed"
+        }
+    }
+}
+
+extension HistoryErasure {
+    /// What the timeline says about erasure in a version; `nil` if there is nothing to say.
+    var sentence: String? {
+        var sentences = ordered.map { rule in
+            let scope = rule.carrier.map { " of carrier \($0)" } ?? ""
+            return "Erased \(rule.subject.words)\(scope) through version \(rule.through)."
+        }
+        if !removed.isEmpty {
+            sentences.append("Erased from this version: \(removed.map(\.words).joined(separator: ", ")).")
+        }
+        return sentences.isEmpty ? nil : sentences.joined(separator: " ")
+    }
+}

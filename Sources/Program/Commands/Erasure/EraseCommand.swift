@@ -1,0 +1,137 @@
+import ArgumentParser
+import Formats
+import RegistryClient
+
+/// `e164 erase`.
+struct EraseCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "erase",
+        abstract: "Erase personal data from a record and its history.",
+        discussion: """
+            An erasure applies to every node and can't be undone. Existing backups still have the data. \
+            Use --dry-run to see what would be erased.
+            """,
+        subcommands: [EraseNumber.self, EraseCustomer.self, ErasePortOrder.self, EraseAccount.self]
+    )
+}
+
+/// The options of every `e164 erase` command.
+struct EraseOptions: ParsableArguments {
+    @OptionGroup var confirmation: Confirmation
+    @OptionGroup var request: RequestOptions
+    @OptionGroup var rehearsal: RehearsalOptions
+    @OptionGroup(title: "Output") var output: OutputOptions
+    @OptionGroup(title: "Cluster") var client: ClientOptions
+
+    /// Asks whether to erase `what`, erases it and prints the result.
+    func run(_ target: ErasureTarget, _ what: String) async throws {
+        try confirmation.ask("Erase \(what)? This can't be undone.", unless: rehearsal)
+        try await client.run(change: rehearsal.apply) { client in
+            let report = try await client.erase(target, id: request.id)
+            RecordPrinter("versions", columns: [], output).show(report)
+            if report["erased"]?.elements?.isEmpty ?? false { Terminal.say("There is nothing left for you to erase.") }
+            if let remaining = report["remainingVersions"]?.text, remaining != "0" {
+                Terminal.say(
+                    "Other carriers' versions still have erasable data. Those carriers or a system administrator can erase it."
+                )
+            }
+        }
+    }
+}
+
+/// `e164 erase number`.
+struct EraseNumber: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "number",
+        abstract: "Erase a number's former subscribers and the details of its finished ports.",
+        discussion: """
+            The current subscriber's data stays. A carrier erases the versions in which it held the number, and the ports to \
+            which it was a party.
+
+            Example:
+              e164 erase number +12125550123
+            """
+    )
+
+    @Argument(help: "The telephone number.")
+    var number: String
+
+    @OptionGroup var options: EraseOptions
+
+    func run() async throws {
+        try await options.run(
+            .number(number),
+            "the former subscribers of \(number) and the details of its finished ports"
+        )
+    }
+}
+
+/// `e164 erase customer`.
+struct EraseCustomer: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "customer",
+        abstract: "Erase a removed customer and its closed accounts.",
+        discussion: """
+            Remove the customer first. Erase its former numbers separately, with `e164 erase number`.
+
+            Example:
+              e164 erase customer 9104-7K4M2XQD
+            """
+    )
+
+    @Argument(help: "The customer's ID, or your own reference for it.")
+    var customer: String
+
+    @OptionGroup var options: EraseOptions
+
+    func run() async throws {
+        try await options.run(.customer(customer), "the name, reference, contact and accounts of customer \(customer)")
+    }
+}
+
+/// `e164 erase port-order`.
+struct ErasePortOrder: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "port-order",
+        abstract: "Erase the subscriber's details in a finished port order.",
+        discussion: """
+            The carriers, numbers, dates and outcome stay. Either carrier of the order can erase it, for both.
+
+            Example:
+              e164 erase port-order 019c1426-5a7b-7c3d-8e9f-0a1b2c3d4e5f
+            """
+    )
+
+    @Argument(help: "The port order's ID.")
+    var id: String
+
+    @OptionGroup var options: EraseOptions
+
+    func run() async throws {
+        try await options.run(.portOrder(id), "the subscriber's details, reference and remarks of port order \(id)")
+    }
+}
+
+/// `e164 erase account`.
+struct EraseAccount: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "account",
+        abstract: "Erase a disabled account, and its email address in other records.",
+        discussion: """
+            Disable the account first. Its API keys are revoked. The node searches its whole store, so this takes longer in a \
+            large registry.
+
+            Example:
+              e164 erase account jane@carrier.example
+            """
+    )
+
+    @Argument(help: "The account's email address.")
+    var mail: String
+
+    @OptionGroup var options: EraseOptions
+
+    func run() async throws {
+        try await options.run(.account(mail), "the account \(mail), and its address in every record that it changed")
+    }
+}

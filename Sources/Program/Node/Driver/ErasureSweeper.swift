@@ -1,0 +1,132 @@
+import Dispatch
+import Logging
+import Paxos
+import Registry
+import Replication
+import Storage
+import Synchronization
+
+/// Carries out erasures in this node's own store: it rewrites the history, then the index, then the files.
+///
+/// The index lists the records to visit, and a row leaves that list only after the files are clean. Every step can be
+/// repeated, so a crash at any point just means that the next start does the work again.
+final class ErasureSweeper: Sendable {
+    private struct Job {
+        let row: [UInt8]
+        let key: RegisterKey
+        let version: UInt64
+    }
+
+    private struct State {
+        var isRunning = false
+        var isStopped = false
+        var nextPurge = ContinuousClock.now
+    }
+
+    /// The most records whose files one purge cleans.
+    private static let purgeLimit = 100_000
+    /// After a purge the next one waits this many times as long, which keeps purging to a few percent of the time.
+    private static let restFactor = 20
+
+    private let store: Store
+    private let logger: Logger
+    private let state = Mutex(State())
+    private let queue = DispatchQueue(label: "space.e164.erasure", qos: .utility)
+
+    init(store: Store, logger: Logger) {
+        self.store = store
+        self.logger = logger
+    }
+
+    /// Starts a pass in the background, unless one is running or the last purge was too recent.
+    func wake() {
+        let mustStart = state.withLock { state in
+            guard !state.isRunning, !state.isStopped, state.nextPurge <= .now else { return false }
+            state.isRunning = true
+            return true
+        }
+        guard mustStart else { return }
+        queue.async { [self] in
+            sweep()
+            state.withLock { $0.isRunning = false }
+        }
+    }
+
+    /// Cuts a running pass short and waits for it, so that the store can be closed.
+    func stop() async {
+        let isRunning = state.withLock { state in
+            state.isStopped = true
+            return state.isRunning
+        }
+        guard isRunning else { return }
+        await withCheckedContinuation { (continuation: CheckedContinuation<Void, Never>) in
+            // Canceling waits for RocksDB, so it can't run on the caller's thread or behind the pass.
+            DispatchQueue.global().async { [self] in
+                store.cancelPurge()
+                queue.async { continuation.resume() }
+            }
+        }
+    }
+
+    private var isStopped: Bool { state.withLock { $0.isStopped } }
+
+    private func sweep() {
+        guard !isStopped, !store.isDiskNearlyFull else { return }
+        let jobs = rewriteHistories()
+        guard !jobs.isEmpty, !isStopped else { return }
+        guard store.hasRoomToPurge else {
+            logger.warning("erased data stays in this node's files until the disk has room to rewrite them")
+            state.withLock { $0.nextPurge = .now + .seconds(60) }
+            return
+        }
+        let start = ContinuousClock.now
+        let keys = Set(jobs.map(\.key))
+        let hasIndexRows = keys.contains(where: RegistryIndex.hasPersonalRows)
+        // A node that crashed before it learned that a version was chosen still has that version's index rows.
+        for prefix in RegistryIndex.personalPrefixes where hasIndexRows {
+            store.removeStaleIndexRows(prefix: prefix, rules: .registry) { row in
+                RegistryIndex.owner(ofPersonalRow: row).flatMap { keys.contains($0) ? $0 : nil }
+            }
+        }
+        guard store.purgeFiles(of: Array(keys), includingIndex: hasIndexRows) else { return }
+        // A version that a peer sent before the erasure may have been written meanwhile. Its record stays on the list.
+        let done = jobs.filter { !isStopped && !rewriteHistory(of: $0.key).isChanged }
+        guard !done.isEmpty else { return }
+        store.markPurged(done.map { ($0.key, $0.version) })
+        store.forgetIndex(done.map(\.row))
+        let duration = ContinuousClock.now - start
+        state.withLock { $0.nextPurge = .now + min(duration * Self.restFactor, .seconds(3_600)) }
+        logger.notice("erased data was purged from this node's files", metadata: ["record.count": "\(done.count)"])
+    }
+
+    /// Rewrites the history of each listed record, and returns the records whose files still need a purge.
+    private func rewriteHistories() -> [Job] {
+        var jobs: [Job] = []
+        var last: [UInt8]?
+        repeat {
+            let rows = store.indexScan(prefix: RegistryIndex.erasures, after: last, limit: 256)
+            var finished: [[UInt8]] = []
+            for row in rows {
+                // Until the version is chosen here, the row may belong to a proposal that will lose.
+                guard let (key, version) = RegistryIndex.erasure(of: row),
+                    store.chosenVersion(key)?.version?.number ?? 0 >= version
+                else { continue }
+                // Every later version of the record writes the row again, which is no reason for another purge.
+                if rewriteHistory(of: key).orderedIn == version, store.purgedVersion(of: key) != version {
+                    jobs.append(Job(row: row, key: key, version: version))
+                } else {
+                    finished.append(row)
+                }
+            }
+            store.forgetIndex(finished)
+            last = rows.count == 256 ? rows.last : nil
+        } while last != nil && jobs.count < Self.purgeLimit && !isStopped
+        return jobs
+    }
+
+    private func rewriteHistory(of key: RegisterKey) -> (isChanged: Bool, orderedIn: UInt64) {
+        let redaction = Redaction(key, current: store.chosenVersion(key)?.version)
+        let isChanged = store.rewriteHistory(of: key, through: redaction.through) { redaction.replacement(for: $0) }
+        return (isChanged, redaction.orderedIn)
+    }
+}

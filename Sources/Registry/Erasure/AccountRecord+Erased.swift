@@ -1,0 +1,29 @@
+import Numbering
+import Wire
+
+extension AccountRecord {
+    /// Commands treat an erased account as missing: nothing can enable it again, and its address is free for a new account.
+    static func decide(
+        _ current: AccountRecord?,
+        _ version: UInt64,
+        at now: Timestamp,
+        under order: PortOrderRecord?,
+        by command: (AccountRecord?, UInt64) -> Decision<AccountRecord>
+    ) -> Decision<AccountRecord> {
+        command(current?.isErased == true ? nil : current, version)
+    }
+}
+
+extension Accounts {
+    /// Returns the versions of an erased account to a caller who could have erased it; `nil` in every other case.
+    public func history(ofErased mail: MailAddress, _ window: HistoryWindow, caller: Caller) async -> Answer<
+        TableHistory
+    >? {
+        guard let account = records.tables.account(mail)?.record, account.isErased,
+            caller.role.mayAdminister(account.role),
+            records.denial(of: account.administration, caller: caller, resource: account.resource) == nil
+        else { return nil }
+        let reading = TableReading<AccountRecord>(RegisterKeys.key(mail), .readHistory) { .init(ocn: $0?.ocn) }
+        return await records.history(reading, window, caller)
+    }
+}

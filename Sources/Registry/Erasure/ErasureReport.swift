@@ -1,0 +1,33 @@
+import Numbering
+import Paxos
+import Wire
+
+/// What an erasure removed or, in a dry run, would remove.
+public struct ErasureReport: Hashable, Sendable {
+    /// The kinds of data that were found. Empty if there was nothing left to erase.
+    public var subjects: Set<ErasureRule.Subject> = []
+    /// How many versions of the record lost data.
+    public var versions = 0
+    /// How many versions still have erasable data that belongs to another carrier.
+    public var remainingVersions = 0
+    /// How many accounts were erased along with a customer.
+    public var accounts = 0
+    /// How many other records lost an erased account's email address.
+    public var otherRecords = 0
+    /// The record's version before the erasure.
+    public var baseVersion: UInt64 = 0
+}
+
+/// What the history says about erasure in one version.
+public struct HistoryErasure: Hashable, Sendable {
+    /// What was removed from this version, in the order of the declaration.
+    public let removed: [ErasureRule.Subject]
+    /// The erasures that this version ordered.
+    public let ordered: [ErasureRule]
+
+    init(_ version: Version) {
+        let subjects = ErasureCodec.mark(in: version.content)?.subjects ?? []
+        removed = ErasureRule.Subject.allCases.filter(subjects.contains)
+        ordered = ErasureCodec.rules(in: version.content).filter { $0.orderedIn == version.number }
+    }
+}

@@ -1,0 +1,123 @@
+import Numbering
+import Paxos
+import Replication
+import Synchronization
+import Wire
+
+extension Erasures {
+    /// How many records lose an address at the same time.
+    private static let concurrency = 32
+
+    /// Erases a closed account, and replaces its email address in every record that it changed or owned.
+    public func erase(account mail: MailAddress, _ request: RegistryRequest) async -> Answer<ErasureReport> {
+        let caller = request.caller
+        if let denial = denial(of: caller, for: caller.carrier) { return .rejected(denial) }
+        let key = RegisterKeys.key(mail)
+        if let failure = await check(key, request, { scope(of: $0, $1, caller) }) { return failure }
+        return await erase(accounts: [mail], caller).map { report in
+            var report = report
+            report.accounts = 0
+            return report
+        }
+    }
+
+    /// Erases closed accounts after one search for all of their addresses.
+    ///
+    /// The accounts come last. Until then they stay in the list, and repeating the request continues the work.
+    func erase(accounts addresses: [MailAddress], _ caller: Caller) async -> Answer<ErasureReport> {
+        guard !addresses.isEmpty else { return .done(ErasureReport(), isRepetition: false) }
+        guard !isSearching.exchange(true, ordering: .acquiring) else { return .unavailable(.overloaded) }
+        let search = AddressSearch(addresses)
+        let keys = await records.registers.keys(withContent: { search.isFound(in: $0) })
+        isSearching.store(false, ordering: .releasing)
+        var total = ErasureReport()
+        let own = Set(addresses.map { RegisterKeys.key($0) })
+        let others = keys.filter { !own.contains($0) }
+        for start in stride(from: 0, to: others.count, by: Self.concurrency) {
+            let batch = others[start...].prefix(Self.concurrency)
+            for answer in await remove(addresses, from: batch, caller) {
+                guard case .done(let report, _) = answer else { return answer }
+                total.subjects.formUnion(report.subjects)
+                if !report.subjects.isEmpty { total.otherRecords += 1 }
+            }
+        }
+        for mail in addresses {
+            let answer = await records.erase(RegisterKeys.key(mail), records.ownRequest(of: caller)) {
+                (account: AccountRecord, current) in
+                // One of these accounts may have changed another.
+                let actors = addresses.map { ErasureRule(address: $0, through: current.number) }
+                return scope(of: account, current.number, caller).map { ErasureScope(rules: $0.rules + actors) }
+            }
+            guard case .done(let report, _) = answer else { return answer }
+            total.subjects.formUnion(report.subjects)
+            total.versions += report.versions
+            total.baseVersion = report.baseVersion
+            if !report.subjects.isEmpty { total.accounts += 1 }
+        }
+        return .done(total, isRepetition: false)
+    }
+
+    private func scope(of account: AccountRecord, _ version: UInt64, _ caller: Caller) -> Result<ErasureScope, Refusal>
+    {
+        guard denial(of: caller, for: account.ocn) == nil, caller.role.mayAdminister(account.role) else {
+            return .failure(.notFound)
+        }
+        guard account.isDisabled else {
+            return .failure(.notYet("account", "must be disabled before its data can be erased"))
+        }
+        return .success(ErasureScope(rules: [ErasureRule(.account, through: version)]))
+    }
+
+    private func remove(
+        _ addresses: [MailAddress],
+        from keys: ArraySlice<RegisterKey>,
+        _ caller: Caller
+    ) async -> [Answer<ErasureReport>] {
+        await withTaskGroup(of: Answer<ErasureReport>?.self) { group in
+            for key in keys {
+                group.addTask {
+                    guard let type = Redaction.recordType(of: key) else { return nil }
+                    return await self.remove(addresses, from: key, type, caller)
+                }
+            }
+            var answers: [Answer<ErasureReport>] = []
+            // The search also finds an acceptance that was never chosen, and then there is no record.
+            for await case let answer? in group where answer.refusal == nil { answers.append(answer) }
+            return answers
+        }
+    }
+
+    private func remove<Record: StoredRecord & ErasableRecord>(
+        _ addresses: [MailAddress],
+        from key: RegisterKey,
+        _ type: Record.Type,
+        _ caller: Caller
+    ) async -> Answer<ErasureReport> {
+        await records.erase(key, records.ownRequest(of: caller)) { (_: Record, current) in
+            .success(ErasureScope(rules: addresses.map { ErasureRule(address: $0, through: current.number) }))
+        }
+    }
+}
+
+/// Looks for any of several email addresses in raw bytes, in one pass.
+private struct AddressSearch: Sendable {
+    private static let atSign = UInt8(ascii: "@")
+    private let addresses: [(bytes: [UInt8], atSign: Int)]
+
+    init(_ addresses: [MailAddress]) {
+        self.addresses = addresses.map { address in
+            let bytes = Array(address.text.utf8)
+            return (bytes, bytes.firstIndex(of: Self.atSign) ?? 0)
+        }
+    }
+
+    func isFound(in content: UnsafeRawBufferPointer) -> Bool {
+        let atSign = Self.atSign
+        for index in content.indices where content[index] == atSign {
+            for address in addresses where address.atSign <= index {
+                if content[(index - address.atSign)...].starts(with: address.bytes) { return true }
+            }
+        }
+        return false
+    }
+}

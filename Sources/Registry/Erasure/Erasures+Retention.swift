@@ -1,0 +1,99 @@
+import Numbering
+import Paxos
+import Replication
+import Wire
+
+extension Erasures {
+    private static let retentionPage = 256
+
+    /// Applies the retention period once a day, until the task is canceled.
+    func applyRetention(dailyAfterDays days: Int) async {
+        // Nodes that start together take turns, so the later ones find nothing to write.
+        var pause = Duration.seconds(60 * Int(records.node))
+        while (try? await Task.sleep(for: pause)) != nil {
+            let isComplete = await applyRetention(days: days, pausing: .milliseconds(20))
+            pause = .seconds(isComplete ? 86_400 : 600)
+        }
+    }
+
+    /// Erases everything that has been erasable for at least `days`. Reads every number, customer, port order and account.
+    ///
+    /// - Parameters:
+    ///   - days: The retention period.
+    ///   - pause: How long to wait after each page of records, so that requests come first.
+    /// - Returns: `false` if something has to be tried again, for example because this node's clock is not certain.
+    @discardableResult
+    public func applyRetention(days: Int, pausing pause: Duration = .zero) async -> Bool {
+        guard records.isReady, records.isTimeCertain else { return false }
+        let cutoff = records.now.adding(days: -days)
+        var isComplete = true
+        let prefixes = [RegisterKeys.prefix(.number), RegisterKeys.portOrderPrefix, RegisterKeys.prefix(.customer)]
+        for prefix in prefixes {
+            var last: RegisterKey?
+            repeat {
+                let page = await records.registers.scan(prefix: prefix, after: last, limit: Self.retentionPage)
+                for entry in page {
+                    guard let answer = await eraseIfDue(entry.key, entry.accepted.version, cutoff) else { continue }
+                    if !answer.isFinal { isComplete = false }
+                }
+                last = page.count == Self.retentionPage ? page.last?.key : nil
+                guard (try? await Task.sleep(for: pause)) != nil, records.isTimeCertain else { return false }
+            } while last != nil
+        }
+        return await eraseAccounts(closedBy: cutoff) && isComplete
+    }
+
+    /// Decides from this node's copy first, so that a record with nothing to erase costs no quorum read.
+    private func eraseIfDue(_ key: RegisterKey, _ current: Version, _ cutoff: Timestamp) async -> Answer<ErasureReport>?
+    {
+        if let number = RegisterKeys.number(key) {
+            let rules = await plan(key, current, before: cutoff).rules(for: nil)
+            guard await isNeeded(rules, key, current, as: NumberRecord.self) else { return nil }
+            return await erase(number, before: cutoff, records.ownRequest)
+        }
+        if let id = RegisterKeys.portOrder(key) {
+            let rule = ErasureRule(.portOrder, through: current.number)
+            guard let order = PortOrderRecord(content: current.content), !order.state.isOpen, order.changedAt <= cutoff,
+                await isNeeded([rule], key, current, as: PortOrderRecord.self)
+            else { return nil }
+            return await erase(portOrder: id, records.ownRequest)
+        }
+        guard let customer = CustomerRecord(content: current.content), customer.isRemoved, !customer.isErased,
+            customer.updatedAt <= cutoff
+        else { return nil }
+        return await erase(.id(customer.id), records.ownRequest)
+    }
+
+    private func isNeeded<Record: StoredRecord & ErasableRecord>(
+        _ rules: [ErasureRule],
+        _ key: RegisterKey,
+        _ current: Version,
+        as type: Record.Type
+    ) async -> Bool {
+        await !records.survey(key, current, ErasureScope(rules: rules), as: type).rules.isEmpty
+    }
+
+    private func eraseAccounts(closedBy cutoff: Timestamp) async -> Bool {
+        func isDue(_ account: AccountRecord) -> Bool {
+            account.isDisabled && !account.isErased && account.updatedAt <= cutoff
+        }
+        var addresses: [MailAddress] = []
+        for account in records.tables.accounts.map(\.record) where isDue(account) {
+            // This node may not have heard yet that the account was enabled again.
+            let answer = await records.latest(RegisterKeys.key(account.mail), as: AccountRecord.self)
+            guard case .done(let latest?, _) = answer else { return false }
+            if isDue(latest.record) { addresses.append(account.mail) }
+        }
+        return await erase(accounts: addresses, records.ownRequest.caller).isFinal
+    }
+}
+
+extension Answer {
+    /// Whether asking again would give the same answer.
+    fileprivate var isFinal: Bool {
+        switch self {
+        case .done, .rejected, .unreadable: true
+        case .unknown, .unavailable: false
+        }
+    }
+}

@@ -1,0 +1,153 @@
+import Numbering
+import Paxos
+import Replication
+import Synchronization
+import Wire
+
+/// Erases the personal data of former subscribers, finished ports, removed customers and closed accounts.
+///
+/// Each erasure is an ordinary write to the record. Every node then removes the data from its own history, index and files.
+/// See `docs/ERASURE.md`.
+public final class Erasures: Sendable {
+    let records: Records
+    let customers: Customers
+    /// Whether this node is searching its store for an email address. It runs one such search at a time.
+    let isSearching = Atomic(false)
+
+    init(records: Records, customers: Customers) {
+        self.records = records
+        self.customers = customers
+    }
+
+    // MARK: - Numbers
+
+    /// Erases a number's former subscribers and the details of its finished ports. The current subscriber's data stays.
+    ///
+    /// A carrier erases the versions in which it held the number, and the ports to which it was a party.
+    public func erase(_ number: TelephoneNumber, _ request: RegistryRequest) async -> Answer<ErasureReport> {
+        await erase(number, before: nil, request)
+    }
+
+    /// `cutoff` is the end of the retention period, or `nil` when somebody asks.
+    func erase(
+        _ number: TelephoneNumber,
+        before cutoff: Timestamp?,
+        _ request: RegistryRequest
+    ) async -> Answer<ErasureReport> {
+        let caller = request.caller
+        if let denial = denial(of: caller, for: caller.carrier) { return .rejected(denial) }
+        let key = RegisterKeys.key(number)
+        return await records.erase(key, request) { (record: NumberRecord, current) in
+            let plan = await plan(key, current, before: cutoff ?? .latest)
+            if let carrier = caller.carrier, !plan.involves(carrier) { return .failure(.notHolder) }
+            // The registry's update lock is a legal hold, which only an administrator's own request overrides.
+            if record.locks.contains(.registryUpdate), caller.role != .systemAdministrator || cutoff != nil {
+                return .failure(.locked(.registryUpdate))
+            }
+            return .success(ErasureScope(rules: plan.rules(for: caller.carrier), widest: plan.rules(for: nil)))
+        }
+    }
+
+    func plan(_ key: RegisterKey, _ current: Version, before cutoff: Timestamp) async -> NumberErasurePlan {
+        var plan = NumberErasurePlan(cutoff: cutoff, earlier: ErasureCodec.rules(in: current.content))
+        await records.forEachVersion(of: key, current, through: current.number) { (record: NumberRecord, version) in
+            plan.read(record, version: version)
+        }
+        if records.isTimeCertain { plan.expireReservation(by: records.now) }
+        return plan
+    }
+
+    // MARK: - Port orders
+
+    /// Erases the subscriber's details, the reference and the remarks of a finished port order. Either carrier may ask.
+    public func erase(portOrder id: Identifier, _ request: RegistryRequest) async -> Answer<ErasureReport> {
+        let caller = request.caller
+        if let denial = denial(of: caller, for: caller.carrier) { return .rejected(denial) }
+        // Writes down a deadline that has passed. If that fails, the order is found open below.
+        if !records.isRehearsal { _ = await records.portOrder(id) }
+        return await records.erase(RegisterKeys.key(portOrder: id), request) { (order: PortOrderRecord, current) in
+            guard [order.gaining, order.losing].contains(where: { denial(of: caller, for: $0) == nil }) else {
+                return .failure(.notFound)
+            }
+            guard !order.state.isOpen else {
+                return .failure(.notYet("order", "is still open: cancel it or wait until it is finished"))
+            }
+            return .success(ErasureScope(rules: [ErasureRule(.portOrder, through: current.number)]))
+        }
+    }
+
+    // MARK: - Customers
+
+    /// Erases a removed customer's name, reference and contact, and the closed accounts of its users.
+    public func erase(_ name: CustomerName, _ request: RegistryRequest) async -> Answer<ErasureReport> {
+        let caller = request.caller
+        if let denial = denial(of: caller, for: caller.carrier) { return .rejected(denial) }
+        guard let id = await find(name, caller: caller), denial(of: caller, for: id.ocn) == nil else {
+            return .rejected(.notFound)
+        }
+        let key = RegisterKeys.key(id)
+        func scope(_ customer: CustomerRecord, _ version: UInt64) -> Result<ErasureScope, Refusal> {
+            guard customer.isRemoved else {
+                return .failure(.notYet("customer", "must be removed before its data can be erased"))
+            }
+            return .success(ErasureScope(rules: [ErasureRule(.customer, through: version)]))
+        }
+        if let failure = await check(key, request, scope) { return failure }
+        // The customer comes last, so that a request that fails halfway can be repeated with the same reference.
+        let users = records.tables.accounts.map(\.record).filter { $0.customer == id && $0.isDisabled }
+        return await erase(accounts: users.map(\.mail), caller).flatMap { people in
+            let last = RegistryRequest(id: request.id, caller: caller)
+            return await records.erase(key, last) { scope($0, $1.number) }.map { report in
+                var report = report
+                report.subjects.formUnion(people.subjects)
+                report.accounts = people.accounts
+                report.otherRecords = people.otherRecords
+                return report
+            }
+        }
+    }
+
+    /// Finds a customer by ID or by the caller's reference. Removed customers are in no index, so they are searched first.
+    private func find(_ name: CustomerName, caller: Caller) async -> CustomerID? {
+        if case .reference(let reference) = name, let ocn = caller.carrier {
+            var last: RegisterKey?
+            repeat {
+                let prefix = RegisterKeys.prefix(.customer) + "\(ocn)-"
+                let page = await records.registers.scan(prefix: prefix, after: last, limit: 256)
+                let customers = page.compactMap { CustomerRecord(content: $0.accepted.version.content) }
+                if let found = customers.first(where: { $0.isRemoved && $0.reference == reference }) { return found.id }
+                last = page.count == 256 ? page.last?.key : nil
+            } while last != nil
+        }
+        return await customers.find(name, caller: caller)
+    }
+
+    // MARK: - Rights
+
+    func denial(of caller: Caller, for ocn: OCN?) -> Refusal? {
+        records.denial(of: .eraseData, caller: caller, resource: .init(ocn: ocn))
+    }
+
+    /// Returns why the erasure of a record would fail, before other records are changed on its behalf.
+    func check<Record: StoredRecord>(
+        _ key: RegisterKey,
+        _ request: RegistryRequest,
+        _ scope: (Record, UInt64) -> Result<ErasureScope, Refusal>
+    ) async -> Answer<ErasureReport>? {
+        let answer = await records.latest(key, as: Record.self)
+        guard case .done(let found, _) = answer else { return answer.withoutValue() }
+        guard let found else { return .rejected(.notFound) }
+        if case .failure(let refusal) = scope(found.record, found.version) { return .rejected(refusal) }
+        guard request.expectedVersion ?? found.version == found.version else {
+            return .rejected(.versionMismatch(current: found.version))
+        }
+        return nil
+    }
+}
+
+extension Refusal {
+    /// The record is still in use, so its data can't be erased yet.
+    static func notYet(_ name: String, _ rule: String) -> Refusal {
+        .field(FieldError(field: name, value: "", rule: rule))
+    }
+}

@@ -1,0 +1,123 @@
+import Numbering
+import Paxos
+import Replication
+import Wire
+
+/// Which rules to order for a record.
+struct ErasureScope: Sendable {
+    /// The rules that the caller orders.
+    var rules: [ErasureRule]
+    /// The rules that an administrator could order, if they reach further. They only count what remains.
+    var widest: [ErasureRule] = []
+}
+
+extension Records {
+    /// How many versions are in memory at once.
+    private static let erasurePage: UInt64 = 240
+    /// How often an erasure starts over because the record changed, or because this node is behind.
+    private static let erasureAttempts = 8
+
+    /// Erases data from one record with a single write, which both cleans the current version and stores the rules.
+    ///
+    /// The write succeeds only on the version that the rules were chosen for, so any number of nodes may try at once.
+    ///
+    /// - Parameters:
+    ///   - key: The record's register.
+    ///   - request: Who asks. The caller's rights are for `scope` to check.
+    ///   - scope: Chooses the rules from the current record and version, or refuses.
+    /// - Returns: What was erased. Nothing is written if that is nothing.
+    func erase<Record: StoredRecord & ErasableRecord>(
+        _ key: RegisterKey,
+        _ request: RegistryRequest,
+        scope: (Record, Version) async -> Result<ErasureScope, Refusal>
+    ) async -> Answer<ErasureReport> {
+        for attempt in 0..<Self.erasureAttempts {
+            if attempt > 0 { try? await Task.sleep(for: .milliseconds(50 * attempt)) }
+            let current: Version
+            switch await registers.read(key, timeout: limits.commandTimeout) {
+            case .chosen(let accepted), .unchanged(.some(let accepted)): current = accepted.version
+            case .unchanged(nil): return .rejected(Record.self == NumberRecord.self ? .notAssigned : .notFound)
+            case .refused(let reason): return .unavailable(reason)
+            case .unknown: return .unavailable(.noQuorum)
+            }
+            // The history ends at the version that this node knows.
+            guard registers.local(key)?.version.number ?? 0 >= current.number else { continue }
+            guard let record = Record(content: current.content) else { return .unreadable }
+            let chosen: ErasureScope
+            switch await scope(record, current) {
+            case .success(let found): chosen = found
+            case .failure(let refusal): return .rejected(refusal)
+            }
+            if let expected = request.expectedVersion, expected != current.number {
+                return .rejected(.versionMismatch(current: current.number))
+            }
+            let (report, rules) = await survey(key, current, chosen, as: Record.self)
+            guard !rules.isEmpty, !isRehearsal else { return .done(report, isRepetition: false) }
+            let next = record.successor(ordering: rules, version: current.number, context(request))
+            let earlier = ErasureCodec.rules(in: current.content)
+            let content = ErasureCodec.content(
+                next.content(over: current.content),
+                rules: ErasureRule.merging(rules, into: earlier, orderedIn: current.number + 1)
+            )
+            guard content.count <= RecordCodec.byteLimit else { return .unreadable }
+            let change = Change(remembered: nil) { $0 == current ? content : nil }
+            switch await registers.propose(key, change, timeout: limits.commandTimeout) {
+            case .chosen: return .done(report, isRepetition: false)
+            case .unchanged(let base):
+                if base?.version.content == content { return .done(report, isRepetition: false) }
+            case .refused(let reason): return .unavailable(reason)
+            case .unknown: return .unknown
+            }
+        }
+        return .unavailable(.overloaded)
+    }
+
+    /// Finds out what the rules would remove, and which of them remove anything.
+    func survey<Record: StoredRecord & ErasableRecord>(
+        _ key: RegisterKey,
+        _ current: Version,
+        _ scope: ErasureScope,
+        as type: Record.Type
+    ) async -> (report: ErasureReport, rules: [ErasureRule]) {
+        var report = ErasureReport(baseVersion: current.number)
+        guard let last = (scope.rules + scope.widest).map(\.through).max() else { return (report, []) }
+        var needed: Set<ErasureRule> = []
+        var missing = Set(1...last)
+        await forEachVersion(of: key, current, through: last) { (record: Record, version) in
+            missing.remove(version)
+            var record = record
+            let effective = scope.rules.filter { !record.erase(by: [$0], version: version).isEmpty }
+            needed.formUnion(effective)
+            if !effective.isEmpty { report.versions += 1 }
+            if !record.erase(by: scope.widest, version: version).isEmpty { report.remainingVersions += 1 }
+        }
+        // A node that is offline may have the versions that are missing here, so they get their rule unseen.
+        if let first = missing.min() {
+            let earlier = ErasureCodec.rules(in: current.content)
+            for var rule in scope.rules where rule.through >= first {
+                let whole = rule
+                rule.through = missing.filter { $0 <= whole.through }.max() ?? 0
+                if !earlier.contains(where: { $0.covers(rule) }) { needed.insert(whole) }
+            }
+        }
+        let rules = scope.rules.filter(needed.contains)
+        report.subjects = Set(rules.map(\.subject))
+        return (report, rules)
+    }
+
+    /// Visits a record's readable versions up to `last`, oldest first, a page at a time.
+    func forEachVersion<Record: StoredRecord>(
+        of key: RegisterKey,
+        _ current: Version,
+        through last: UInt64,
+        _ visit: (Record, UInt64) -> Void
+    ) async {
+        let end = min(last, current.number - 1)
+        for first in stride(from: 1, through: end, by: Int(Self.erasurePage)) {
+            for version in await registers.history(key, first...min(end, first + Self.erasurePage - 1)) {
+                if let record = Record(content: version.content) { visit(record, version.number) }
+            }
+        }
+        if last >= current.number, let record = Record(content: current.content) { visit(record, current.number) }
+    }
+}

@@ -1,0 +1,71 @@
+import Numbering
+import Paxos
+import Replication
+import Wire
+
+/// Applies the erasure rules of a record's current version to its earlier versions.
+///
+/// A node uses it on everything that enters or leaves its history, so erased data never returns from a peer that is behind.
+public struct Redaction: Sendable {
+    public let rules: [ErasureRule]
+    private let type: (any (StoredRecord & ErasableRecord).Type)?
+
+    /// Reads the rules of a version that is known to be chosen.
+    public init(_ key: RegisterKey, current: Version?) {
+        // A first version has nothing before it, so a new allocation skips the search for rules.
+        type = current?.number ?? 0 > 1 ? Self.recordType(of: key) : nil
+        rules = type == nil ? [] : ErasureCodec.rules(in: current?.content ?? [])
+    }
+
+    /// The last version that any rule reaches; 0 without rules.
+    public var through: UInt64 { rules.map(\.through).max() ?? 0 }
+
+    /// The version that ordered the latest erasure; 0 without rules.
+    public var orderedIn: UInt64 { rules.map(\.orderedIn).max() ?? 0 }
+
+    /// Returns the erased form of an earlier version, or `nil` if the rules remove nothing more from it.
+    public func replacement(for version: Version) -> Version? {
+        guard version.number <= through, var record = type?.init(content: version.content) else { return nil }
+        let subjects = record.erase(by: rules, version: version.number)
+        guard !subjects.isEmpty else { return nil }
+        // The digests of recent requests could confirm a guess at what was erased.
+        record.requests = RequestRing()
+        if var number = record as? NumberRecord {
+            number.allocatedBy = nil
+            record = number
+        }
+        let earlier = ErasureCodec.mark(in: version.content)?.subjects ?? []
+        let content = ErasureCodec.content(
+            record.content(over: nil),
+            rules: ErasureCodec.rules(in: version.content),
+            mark: ErasureMark(hash: version.hash, subjects: subjects.union(earlier))
+        )
+        return Version(number: version.number, base: version.base, content: content, hash: version.hash)
+    }
+
+    /// Returns the versions with the rules applied.
+    public func applied(to versions: [Version]) -> [Version] {
+        rules.isEmpty ? versions : versions.map { replacement(for: $0) ?? $0 }
+    }
+
+    /// The type of a register's record; `nil` for jobs, plans, message marks and memberships, which have no rules.
+    static func recordType(of key: RegisterKey) -> (any (StoredRecord & ErasableRecord).Type)? {
+        guard let kind = RegisterKeys.kind(of: key) else {
+            return RegisterKeys.portOrder(key) == nil ? nil : PortOrderRecord.self
+        }
+        switch kind {
+        case .number: return NumberRecord.self
+        case .block: return BlockRecord.self
+        case .areaCode: return AreaCodeRecord.self
+        case .ocn: return OCNRecord.self
+        case .apiKey: return APIKeyRecord.self
+        case .account: return AccountRecord.self
+        case .session: return SessionRecord.self
+        case .hook: return key == RegisterKeys.secretSeal ? nil : HookRecord.self
+        case .certificate: return CarrierCertificate.self
+        case .customer: return CustomerRecord.self
+        case .blockRequest: return BlockRequestRecord.self
+        case .identityProvider: return IdentityProviderRecord.self
+        }
+    }
+}

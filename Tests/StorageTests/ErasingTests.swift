@@ -1,0 +1,51 @@
+import FoundationEssentials
+import Paxos
+import Replication
+import Storage
+import Testing
+
+/// The rules used here give each version one index row, which is its content.
+@Suite("Erasing from a store")
+struct ErasingTests {
+    private let key = RegisterKey("n1")
+    /// No part of it repeats, so compression leaves it as it is.
+    private let secret = Array("qXzJ7vKw2PyB".utf8)
+
+    private func filesWithSecret(_ store: Store) throws -> [String] {
+        try TemporaryDirectory.files(in: store.path + "/rocksdb", suffix: "").filter { file in
+            try TemporaryDirectory.bytes(of: file).firstRange(of: secret) != nil
+        }
+    }
+
+    @Test("After a purge no file has the data: no table, no log and no manifest", arguments: [false, true])
+    func files(isFlushed: Bool) throws {
+        let directory = try TemporaryDirectory()
+        let rules = IndexRules { _, version in [version.content] }
+        let driver = try StoreDriver(in: directory, rules: rules)
+        let store = driver.store
+        let first = sampleVersion(1, content: secret)
+        driver.write(.accept(key, sampleRow(first, at: 1), replacing: 0, settledBase: nil))
+        if isFlushed { store.emptyLog() }
+        let second = sampleVersion(2, after: first, content: [7])
+        driver.write(.accept(key, sampleRow(second, at: 2), replacing: 1, settledBase: first))
+        // As after a crash, nothing tells the store to delete the first version's index row.
+        driver.write(.chosen(key, sampleRow(second, at: 2), previous: nil))
+        #expect(try !filesWithSecret(store).isEmpty)
+        #expect(store.keys(withContent: { $0.firstRange(of: secret) != nil }) == [key])
+
+        let erased = Version(number: 1, base: first.base, content: [0], hash: first.hash)
+        #expect(store.rewriteHistory(of: key, through: 1) { _ in erased })
+        store.removeStaleIndexRows(prefix: [], rules: rules) { _ in key }
+        #expect(store.purgeFiles(of: [key], includingIndex: true))
+        store.markPurged([(key, 2)])
+
+        #expect(try filesWithSecret(store) == [])
+        #expect(store.history(key).map(\.content) == [[0], [7]] && store.history(key) == [first, second])
+        #expect(store.indexScan(prefix: [], limit: 10) == [[7]])
+        #expect(store.purgedVersion(of: key) == 2)
+        // A row that changes later needs another purge, and a canceled purge does not count.
+        #expect(store.rewriteHistory(of: key, through: 1) { _ in erased } && store.purgedVersion(of: key) == 0)
+        store.cancelPurge()
+        #expect(!store.purgeFiles(of: [key], includingIndex: true))
+    }
+}
