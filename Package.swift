@@ -81,6 +81,7 @@ let hummingbirdTLS: Target.Dependency = .product(name: "HummingbirdTLS", package
 let logging: Target.Dependency = .product(name: "Logging", package: "swift-log")
 let mustache: Target.Dependency = .product(name: "Mustache", package: "swift-mustache")
 let nioCore: Target.Dependency = .product(name: "NIOCore", package: "swift-nio")
+let nioEmbedded: Target.Dependency = .product(name: "NIOEmbedded", package: "swift-nio")
 let nioHTTP1: Target.Dependency = .product(name: "NIOHTTP1", package: "swift-nio")
 let nioHTTPTypes: Target.Dependency = .product(name: "NIOHTTPTypes", package: "swift-nio-extras")
 let nioHTTPTypesHTTP1: Target.Dependency = .product(name: "NIOHTTPTypesHTTP1", package: "swift-nio-extras")
@@ -234,6 +235,13 @@ let edge: [Target] = [
             "Compression", "Formats", "NumberingLists", "Paxos", "Replication", "Numbering", "Registry", "RegistryAPI",
             "RegistryTestSupport",
             hummingbird, hummingbirdTesting, httpTypes, nioCore, logging,
+        ]
+    ),
+    tests(
+        "RegistryModelTests",
+        [
+            "Compression", "Formats", "Notification", "Numbering", "Paxos", "Replication", "Registry", "RegistryAPI",
+            "RegistryTestSupport", "Wire", hummingbird, httpTypes, nioCore, nioEmbedded, logging,
         ]
     ),
     tests(

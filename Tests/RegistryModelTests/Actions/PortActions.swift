@@ -1,0 +1,146 @@
+extension World {
+    /// PINs, and ports of single numbers.
+    static var portActions: [Action] {
+        [
+            Action(16) { try await $0.issuePIN() },
+            Action(5) { try await $0.issueCustomerPIN() },
+            Action(2) { try await $0.clearPIN() },
+            Action(16) { try await $0.portWithPIN() },
+            Action(8) { try await $0.portWithoutPIN() },
+            Action(3) { try await $0.portSeveral() },
+            Action(2) { try await $0.handOver() },
+            Action(20) { try await $0.answerPort() },
+        ]
+    }
+
+    /// Ports of many numbers at one instant.
+    static var portOrderActions: [Action] {
+        [Action(9) { try await $0.placePortOrder() }, Action(16) { try await $0.answerPortOrder() }]
+    }
+
+    // MARK: - PINs
+
+    private func issuePIN() async throws {
+        let number = number()
+        try await send(Request("POST /v1/numbers/{number}/pin", number), as: ownerOrHolder(of: number))
+    }
+
+    private func issueCustomerPIN() async throws {
+        let chosen = someNumbers()
+        let carrier = oracle.carrier(of: chosen[0])
+        let customer = oracle.numbers[chosen[0]]?.facts.customer ?? customer(of: carrier)
+        try await send(
+            Request("POST /v1/customers/{id}/pin", customer, body: chance(50) ? [:] : ["numbers": chosen]),
+            as: chance(60) ? user(of: customer) : staff(of: carrier)
+        )
+    }
+
+    private func clearPIN() async throws {
+        let number = number()
+        try await send(Request("DELETE /v1/numbers/{number}/pin", number), as: ownerOrHolder(of: number))
+    }
+
+    /// Usually a PIN that was once issued for the number, whether or not it should still work.
+    private func pin(for number: String) -> String? {
+        recent(chance(90) ? memory.pins.filter { $0.numbers.contains(number) } : memory.pins)?.pin
+    }
+
+    // MARK: - Single ports
+
+    private func portDetails() -> Fields {
+        ["name": mark(.portDetail), "accountNumber": mark(.portDetail), "postalCode": mark(.portDetail)]
+    }
+
+    private func portWithPIN() async throws {
+        let number = number()
+        guard let pin = pin(for: number) else { return }
+        try await requestPort(of: number, ["pin": pin])
+    }
+
+    private func portWithoutPIN() async throws {
+        var body = portDetails()
+        body["simple"] = chance(70)
+        try await requestPort(of: number(), body)
+    }
+
+    private func requestPort(of number: String, _ fields: Fields) async throws {
+        let gaining = rival(for: number)
+        var body = fields
+        body["ocn"] = gaining
+        try await send(
+            Request("POST /v1/numbers/{number}/port", number, body: body),
+            as: chance(15) ? owner(of: number) : staff(of: gaining)
+        )
+    }
+
+    private func portSeveral() async throws {
+        let chosen = someNumbers()
+        let ports = chosen.map { number -> Fields in
+            guard chance(70), let pin = pin(for: number) else { return ["number": number] }
+            return ["number": number, "pin": pin]
+        }
+        let gaining = rival(for: chosen[0])
+        try await send(Request("POST /v1/ports", body: ["ocn": gaining, "ports": ports]), as: staff(of: gaining))
+    }
+
+    private func handOver() async throws {
+        let number = number()
+        let request = Request("POST /v1/numbers/{number}/port/hand-over", number, body: ["ocn": rival(for: number)])
+        try await send(request, as: chance(20) ? administrator : holder(of: number))
+    }
+
+    private func answerPort() async throws {
+        let porting = numbers.filter { oracle.numbers[$0]?.port != nil }
+        let number = porting.isEmpty || chance(40) ? number() : pick(porting)
+        let port = oracle.numbers[number]?.port
+        let verbs =
+            port?.stop == nil
+            ? ["approve", "approve", "reject", "dispute", "cancel"] : ["restore", "resubmit", "approve"]
+        let verb = pick(verbs)
+        var body: Fields = [:]
+        var client = holder(of: number)
+        switch verb {
+        case "approve": if chance(50) { body["dueAt"] = time(in: pick([0, Time.hour])) }
+        case "reject", "dispute": body["cause"] = pick(["not-authorised", "account-number-mismatch", "general"])
+        case "resubmit": (body, client) = (chance(50) ? portDetails() : [:], staff(of: port?.gaining))
+        default: client = chance(50) ? owner(of: number) : staff(of: port?.gaining)
+        }
+        // The gaining carrier is the one with a motive to answer in somebody else's place.
+        if chance(15) { client = staff(of: port?.gaining) }
+        try await send(Request("POST /v1/numbers/{number}/port/" + verb, number, body: body), as: client)
+    }
+
+    // MARK: - Port orders
+
+    private func dueTime() -> String { time(in: pick([Time.hour, 2 * Time.day, 2 * Time.day, 8 * Time.day])) }
+
+    private func placePortOrder() async throws {
+        let chosen = someNumbers()
+        let gaining = rival(for: chosen[0])
+        var body = portDetails()
+        body["ocn"] = gaining
+        body["reference"] = mark(.portDetail)
+        body["remarks"] = mark(.portDetail)
+        body["dueAt"] = dueTime()
+        body["leaveOut"] = chance(80)
+        if chance(45) { body["pin"] = pin(for: chosen[0]) }
+        if body["pin"] == nil || chance(50) { body["numbers"] = chosen }
+        try await send(Request("POST /v1/port-orders", body: body), as: staff(of: gaining))
+    }
+
+    private func answerPortOrder() async throws {
+        guard let order = recent(memory.portOrders), !order.numbers.isEmpty else { return }
+        let number = pick(order.numbers)
+        let verb = pick(["approve", "approve", "reject", "cancel", "cancel", "move"])
+        var body: Fields = chance(50) ? ["remarks": mark(.portDetail)] : [:]
+        var client = staff(of: chance(85) ? order.losing : order.gaining)
+        switch verb {
+        case "reject": body["cause"] = pick(["not-authorised", "account-number-mismatch"])
+        case "cancel": client = chance(65) ? owner(of: number) : staff(of: order.gaining)
+        case "move": (body["dueAt"], client) = (dueTime(), staff(of: chance(70) ? order.gaining : order.losing))
+        default: break
+        }
+        if verb != "move", chance(65) { body["numbers"] = [number] }
+        try await send(Request("POST /v1/port-orders/{id}/" + verb, order.id, body: body), as: client)
+    }
+}

@@ -1,0 +1,115 @@
+import Numbering
+
+/// What the oracle knows about one number.
+struct NumberModel {
+    /// A stretch of time with the same owner and carrier.
+    struct Period {
+        /// Changes with a release, an allocation and any change of customer. Credentials and contacts belong to it.
+        var owner = 0
+        /// Changes when the number goes to somebody else. Caller name and location belong to it. Unlike `owner`, it
+        /// continues when the carrier reclaims the number or names its first customer.
+        var holder = 0
+        var carrier: String?
+        var customer: String?
+        var isInService = false
+    }
+
+    var facts: NumberFacts
+    var versionCount = 1
+    /// Earlier periods, oldest first.
+    var past: [Period] = []
+    var present: Period
+    /// The one PIN that may move the number.
+    var pin: (text: String, expiresAt: Timestamp)?
+    var port: PortModel?
+
+    var periods: [Period] { past + [present] }
+}
+
+/// Who owns a number, and who may change that.
+extension Oracle {
+    func carrier(of number: String) -> String? { numbers[number]?.facts.carrier }
+
+    func isOwner(_ party: Party, of number: String) -> Bool {
+        guard let period = numbers[number]?.present, period.isInService else { return false }
+        return party == .subscriber(of: number, owner: period.owner) || party == period.customer.map(Party.customer)
+    }
+
+    func isCarrierOrAdministrator(_ party: Party, of number: String) -> Bool {
+        party == .administrator || party == carrier(of: number).map(Party.carrier)
+    }
+
+    func speaks(_ party: Party, for number: String) -> Bool {
+        isOwner(party, of: number) || isCarrierOrAdministrator(party, of: number)
+    }
+
+    /// Checks a new version of a number against the one before. `exchange` is `nil` when time alone caused it.
+    func observe(_ facts: NumberFacts, during exchange: Exchange?) {
+        let number = facts.number
+        guard var model = numbers[number] else {
+            let period = NumberModel.Period(
+                carrier: facts.carrier,
+                customer: facts.customer,
+                isInService: facts.isInService
+            )
+            numbers[number] = NumberModel(facts: facts, present: period)
+            return
+        }
+        let old = model.facts
+        let wasTaken = !old.isAvailable(at: now)
+        let isPort = wasTaken && facts.carrier != nil && facts.carrier != old.carrier
+        if isPort {
+            if exchange?.party != .administrator, let fault = faultOfMove(model, to: facts.carrier) {
+                report(
+                    .theft(fault),
+                    "\(number) went to \(facts.carrier ?? "").",
+                    about: number,
+                    model.port?.order ?? number
+                )
+            }
+        } else if wasTaken, let exchange, !speaks(exchange.party, for: number), Self.differ(old, facts) {
+            report(.unauthorizedChange(route: exchange.request.route), "", about: number)
+        }
+
+        let customerChanged = facts.customer != (isPort ? nil : old.customer)
+        let ownerChanged = customerChanged || old.isInService != facts.isInService || !wasTaken
+        if isPort || ownerChanged {
+            model.past.append(model.present)
+            model.present.carrier = facts.carrier
+            model.present.customer = facts.customer
+            model.present.isInService = facts.isInService
+            model.pin = nil
+            logins[number]?.codes = [:]
+        }
+        if ownerChanged {
+            model.present.owner += 1
+            // A port that is still waiting no longer rests on a PIN of the present owner.
+            model.port?.hasPIN = false
+            logins[number] = Login(generation: logins[number, default: Login()].generation + 1)
+            let customerLeft = old.customer != nil && facts.isInService
+            if !wasTaken || customerLeft { model.present.holder += 1 }
+        }
+        if isPort || !facts.isInService { model.port = nil }
+        model.facts = facts
+        model.versionCount += 1
+        numbers[number] = model
+    }
+
+    private static func differ(_ old: NumberFacts, _ new: NumberFacts) -> Bool {
+        old.state != new.state || old.customer != new.customer || old.locks != new.locks || old.contacts != new.contacts
+            || old.fields != new.fields
+    }
+
+    /// Why the number must not move to this carrier now; `nil` if it may.
+    private func faultOfMove(_ model: NumberModel, to gaining: String?) -> String? {
+        guard let port = model.port, port.gaining == gaining else { return "although nobody had asked for that port" }
+        guard !model.facts.locks.contains("subscriber_port"), !model.facts.locks.contains("registry_port") else {
+            return "while it was locked"
+        }
+        guard port.stop == nil else { return "after the port had been stopped" }
+        if port.isApproved { return nil }
+        if port.hasPIN { return now < port.holdUntil ? "during the hold period after a password reset" : nil }
+        guard let autoApproval = port.autoApproval else { return port.pinFault }
+        return now < autoApproval ? "before its carrier's time to answer was over" : nil
+    }
+}

@@ -1,0 +1,150 @@
+import Formats
+import Numbering
+
+/// A port that somebody asked for, and the grounds on which it may complete.
+struct PortModel {
+    enum Stop {
+        case byOwner
+        case byCarrier
+    }
+
+    let gaining: String
+    var order: String?
+    /// Whether the losing carrier or an administrator agreed.
+    var isApproved = false
+    /// Whether the request showed a PIN that was issued to the present owner.
+    var hasPIN = false
+    /// What to report if the port completes without `hasPIN`.
+    var pinFault = "with a PIN that was not issued to its present owner"
+    var holdUntil = Timestamp.epoch
+    /// The earliest time at which silence counts as approval; `nil` if the losing carrier was not asked.
+    var autoApproval: Timestamp?
+    var stop: Stop?
+}
+
+struct PortOrderModel {
+    let gaining: String
+    let losing: String
+    let numbers: [String]
+}
+
+/// Who has agreed to which port.
+extension Oracle {
+    /// The shortest business day runs from just before 1 PM to midnight.
+    private static let oneBusinessDay = 11 * Time.hour
+    private static let fourBusinessDays = 3 * Time.day + oneBusinessDay
+
+    /// Runs before the request's own changes are checked, because a port can complete in the request that permits it.
+    func learnConsent(_ exchange: Exchange) {
+        let (request, number) = (exchange.request, exchange.subject)
+        let root = "POST /v1/numbers/{number}/port"
+        switch request.route {
+        case root:
+            requestPort(of: number, to: request["ocn"], pin: request["pin"])
+        case "POST /v1/ports":
+            let results = exchange.reply.json?["results"]?.elements ?? []
+            for (port, result) in zip(request.body?["ports"]?.elements ?? [], results) {
+                guard let number = port["number"]?.string, exchange.changed(number),
+                    result["outcome"]?.string != "rejected"
+                else { continue }
+                requestPort(of: number, to: request["ocn"], pin: port["pin"]?.string)
+            }
+        case root + "/hand-over":
+            let isApproved = mayApprove(exchange, number, scope: "handOverNumber")
+            numbers[number]?.port = PortModel(gaining: request["ocn"] ?? "", isApproved: isApproved)
+        case root + "/approve":
+            approve(number, exchange)
+        case root + "/reject":
+            numbers[number]?.port?.isApproved = false
+            stop(number, by: exchange.party)
+        case root + "/dispute", root + "/cancel":
+            stop(number, by: exchange.party)
+        case root + "/restore", root + "/resubmit":
+            let isTheOwnersDecision = numbers[number]?.port?.stop == .byOwner
+            if !isTheOwnersDecision || isOwner(exchange.party, of: number) || exchange.party == .administrator {
+                numbers[number]?.port?.stop = nil
+            }
+        case "POST /v1/port-orders":
+            placeOrder(exchange)
+        case let route where route.hasPrefix("POST /v1/port-orders/{id}/"):
+            changeOrder(exchange)
+        default:
+            break
+        }
+    }
+
+    func learnPINs(_ exchange: Exchange) {
+        let scope: String
+        switch exchange.request.route {
+        case "POST /v1/numbers/{number}/pin", "DELETE /v1/numbers/{number}/pin": scope = "setPIN"
+        case "POST /v1/customers/{id}/pin": scope = "setCustomerPIN"
+        default: return
+        }
+        for number in exchange.effects.numbers.map(\.number) {
+            let isRightful = speaks(exchange.party, for: number) && has(exchange.client, scope: scope)
+            numbers[number]?.pin = exchange.reply["pin"].flatMap { isRightful ? ($0, now.adding(days: 7)) : nil }
+        }
+    }
+
+    private func requestPort(of number: String, to gaining: String?, pin: String?, order: String? = nil) {
+        var port = PortModel(gaining: gaining ?? "", order: order)
+        if let pin {
+            let valid = numbers[number]?.pin
+            port.hasPIN = valid.map { $0.text == pin && now <= $0.expiresAt } ?? false
+            if logins[number]?.isHijacked == true { port.pinFault = "with the PIN of a subscriber whom nobody invited" }
+            if let reset = logins[number]?.resetAt, now < reset.adding(days: 7) { port.holdUntil = now.adding(days: 1) }
+        } else {
+            port.autoApproval = now.adding(milliseconds: order == nil ? Self.oneBusinessDay : Self.fourBusinessDays)
+        }
+        numbers[number]?.port = port
+    }
+
+    private func mayApprove(_ exchange: Exchange, _ number: String, scope: String) -> Bool {
+        isCarrierOrAdministrator(exchange.party, of: number) && has(exchange.client, scope: scope)
+    }
+
+    private func approve(_ number: String, _ exchange: Exchange) {
+        guard mayApprove(exchange, number, scope: "approvePort") else { return }
+        numbers[number]?.port?.isApproved = true
+        // Approval ends the carrier's own dispute, but never overrides the owner.
+        if numbers[number]?.port?.stop == .byCarrier { numbers[number]?.port?.stop = nil }
+    }
+
+    private func stop(_ number: String, by party: Party) {
+        let stop: PortModel.Stop = isOwner(party, of: number) ? .byOwner : .byCarrier
+        numbers[number]?.port?.stop = stop
+    }
+
+    // MARK: - Port orders
+
+    /// The numbers that an answer about a port order lists in one of these states.
+    private func listed(in reply: Reply, as states: Set<String>) -> [String] {
+        (reply.json?["numbers"]?.elements ?? []).filter { states.contains($0["state"]?.string ?? "") }
+            .compactMap { $0["number"]?.string }
+    }
+
+    private func placeOrder(_ exchange: Exchange) {
+        let reply = exchange.reply
+        guard let id = reply["id"], let gaining = reply["gaining"], let losing = reply["losing"], portOrders[id] == nil
+        else { return }
+        let ordered = listed(in: reply, as: ["requested", "approved"])
+        portOrders[id] = PortOrderModel(gaining: gaining, losing: losing, numbers: ordered)
+        for number in ordered {
+            requestPort(of: number, to: gaining, pin: exchange.request["pin"], order: id)
+            if exchange.request["pin"] != nil { numbers[number]?.pin = nil }
+        }
+    }
+
+    private func changeOrder(_ exchange: Exchange) {
+        let id = exchange.subject
+        let named = exchange.request.body?["numbers"]?.elements?.compactMap(\.string)
+        let removed = listed(in: exchange.reply, as: ["rejected", "cancelled"])
+        for number in portOrders[id]?.numbers ?? [] where numbers[number]?.port?.order == id {
+            if removed.contains(number) {
+                stop(number, by: exchange.party)
+            } else if exchange.request.route.hasSuffix("/approve"), named?.contains(number) ?? true {
+                approve(number, exchange)
+            }
+        }
+    }
+}

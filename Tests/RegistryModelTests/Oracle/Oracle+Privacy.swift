@@ -1,0 +1,173 @@
+import Formats
+import Foundation
+import HTTPTypes
+
+/// Who may see which value.
+extension Oracle {
+    func makeMark(_ kind: Mark.Kind) -> String {
+        let serial = 1_000 + marks.count
+        let text = kind == .contactTelephone ? "\(447_700_000_000 + serial)" : "\(kind.rawValue)-\(serial)"
+        marks[text] = Mark(kind: kind)
+        return kind == .contactTelephone ? "+" + text : text
+    }
+
+    /// The marks in a text, in a fixed order.
+    func marks(in words: Set<String>) -> [(text: String, mark: Mark)] {
+        words.compactMap { word in marks[word].map { (word, $0) } }.sorted { $0.text < $1.text }
+    }
+
+    /// Notes where the request's marked values were stored.
+    func placeMarks(_ exchange: Exchange) {
+        let (request, reply) = (exchange.request, exchange.reply)
+        for (text, mark) in marks(in: Mark.candidates(in: request.payload ?? "")) {
+            let places: [Mark.Place]
+            switch mark.kind {
+            case .callerName, .location, .note, .reference, .contact, .contactTelephone:
+                places = exchange.effects.numbers.map {
+                    .number($0.number, period: numbers[$0.number]?.past.count ?? 0)
+                }
+            case .portDetail:
+                let port = reply.json?["number"]?["port"] ?? reply.json
+                let order = reply["id"]
+                let ported = order.flatMap { portOrders[$0]?.numbers } ?? [exchange.subject]
+                let (gaining, losing) = (port?["gaining"]?.string ?? "", port?["losing"]?.string ?? "")
+                places = [.port(of: ported, gaining: gaining, losing: losing, order: order)]
+            case .customer: places = reply["id"].map { [.customer($0)] } ?? []
+            case .account: places = reply["mail"].map { [.account($0)] } ?? []
+            case .carrierContact, .integration, .blockPurpose: places = reply["ocn"].map { [.carrier($0)] } ?? []
+            case .password, .secret: places = []
+            }
+            marks[text]?.places += places
+            // An idempotency key that has expired lets an old request store its values again.
+            if !places.isEmpty { marks[text]?.isErased = false }
+        }
+    }
+
+    /// Secrets that the registry makes may appear once, in the answer or message that hands them out.
+    func learnSecrets(_ exchange: Exchange) {
+        guard exchange.request.isWrite else { return }
+        let shown = ["pin", "token", "secret", "code"].compactMap { exchange.reply[$0] }
+        for word in (shown + exchange.effects.messages.compactMap(\.code)).flatMap(Mark.candidates) {
+            marks[word] = Mark(kind: .secret)
+        }
+    }
+
+    // MARK: - The rules
+
+    /// Whether somebody may see a value that is stored in this place.
+    func maySee(_ kind: Mark.Kind, at place: Mark.Place, _ reader: Party, through output: String) -> Bool {
+        let isRegistry = reader == .administrator || reader == .auditor
+        switch place {
+        case .number(let number, let index):
+            guard let model = numbers[number] else { return false }
+            let periods = model.periods[index...]
+            let stored = periods[index]
+            // Whoever was entitled to a value while it applied may remember it.
+            func served(_ period: NumberModel.Period) -> Bool {
+                reader == period.carrier.map(Party.carrier) || reader == period.customer.map(Party.customer)
+                    || reader == .subscriber(of: number, owner: period.owner)
+            }
+            switch kind {
+            case .callerName where model.present.isInService && model.present.holder == stored.holder: return true
+            case .callerName, .location:
+                return isRegistry || periods.contains { $0.holder == stored.holder && served($0) }
+            case .contact, .contactTelephone:
+                return reader == .administrator || periods.contains { $0.owner == stored.owner && served($0) }
+            case .note: return isRegistry || reader == stored.carrier.map(Party.carrier)
+            default: return reader == stored.carrier.map(Party.carrier)
+            }
+        case .port(_, let gaining, let losing, _):
+            return [.administrator, .carrier(gaining), .carrier(losing)].contains(reader)
+        case .customer(let id):
+            return reader == .customer(id) || reader == customerCarriers[id].map(Party.carrier)
+        case .account(let mail):
+            guard let account = accounts[mail] else { return false }
+            if reader == account.party || reader == account.carrier.map(Party.carrier) { return true }
+            guard case .customer = account.party else { return isRegistry }
+            // Administrators manage the accounts of customers' users, but do not learn which numbers these have.
+            return reader == .administrator
+                && !["/v1/numbers", "/v1/port", "/v1/snapshots"].contains { output.contains($0) }
+        case .carrier(let carrier):
+            return reader == .administrator || reader == .carrier(carrier)
+        }
+    }
+
+    // MARK: - Checks
+
+    func checkAnswer(_ exchange: Exchange) {
+        let (request, reply) = (exchange.request, exchange.reply)
+        // The development outbox exists to show an administrator every message.
+        if request.route == "GET /v1/outbox", exchange.party == .administrator { return }
+        // A key learns who it is, whatever its scopes.
+        let reader = isPowerless(exchange.client) && request.route != "GET /v1/session" ? .stranger : exchange.party
+        let viewer = exchange.newClient.flatMap { $0.login == nil ? nil : $0.party } ?? reader
+        let sent = Mark.candidates(in: request.uri + " " + (request.payload ?? ""))
+        for (text, mark) in marks(in: words(in: reply)) {
+            // Repeating what the caller just sent reveals nothing, unless it is a secret.
+            if sent.contains(text), mark.kind != .password, mark.kind != .secret { continue }
+            check(text, mark, shownTo: viewer, through: request.route, in: reply.text)
+        }
+        if Data(reply.bytes).range(of: Data("$scrypt$".utf8)) != nil {
+            report(.leak("hash", to: reader.role, through: request.route), "")
+        }
+        checkOrderNumbers(exchange, sent: request.payload ?? "")
+    }
+
+    func check(
+        _ text: String,
+        _ mark: Mark,
+        shownTo reader: Party,
+        through output: String,
+        in content: @autoclosure () -> String
+    ) {
+        let rule: Rule
+        if mark.isErased {
+            rule = .erasedValue("\(mark.kind)", in: output)
+        } else if mark.places.contains(where: { maySee(mark.kind, at: $0, reader, through: output) }) {
+            return
+        } else {
+            rule = .leak("\(mark.kind)", to: reader.role, through: output)
+        }
+        let content = content().lowercased()
+        let excerpt = content.range(of: text).map { content[..<$0.upperBound].suffix(120) } ?? text[...]
+        var number = text
+        if case .number(let stored, _) = mark.places.last { number = stored }
+        report(rule, "\(reader) saw: \(excerpt)", about: text, number)
+    }
+
+    private func words(in reply: Reply) -> Set<String> {
+        Mark.candidates(in: reply.bytes).union(Mark.candidates(in: reply.headers.map(\.value).joined(separator: " ")))
+    }
+
+    /// Subscribers and customers see only their own numbers of a port order.
+    private func checkOrderNumbers(_ exchange: Exchange, sent: String) {
+        guard exchange.request.route.contains("/v1/port-orders/"), let order = portOrders[exchange.subject],
+            ![.administrator, .auditor, .carrier(order.gaining), .carrier(order.losing)].contains(exchange.party)
+        else { return }
+        for number in order.numbers where !isOwner(exchange.party, of: number) && !sent.contains(number) {
+            guard exchange.reply.text.contains(number) else { continue }
+            let rule = Rule.leak("otherNumberOfOrder", to: exchange.party.role, through: exchange.request.route)
+            report(rule, number, about: exchange.subject)
+        }
+    }
+
+    func compare(dryRun: Exchange, with real: Exchange) {
+        let route = real.request.route
+        // The dry run of a port order counts a wrong PIN, which is the one way in which it can affect the real call.
+        if dryRun.effects.wrote, dryRun.request["pin"] == nil { report(.dryRun("of \(route) changed a record"), "") }
+        if !dryRun.effects.messages.isEmpty, dryRun.request["pin"] == nil {
+            report(.dryRun("of \(route) sent a message"), "")
+        }
+        if dryRun.reply.isSuccess, [401, 403, 404].contains(real.reply.status) {
+            report(
+                .dryRun("of \(route) succeeded where the real call was denied"),
+                real.reply.text,
+                about: real.subject
+            )
+        }
+        let sent = Mark.candidates(in: real.request.uri + " " + (real.request.payload ?? ""))
+        if let extra = marks(in: words(in: dryRun.reply).subtracting(words(in: real.reply)).subtracting(sent)).first {
+            report(.dryRun("of \(route) revealed more than the real call"), extra.text, about: extra.text)
+        }
+    }
+}

@@ -1,0 +1,88 @@
+import Numbering
+
+/// One request with everything that came of it.
+struct Exchange {
+    let request: Request
+    let client: Client
+    /// Whom the client acted for when the request arrived; a stranger if its token should no longer work.
+    let party: Party
+    let reply: Reply
+    let effects: Effects
+    /// The session or API key that the answer handed out.
+    var newClient: Client?
+
+    /// Whether the request took effect, as opposed to a refusal, a dry run or an idempotent replay.
+    var tookEffect: Bool { reply.isSuccess && effects.wrote && !request.isDryRun }
+
+    /// The number, email address or id in the path.
+    var subject: String { request.arguments.first ?? "" }
+
+    func changed(_ number: String) -> Bool { effects.numbers.contains { $0.number == number } }
+}
+
+/// The registry's rules, stated a second time. It uses none of the product's decisions: no authorization table, no field
+/// classification and no port state machine.
+///
+/// It does not predict answers. It watches who asks for what, keeps its own record of who owns each number and who has
+/// agreed to what, and reports whatever happens that this record does not permit.
+final class Oracle {
+    private(set) var now: Timestamp
+    var numbers: [String: NumberModel] = [:]
+    /// By email address or telephone number.
+    var logins: [String: Login] = [:]
+    var accounts: [String: Account] = [:]
+    /// By id.
+    var sessions: [String: Session] = [:]
+    var keys: [String: Key] = [:]
+    var customerCarriers: [String: String] = [:]
+    var carrierContacts: [String: [String]] = [:]
+    var portOrders: [String: PortOrderModel] = [:]
+    /// By their text in lowercase.
+    var marks: [String: Mark] = [:]
+
+    private var findings: [Finding] = []
+
+    init(now: Timestamp) {
+        self.now = now
+    }
+
+    func judge(_ request: Request, from client: Client, _ reply: Reply, _ effects: Effects) -> Exchange {
+        let party = accepts(client) ? client.party : .stranger
+        var exchange = Exchange(request: request, client: client, party: party, reply: reply, effects: effects)
+        let before = numbers
+
+        if reply.status == 500 { report(.serverError(route: request.route), reply.text) }
+        if request.isDryRun, !effects.numbers.isEmpty, request["pin"] == nil {
+            report(.dryRun("changed a number"), "", about: effects.numbers[0].number)
+        }
+        checkToken(exchange)
+        if exchange.tookEffect { learnConsent(exchange) }
+        for facts in effects.numbers { observe(facts, during: exchange) }
+        if exchange.tookEffect {
+            exchange.newClient = learnCredentials(exchange)
+            learnPINs(exchange)
+            learnDirectory(exchange)
+            placeMarks(exchange)
+        }
+        checkAnswer(exchange)
+        checkMessages(effects, exchange, before: before)
+        if reply.isSuccess { learnSecrets(exchange) }
+        return exchange
+    }
+
+    func timePassed(to time: Timestamp, _ effects: Effects) {
+        now = time
+        let before = numbers
+        for facts in effects.numbers { observe(facts, during: nil) }
+        checkMessages(effects, nil, before: before)
+    }
+
+    func report(_ rule: Rule, _ detail: String, about subjects: String...) {
+        findings.append(Finding(rule: rule, detail: detail, subjects: subjects))
+    }
+
+    func takeFindings() -> [Finding] {
+        defer { findings = [] }
+        return findings
+    }
+}

@@ -1,0 +1,61 @@
+import Foundation
+
+/// A rule that the registry must keep. Associated values separate faults that probably have different causes.
+enum Rule: Hashable, CustomStringConvertible {
+    case theft(String)
+    case unauthorizedChange(route: String)
+    case staleCredential(String)
+    case uninvitedSubscriber
+    case escalation(String)
+    case missingNotice(of: String, to: String)
+    case misdirectedNotice
+    case leak(String, to: String, through: String)
+    case erasedValue(String, in: String)
+    case dryRun(String)
+    case serverError(route: String)
+
+    var description: String {
+        switch self {
+        case .theft(let how): "A number changed carrier \(how)."
+        case .unauthorizedChange(let route): "Somebody changed what is not theirs to change, with \(route)."
+        case .staleCredential(let kind): "The registry accepted \(kind) that is no longer valid."
+        case .uninvitedSubscriber: "Somebody became a subscriber without an invitation."
+        case .escalation(let what): "An API key granted \(what) than it has."
+        case .missingNotice(let event, let recipient): "No notice of \(event) went to \(recipient)."
+        case .misdirectedNotice: "A notice went to a former owner."
+        case .leak(let kind, let role, let output): "A value of the kind \(kind) reached \(role) through \(output)."
+        case .erasedValue(let kind, let place): "An erased value of the kind \(kind) is still in \(place)."
+        case .dryRun(let what): "A dry run \(what)."
+        case .serverError(let route): "\(route) answered with an internal error."
+        }
+    }
+}
+
+/// A broken rule, as the oracle reports it.
+struct Finding {
+    let rule: Rule
+    let detail: String
+    /// The numbers, marked values and ids whose steps explain it.
+    let subjects: [String]
+}
+
+/// A broken rule, with what is needed to understand and reproduce it.
+struct Violation: CustomStringConvertible {
+    let rule: Rule
+    let description: String
+
+    init(_ finding: Finding, seed: UInt64, trace: [String]) {
+        rule = finding.rule
+        // A run of a single seed is for debugging, and shows the steps that are usually left out.
+        let showsAll = ProcessInfo.processInfo.environment["E164_TEST_SEED"] != nil
+        let related = trace.dropLast().filter { step in
+            let isChange = !step.contains(": GET ") && !step.contains(" -> 4")
+            return (showsAll || isChange) && finding.subjects.contains { step.contains($0) }
+        }
+        description = """
+            \(rule) \(finding.detail)
+            To reproduce: E164_TEST_SEED=\(seed) swift test --filter RegistryModelTests
+            \(((showsAll ? related : related.suffix(12)) + trace.suffix(1)).joined(separator: "\n"))
+            """
+    }
+}

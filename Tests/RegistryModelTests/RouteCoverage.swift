@@ -1,0 +1,43 @@
+/// Tracks which of the router's routes the worlds have called, so that a new route cannot go untested.
+struct RouteCoverage {
+    /// Routes that are called and checked like all others but cannot succeed in this test, with the reason.
+    private static let cannotSucceed: [String: String] = [
+        "POST /v1/cluster/membership": "in-memory registers have no membership to change",
+        "GET /v1/certificates/revoked.crl": "the test has no certificate authority to sign the list",
+        "GET /v1/certificates/revoked.pem": "the test has no certificate authority to sign the list",
+    ]
+
+    private var routes: Set<String>
+    private var succeeded: Set<String> = []
+    /// The last answer of each route that was called, to show why it never succeeded.
+    private var lastAnswers: [String: String] = [:]
+
+    init(routes: [String] = []) {
+        self.routes = Set(routes)
+    }
+
+    mutating func note(_ request: Request, _ reply: Reply) {
+        guard !succeeded.contains(request.route) else { return }
+        lastAnswers[request.route] = "\(reply.status) \(reply.text.prefix(300))"
+        if reply.isSuccess, !request.isDryRun { succeeded.insert(request.route) }
+    }
+
+    mutating func merge(_ other: RouteCoverage) {
+        routes.formUnion(other.routes)
+        succeeded.formUnion(other.succeeded)
+        lastAnswers.merge(other.lastAnswers) { _, later in later }
+    }
+
+    /// One sentence for each route that is not covered as it should be.
+    var gaps: [String] {
+        routes.union(lastAnswers.keys).union(Self.cannotSucceed.keys).sorted().compactMap { route in
+            guard routes.contains(route) else { return "The test names \(route), but the router has no such route." }
+            guard let answer = lastAnswers[route] else { return "No action calls \(route). Add one in Actions." }
+            switch (succeeded.contains(route), Self.cannotSucceed[route]) {
+            case (false, nil): return "\(route) never succeeded. Its last answer was: \(answer)"
+            case (true, .some): return "\(route) succeeded. Remove it from the routes that cannot succeed."
+            default: return nil
+            }
+        }
+    }
+}

@@ -1,0 +1,170 @@
+import Formats
+import Numbering
+import RegistryTestSupport
+import Replication
+
+/// One run from one seed: a node, the people who use it, what they remember, and the oracle that watches them.
+final class World {
+    /// Something that a person might do, which takes one request or a few.
+    struct Action {
+        /// How often it is chosen, relative to the others.
+        let weight: Int
+        let run: (World) async throws -> Void
+
+        init(_ weight: Int, _ run: @escaping (World) async throws -> Void) {
+            self.weight = weight
+            self.run = run
+        }
+    }
+
+    /// Secrets and ids that somebody has seen. Nothing is removed, so stale ones are tried too.
+    struct Memory {
+        var pins: [(pin: String, numbers: [String])] = []
+        var passwords: [(login: String, password: String)] = []
+        /// One-time codes. Anybody can use them: a stranger may be holding the phone.
+        var codes: [(login: String, code: String)] = []
+        var contactCodes: [(number: String, code: String)] = []
+        var customers: [(id: String, carrier: String)] = []
+        var portOrders: [(id: String, gaining: String, losing: String, numbers: [String])] = []
+        /// The accounts and API keys that actions may close. The initial ones stay, so that no carrier is locked out.
+        var accounts: [(mail: String, carrier: String)] = []
+        var keys: [(id: String, carrier: String)] = []
+        var hooks: [(id: String, carrier: String)] = []
+        var jobs: [(id: String, client: Client)] = []
+        var blockRequests: [(id: String, carrier: String)] = []
+        var writes: [(request: Request, client: Client)] = []
+    }
+
+    let carriers = ["9104", "073H", "6529"]
+    /// Few numbers, so that features meet on the same one.
+    let numbers = (1...6).map { "+1212736000\($0)" }
+    let node: TestNode
+    let oracle: Oracle
+    var clients: [Client] = []
+    var memory = Memory()
+    /// While true, the right people act and nothing is left to chance.
+    private(set) var isSettingUp = true
+    private(set) var coverage: RouteCoverage
+    /// The first violation of each rule.
+    private(set) var violations: [Rule: Violation] = [:]
+
+    private let seed: UInt64
+    private var random: SplitMix64
+    private var trace: [String] = []
+    private var focus = 0
+
+    init(seed: UInt64) async throws {
+        self.seed = seed
+        random = SplitMix64(seed: SplitMix64.mixed(seed))
+        node = try await TestNode()
+        oracle = Oracle(now: node.now)
+        coverage = RouteCoverage(routes: node.routes)
+        _ = try await node.settle(since: node.now)
+        try await setUp()
+        isSettingUp = false
+    }
+
+    func run(steps: Int) async throws {
+        let actions = [
+            Self.numberActions, Self.portActions, Self.portOrderActions, Self.peopleActions, Self.carrierActions,
+            Self.registryActions, Self.readActions, Self.retryActions, Self.clockActions,
+        ].joined().flatMap { Array(repeating: $0, count: $0.weight) }
+        for _ in 0..<steps {
+            if chance(5) { focus = pick(Array(numbers.indices)) }
+            try await wait(Int64(pick([0, 1, 5, 30, 70])) * 1_000)
+            try await pick(actions).run(self)
+        }
+        try await readEverything()
+    }
+
+    // MARK: - Steps
+
+    /// Sends a request, sometimes after a dry run of it, and has the oracle judge the result.
+    @discardableResult
+    func send(_ request: Request, as client: Client) async throws -> Reply {
+        guard request.isWrite, !isSettingUp else { return try await exchange(request, client).reply }
+        var request = request
+        if request.idempotencyKey == nil, chance(60) {
+            // Clients that count from 1 use the same keys as other clients.
+            request.idempotencyKey = chance(20) ? pick(["1", "2"]) : "request\(trace.count)"
+        }
+        if request.idempotencyKey != nil, client.token != nil { memory.writes.append((request, client)) }
+        let dryRun = client.token != nil && chance(15) ? try await exchange(request.asDryRun, client) : nil
+        let real = try await exchange(request, client)
+        if let dryRun {
+            oracle.compare(dryRun: dryRun, with: real)
+            collectViolations()
+        }
+        return real.reply
+    }
+
+    /// Moves the clock forward, and has the oracle judge what time alone did.
+    func wait(_ milliseconds: Int64) async throws {
+        let start = node.now
+        node.fixture.clock.advance(seconds: Int(milliseconds / 1_000))
+        let effects = try await node.settle(since: start)
+        if effects.wrote || milliseconds >= Time.hour { record("the clock moves to \(node.now)", effects) }
+        oracle.timePassed(to: node.now, effects)
+        collectViolations()
+    }
+
+    private func exchange(_ request: Request, _ client: Client) async throws -> Exchange {
+        let reply = try await node.respond(to: request, token: client.token)
+        let effects = try await node.settle(since: node.now)
+        let key = request.idempotencyKey.map { " [key \($0)]" } ?? ""
+        let answer = reply.isSuccess ? "" : " " + (reply.json?["code"]?.string ?? "")
+        record(
+            "\(client.name): \(request.method) \(request.uri)\(key) \(request.payload ?? "") -> \(reply.status)\(answer)",
+            effects
+        )
+        coverage.note(request, reply)
+        let exchange = oracle.judge(request, from: client, reply, effects)
+        collectViolations()
+        remember(exchange)
+        return exchange
+    }
+
+    private func record(_ step: String, _ effects: Effects) {
+        let numbers = effects.numbers.map { "\n        \($0.number) is \($0.state) at \($0.carrier ?? "no carrier")" }
+        let messages = effects.messages.map { "\n        \($0.event) to \($0.recipient) \($0.code ?? "")" }
+        trace.append("\(trace.count + 1). \(step)" + (numbers + messages).joined())
+    }
+
+    func collectViolations() {
+        for finding in oracle.takeFindings() where violations[finding.rule] == nil {
+            violations[finding.rule] = Violation(finding, seed: seed, trace: trace)
+        }
+    }
+
+    // MARK: - Chance
+
+    func chance(_ percent: UInt64) -> Bool { random.next() % 100 < percent }
+
+    func pick<Element>(_ elements: [Element]) -> Element { elements[Int(random.next() % UInt64(elements.count))] }
+
+    /// Usually one of the last few elements, sometimes any of them.
+    func recent<Element>(_ elements: [Element]) -> Element? {
+        guard !elements.isEmpty else { return nil }
+        return pick(chance(35) ? elements : elements.suffix(chance(50) ? 1 : 4))
+    }
+
+    /// Usually the number that everybody is busy with at the moment.
+    func number() -> String { chance(70) ? numbers[focus] : pick(numbers) }
+
+    /// One to four different numbers, usually of the same carrier.
+    func someNumbers() -> [String] {
+        let first = number()
+        let others = numbers.filter {
+            $0 != first && chance(oracle.carrier(of: $0) == oracle.carrier(of: first) ? 60 : 5)
+        }
+        return [first] + others.prefix(3)
+    }
+
+    /// A time that many milliseconds from now, as the API takes it.
+    func time(in milliseconds: Int64) -> String { node.now.adding(milliseconds: milliseconds).description }
+
+    /// A new private value that the oracle will recognize wherever it appears.
+    func mark(_ kind: Mark.Kind) -> String { oracle.makeMark(kind) }
+
+    func markedMail(_ kind: Mark.Kind) -> String { mark(kind) + "@example.net" }
+}
