@@ -47,7 +47,7 @@ enum Sample {
             .portOrderStopped(numbers, gaining: text, reason: text),
             .wrongPINs(number: number, until: noon), .portLockChanged(number: number, isLocked: true),
             .portLockChanged(number: number, isLocked: false), .released(number: number, until: noon), .test,
-            .certificateEnding(ocn: ocn("9104"), ends: noon),
+            .certificateEnding(ocn: ocn("9104"), ends: noon), .subscriberPasswordReset(number: number),
         ]
     }
 }

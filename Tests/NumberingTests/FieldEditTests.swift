@@ -45,8 +45,7 @@ struct FieldEditTests {
         let command = UpdateNumber(
             context: Fixture.context(),
             number: Fixture.number,
-            changes: try NumberChanges([field.name: ""])
-        )
+            changes: try NumberChanges([field.name: ""]), gusi: Fixture.nextGUSI)
         let written = try #require(command.decide(current: record, version: 1).written)
         #expect(written.text(of: field) == nil)
     }

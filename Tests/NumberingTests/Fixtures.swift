@@ -11,6 +11,7 @@ enum Fixture {
     static let noon: Timestamp = "2026-01-31T12:00:00.123Z"
     static let id = Identifier(high: 1, low: 2)
     static let gusi = Identifier(high: 3, low: 4)
+    static let nextGUSI = Identifier(high: 5, low: 6)
     static let demo = NumberingPolicy(allowsFictionalNumbers: true)
     static let open = AreaCodeStanding(status: .open, kind: .geographic)
 

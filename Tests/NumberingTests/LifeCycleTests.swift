@@ -195,7 +195,7 @@ struct LifeCycleTests {
                 QuarantineNumber(context: context, number: Fixture.number, id: Fixture.id, gusi: Fixture.gusi).decide
             )
         case .updateNumber:
-            held(UpdateNumber(context: context, number: Fixture.number, changes: .none).decide)
+            held(UpdateNumber(context: context, number: Fixture.number, changes: .none, gusi: Fixture.nextGUSI).decide)
         case .lockNumber: held(LockNumber(context: context, number: Fixture.number, locks: locks).decide)
         case .unlockNumber: held(UnlockNumber(context: context, number: Fixture.number, locks: locks).decide)
         default: nil

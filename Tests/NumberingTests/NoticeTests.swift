@@ -48,7 +48,7 @@ struct NoticeTests {
         return record
     }
 
-    private static func notices(_ record: NumberRecord) -> [NumberNotice] { record.notices { "Company \($0)" } }
+    private static func notices(_ record: NumberRecord) -> [NumberNotice] { record.notices(after: nil) { "Company \($0)" } }
 
     @Test("A number says nothing of an order that it is in: the order does, once for all")
     func orders() {
@@ -64,14 +64,15 @@ struct NoticeTests {
 
     @Test("Each step of a port is told to those whom it concerns")
     func steps() {
-        let everybody: [NumberNotice.Audience] = [.subscriber, .losingCarrier, .gainingCarrier]
+        let everybody: [NumberNotice.Audience] = [.subscriber, .customer, .losingCarrier, .gainingCarrier]
         let steps: [(Numbering.Operation, PortState?, String, [NumberNotice.Audience])] = [
-            (.setPIN, nil, "pin-changed", [.subscriber]), (.clearPIN, nil, "pin-changed", [.subscriber]),
-            (.requestPort, .requested, "port-requested", [.subscriber, .losingCarrier]),
+            (.setPIN, nil, "pin-changed", [.subscriber, .customer, .carrier]),
+            (.clearPIN, nil, "pin-changed", [.subscriber]),
+            (.requestPort, .requested, "port-requested", everybody),
             (.requestPort, .cooling, "port-pending", everybody),
             (.requestPort, .completed, "port-completed", everybody),
             (.approvePort, .approved, "port-pending", everybody),
-            (.rejectPort, .rejected, "port-rejected", [.subscriber, .gainingCarrier]),
+            (.rejectPort, .rejected, "port-rejected", [.subscriber, .customer, .gainingCarrier]),
             (.cancelPort, .cancelled, "port-stopped", everybody),
             (.completePort, .completed, "port-completed", everybody),
         ]
@@ -96,6 +97,19 @@ struct NoticeTests {
         #expect(!later.causesNotices)
     }
 
+    @Test("A due port is reported even if the command that completes it also releases the number")
+    func completedAndReleased() {
+        let due = Self.record(.approvePort, .approved)
+        var released = Self.record(.releaseNumber)
+        released.ocn = Self.telnyx
+        released.state = .aging
+        released.stateUntil = Self.noon.adding(days: 45)
+        released.provenance.time = Self.noon.adding(days: 2)
+        let notices = released.notices(after: due) { "Company \($0)" }
+        #expect(notices.map(\.event.name) == ["port-completed", "released"])
+        #expect(notices.first?.losing == Self.verizon && notices.first?.gaining == Self.telnyx)
+    }
+
     @Test("A contact that was changed or removed is told to the subscriber, a claim or a wrong code is not")
     func contacts() {
         for (operation, isSet) in [(Numbering.Operation.verifyContact, true), (.removeContact, false)] {
@@ -104,7 +118,7 @@ struct NoticeTests {
             record.portProtection.contactChangedAt = Self.noon
             let notices = Self.notices(record)
             #expect(notices.map(\.event) == [.contactChanged(number: Self.number, isSet: isSet)])
-            #expect(notices.first?.audience == [.subscriber])
+            #expect(notices.first?.audience == [.subscriber, .customer])
         }
         var claim = Self.record(.setContact)
         claim.portProtection.contactChangedAt = Self.noon

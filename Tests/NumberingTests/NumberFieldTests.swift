@@ -22,8 +22,8 @@ struct NumberFieldTests {
         ocn P Reg
         assignee P Reg
         certificate P C
-        location_zip S C
-        location S C
+        location_zip L C
+        location L C
         otc S C
         rao S C
         bsp S C
@@ -57,7 +57,7 @@ struct NumberFieldTests {
         let words = line.split(separator: " ").map(String.init)
         let field = try #require(NumberField(rawValue: words[0]))
         let access: [String: FieldAccess] = [
-            "P": .public, "S": .semiRestricted, "R": .restricted, "O": .own, "X": .secret,
+            "P": .public, "S": .semiRestricted, "R": .restricted, "O": .own, "L": .personal, "X": .secret,
         ]
         let editors: [String: FieldEditors] = ["Reg": .registry, "C": .carrier, "Sub,C": .carrierAndSubscriber]
         #expect(field.access == access[words[1]])
@@ -70,12 +70,12 @@ struct NumberFieldTests {
         (nil, [.public]),
         (Fixture.subscriber(of: "+12125550199"), [.public]),
         (Fixture.subscriber(of: nil), [.public]),
-        (Fixture.subscriber(of: Fixture.number), [.public, .semiRestricted]),
+        (Fixture.subscriber(of: Fixture.number), [.public, .semiRestricted, .personal]),
         (Fixture.carrier(Fixture.telnyx), [.public, .semiRestricted]),
-        (Fixture.carrier(), [.public, .semiRestricted, .restricted, .own]),
-        (Caller(role: .ocnManager, ocn: Fixture.verizon, actor: "m"), [.public, .semiRestricted, .restricted, .own]),
-        (Fixture.administrator, [.public, .semiRestricted, .restricted]),
-        (Caller(role: .auditor, actor: "a"), [.public, .semiRestricted, .restricted]),
+        (Fixture.carrier(), [.public, .semiRestricted, .personal, .restricted, .own]),
+        (Caller(role: .ocnManager, ocn: Fixture.verizon, actor: "m"), [.public, .semiRestricted, .personal, .restricted, .own]),
+        (Fixture.administrator, [.public, .semiRestricted, .personal, .restricted]),
+        (Caller(role: .auditor, actor: "a"), [.public, .semiRestricted, .personal, .restricted]),
     ]
 
     @Test("Everybody sees the classes meant for them, and nobody a secret", arguments: NumberField.allCases)
@@ -99,7 +99,7 @@ struct NumberFieldTests {
         #expect(NumberField.allCases.filter { $0.access == .secret } == [.pin, .password, .accessCode])
         #expect(NumberField.allCases.filter { $0.access == .restricted } == [.notes, .tags])
         #expect(NumberField.cnam.access == .public)
-        #expect(NumberField.locationZIP.access == .semiRestricted)
+        #expect(NumberField.locationZIP.access == .personal)
     }
 
     @Test("A subscriber edits name, collect calls and reachability", arguments: NumberField.allCases)

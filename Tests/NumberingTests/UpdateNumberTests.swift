@@ -4,7 +4,7 @@ import Testing
 struct UpdateNumberTests {
     private func update(_ context: CommandContext, _ values: [String: String] = ["cnam": "ACME"]) throws -> UpdateNumber
     {
-        UpdateNumber(context: context, number: Fixture.number, changes: try NumberChanges(values))
+        UpdateNumber(context: context, number: Fixture.number, changes: try NumberChanges(values), gusi: Fixture.nextGUSI)
     }
 
     @Test(

@@ -28,7 +28,7 @@ enum Tree {
 
     /// The pages for readers: those at the root, in `docs`, and beside the code.
     static var pages: [String] {
-        ["README.md", "CHANGELOG.md", "CONTRIBUTING.md"]
+        ["README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md"]
             + files("docs", ending: ".md") + files("Sources", ending: ".md")
     }
 

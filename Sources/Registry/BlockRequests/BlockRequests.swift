@@ -196,8 +196,6 @@ public final class BlockRequests: Sendable {
             messenger.send(event, to: .mail(account, name: records.tables.account(account)?.record.name ?? ""))
             return
         }
-        for contact in records.tables.ocn(record.ocn)?.record.contacts ?? [] {
-            if let mail = MailAddress(contact.mail) { messenger.send(event, to: .mail(mail, name: contact.name)) }
-        }
+        for person in records.desk(of: record.ocn) { messenger.send(event, to: .mail(person.mail, name: person.name)) }
     }
 }

@@ -60,7 +60,7 @@ public final class Changes: Sendable {
             return RegistryChange(
                 cursor: cursor.at(entry.position, of: store),
                 content: content,
-                provenance: provenance,
+                provenance: records.visible(provenance, to: caller),
                 showsActor: records.denial(of: .readHistory, caller: caller, resource: resource) == nil
             )
         }

@@ -56,14 +56,15 @@ extension Messages {
         var places: [ContactAddress: Int] = [:]
         for number in numbers {
             guard let entry = records.local(RegisterKeys.key(number), as: NumberRecord.self) else { continue }
-            var addresses = entry.record.contacts.addresses
-            if let customer = await customer(of: entry, in: order) {
+            let record = await beforePort(entry, by: order)
+            var addresses = record.contacts.addresses
+            // A subscriber without contacts can only be reached on the line, even if the number has a customer.
+            let needsLine = addresses.isEmpty && record.password != nil
+            if let customer = record.customer {
                 if people[customer] == nil { people[customer] = records.people(of: customer).map { .mail($0.mail) } }
                 addresses += (people[customer] ?? []).filter { !addresses.contains($0) }
             }
-            if addresses.isEmpty, includingLines {
-                addresses = [entry.record.type == .landline ? .voice(number) : .sms(number)]
-            }
+            if includingLines, needsLine || addresses.isEmpty { addresses.append(record.lineAddress) }
             for address in addresses {
                 if let place = places[address] {
                     let known = listeners[place].numbers
@@ -78,16 +79,14 @@ extension Messages {
         return listeners
     }
 
-    /// The losing carrier's customer, of whom a number that has moved says nothing any more.
-    private func customer(of entry: Versioned<NumberRecord>, in order: PortOrderRecord) async -> CustomerID? {
-        guard let port = entry.record.port, port.order == order.id, port.state == .completed, entry.version > 1 else {
-            return entry.record.customer
+    /// The number as the losing carrier last had it. Once it is ported, the record no longer names that carrier's customer.
+    private func beforePort(_ entry: Versioned<NumberRecord>, by order: PortOrderRecord) async -> NumberRecord {
+        var (record, version) = (entry.record, entry.version)
+        while record.ocn != order.losing, record.updatedAt >= order.placedAt, version > 1 {
+            version -= 1
+            guard let former = await self.version(version, of: record.number, isPatient: false) else { break }
+            record = former
         }
-        let former: NumberRecord? = await version(
-            entry.version - 1,
-            RegisterKeys.key(entry.record.number),
-            isPatient: false
-        )
-        return former?.customer
+        return record.ocn == order.losing ? record : entry.record
     }
 }

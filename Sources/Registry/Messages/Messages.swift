@@ -9,7 +9,7 @@ public struct NoticeCause: Sendable {
     /// Names it among those that were seen before.
     public let row: [UInt8]
     public let record: NumberRecord
-    /// The version before, of a number that was given back: it tells whose it was.
+    /// The version before, which names the owner after a port or a release; `nil` if no reachable node has it.
     public let former: NumberRecord?
 }
 
@@ -41,10 +41,7 @@ public final class Messages: Sendable {
                     let record = await self.version(version, of: number, isPatient: isPatient),
                     record.causesNotices
                 else { continue }
-                var former: NumberRecord?
-                if record.provenance.operation == .releaseNumber, version > 1 {
-                    former = await self.version(version - 1, of: number, isPatient: isPatient)
-                }
+                let former = version > 1 ? await self.version(version - 1, of: number, isPatient: isPatient) : nil
                 causes.append(NoticeCause(row: row, record: record, former: former))
             }
             guard rows.count == 256 else { return causes }
@@ -72,7 +69,7 @@ public final class Messages: Sendable {
         }
     }
 
-    private func version(_ version: UInt64, of number: TelephoneNumber, isPatient: Bool) async -> NumberRecord? {
+    func version(_ version: UInt64, of number: TelephoneNumber, isPatient: Bool) async -> NumberRecord? {
         await self.version(version, RegisterKeys.key(number), isPatient: isPatient)
     }
 
@@ -148,9 +145,6 @@ public final class Messages: Sendable {
     public func show(_ deliveries: any MessageDeliveries) {
         self.deliveries.withLock { $0 = deliveries }
     }
-
-    /// Who a carrier's messages go to.
-    public func contacts(of ocn: OCN) -> [OCNRecord.Contact] { records.tables.ocn(ocn)?.record.contacts ?? [] }
 
     /// The other nodes that this one hears.
     public var reachableNodes: [UInt16] { records.registers.status.reachablePeers.map(\.rawValue) }

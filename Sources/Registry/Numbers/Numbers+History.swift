@@ -57,8 +57,8 @@ extension Numbers {
         let changes = differences(from: previous, to: record).compactMap { change -> FieldChange? in
             guard change.field.access != .secret else { return change }
             // The last holder's data may be closed to the present one, and the other way round.
-            let showsOld = previous.map { change.field.isVisible(to: caller, in: $0) } ?? false
-            let showsNew = change.field.isVisible(to: caller, in: record)
+            let showsOld = previous.map { $0.shows(change.field.property, to: caller, isPast: true) } ?? false
+            let showsNew = record.shows(change.field.property, to: caller, isPast: true)
             let old = showsOld ? change.old : nil
             let new = showsNew ? change.new : nil
             // That there was something is closed, too.
@@ -66,7 +66,7 @@ extension Numbers {
         }
         return HistoryEntry(
             version: version.number,
-            provenance: record.provenance,
+            provenance: records.visible(record.provenance, to: caller),
             changes: changes,
             hash: version.hash,
             base: version.base,

@@ -37,7 +37,7 @@ extension Numbers {
         guard case .done(let entry, _) = answer else { return answer }
         guard Self.isOpen(entry.record, to: caller, present: present) else { return .rejected(.notAssigned) }
         if case .asOf(let time) = past, entry.record.isAvailable(at: time) { return .rejected(.notAssigned) }
-        return answer
+        return answer.map { Versioned($0.record.pastVersion(for: caller), version: $0.version) }
     }
 
     private func version(_ wanted: UInt64, of key: RegisterKey) async -> Answer<Versioned<NumberRecord>> {

@@ -13,6 +13,7 @@ public final class Numbers: Sendable {
     let places: any PlaceDirectory
     let certificates: any NumberCertificateChecking
     private let endedCertificates: EndedCertificates
+    private let anonymousLookups = RateLimiter()
 
     init(
         records: Records,
@@ -93,7 +94,7 @@ public final class Numbers: Sendable {
         } catch {
             return .rejected(.field(error))
         }
-        let update = UpdateNumber(context: context, number: number, changes: changes)
+        let update = updating(number, changes: changes, context: context)
         let command = Command(key: RegisterKeys.key(number), decide: update.decide)
         return await records.informed(about: number) {
             if let refusal = earlyRefusal(refusal ?? self.refusal(of: update.changes), of: command) {
@@ -116,11 +117,18 @@ public final class Numbers: Sendable {
     /// What is known of a number. Rules of the numbering plan are named for numbers that nobody can have.
     ///
     /// `caller`: `nil` for the public.
+    /// `origin`: Where the request comes from. The public is rate-limited by it, so that nobody harvests caller names.
     public func show(
         _ number: TelephoneNumber,
         consistency: Consistency = .linearizable,
-        caller: Caller?
+        caller: Caller?,
+        from origin: @autoclosure () -> RequestOrigin? = nil
     ) async -> Answer<NumberStatus> {
+        if caller == nil, let origin = origin(),
+            let until = anonymousLookups.refuse(origin.address ?? "", records.limits.anonymousLookups, at: records.now)
+        {
+            return .rejected(.rateLimited(until: until))
+        }
         if let denial = records.denial(of: .showNumber, caller: caller, resource: .init(number: number)) {
             return .rejected(denial)
         }
@@ -183,6 +191,10 @@ public final class Numbers: Sendable {
             id: records.identifiers.recordID(at: context.now),
             gusi: records.identifiers.gusi()
         )
+    }
+
+    func updating(_ number: TelephoneNumber, changes: NumberChanges, context: CommandContext) -> UpdateNumber {
+        UpdateNumber(context: context, number: number, changes: changes, gusi: records.identifiers.gusi())
     }
 
     static func command(_ allocate: AllocateNumber) -> Command<NumberRecord> {

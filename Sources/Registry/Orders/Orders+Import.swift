@@ -102,7 +102,12 @@ extension Orders {
 
     /// Allocates a number that is free, and updates one that the carrier has.
     private static func importCommand(_ allocate: AllocateNumber) -> Command<NumberRecord> {
-        let update = UpdateNumber(context: allocate.context, number: allocate.number, changes: allocate.changes)
+        let update = UpdateNumber(
+            context: allocate.context,
+            number: allocate.number,
+            changes: allocate.changes,
+            gusi: allocate.gusi
+        )
         return Command(key: RegisterKeys.key(allocate.number)) { current, version in
             // As for single requests, a port that is due has changed the carrier, and a reservation is allocated.
             guard let current, !current.isAvailable(at: allocate.context.now), current.state != .reserved,

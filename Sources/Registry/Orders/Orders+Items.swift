@@ -90,7 +90,7 @@ extension Orders {
         case .update:
             let refusal = self.numbers.refusal(of: order.changes)
             return numbers.map { number in
-                let update = UpdateNumber(context: context, number: number, changes: order.changes)
+                let update = self.numbers.updating(number, changes: order.changes, context: context)
                 let command = Command(key: RegisterKeys.key(number), decide: update.decide)
                 return Item(number: number, command: command, refusal: self.numbers.earlyRefusal(refusal, of: command))
             }

@@ -60,7 +60,7 @@ extension PortOrders {
                 let entry = records.local(RegisterKeys.key(portOrder: id), as: PortOrderRecord.self),
                 RegistryIndex.portOrderRows(of: entry.record).contains(row)
             else { continue }
-            page.items.append(entry)
+            page.items.append(entry.visible(to: caller))
         }
         if rows.count > limit { page.next = PortOrdersCursor(row: rows[limit - 1]) }
         return .done(page, isRepetition: false)

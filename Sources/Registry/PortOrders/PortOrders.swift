@@ -197,12 +197,12 @@ public final class PortOrders: Sendable {
 
     // MARK: - Reading
 
-    /// An order, for its two carriers and administrators.
+    /// An order, for its two carriers, system administrators and auditors, as far as each can see it.
     public func show(_ id: Identifier, caller: Caller) async -> Answer<Versioned<PortOrderRecord>> {
         let answer = await records.portOrder(id)
         guard case .done(let entry, _) = answer else { return answer }
         guard mayRead(entry.record, caller) else { return .rejected(.notFound) }
-        return answer
+        return answer.map { $0.visible(to: caller) }
     }
 
     func mayRead(_ order: PortOrderRecord, _ caller: Caller) -> Bool {
@@ -212,10 +212,7 @@ public final class PortOrders: Sendable {
     }
 
     /// Whose clocks an order goes by, for showing its times.
-    public func zone(of order: PortOrderRecord) -> CivilZone {
-        let first = [order.asked.first, order.agreed.first].compactMap(\.self).min { $0.value < $1.value }
-        return calendar(of: [first ?? order.removals.first?.numbers.first].compactMap(\.self)).zone
-    }
+    public func zone(of order: PortOrderRecord) -> CivilZone { records.zone(of: order) }
 
     /// Business days where an order's numbers are.
     public func calendar(of numbers: [TelephoneNumber]) -> BusinessCalendar {

@@ -97,10 +97,12 @@ extension Ports {
         }
     }
 
-    /// The customer hears of it once, not once for each number: its people who have accounts, and its contact.
+    /// The customer's users, its contact and its carrier get one notice, not one for each number.
     private func tell(_ id: CustomerID, _ count: Int) {
         let name = numbers.customers.local(id)?.record.name
         let event = NotificationEvent.customerPINSet(customer: name ?? id.description, count: count)
-        for person in records.people(of: id) { messenger.send(event, to: .mail(person.mail, name: person.name)) }
+        for person in records.people(of: id) + records.desk(of: id.ocn) {
+            messenger.send(event, to: .mail(person.mail, name: person.name))
+        }
     }
 }

@@ -255,7 +255,6 @@ public final class Ports: Sendable {
 
     /// Business days where a number is, by whose clocks its deadlines go.
     public func calendar(of number: TelephoneNumber) -> BusinessCalendar {
-        let zone = TimeZones.civilZone(records.tables.areaCode(of: number)?.timeZone, around: records.now)
-        return BusinessCalendar(zone: zone, holidays: policy.holidays)
+        BusinessCalendar(zone: records.zone(of: number), holidays: policy.holidays)
     }
 }

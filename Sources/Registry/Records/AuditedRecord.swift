@@ -1,7 +1,7 @@
 import Numbering
 
 /// A record of a table whose history can be read: its fields as text, without secrets.
-protocol AuditedRecord: StoredRecord {
+protocol AuditedRecord: StoredRecord, ClassifiedRecord {
     /// Every field, by its name in the API, in a fixed order; `nil` where it has no value.
     var auditedFields: [(name: String, value: String?)] { get }
     /// Hashes of secrets, of which the history says only that they changed; by name, in a fixed order.

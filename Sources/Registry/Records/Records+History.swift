@@ -19,12 +19,20 @@ extension Records {
             return .done(TableHistory(entries: [], flaw: nil, next: nil, asOf: now), isRepetition: false)
         }
         var entries: [HistoryEntry<TableChange>] = []
-        var previous = part.base?.record
-        for case (let version, let record?) in part.entries {
+        // An account can move to another carrier, which then sees nothing of its time at the first one.
+        var previous = part.base?.record.flatMap { $0.isReadable(by: caller) ? $0.visible(to: caller) : nil }
+        for case (let version, let stored?) in part.entries {
+            guard stored.isReadable(by: caller) else {
+                previous = nil
+                continue
+            }
+            let record = stored.visible(to: caller)
+            // The reader of an account's history knows its address already.
+            let isByOwner = (record as? AccountRecord)?.mail.text == record.provenance.actor
             entries.append(
                 HistoryEntry(
                     version: version.number,
-                    provenance: record.provenance,
+                    provenance: isByOwner ? record.provenance : visible(record.provenance, to: caller),
                     changes: Self.changes(from: previous, to: record),
                     hash: version.hash,
                     base: version.base,

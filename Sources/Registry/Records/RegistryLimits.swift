@@ -46,6 +46,8 @@ public struct RegistryLimits: Hashable, Sendable {
     public var attemptsPerHolder = RateLimit(burst: 10, perMinute: 10)
     /// Numbers that one client address may look up in the public directory.
     public var directoryPerAddress = RateLimit(burst: 60, perMinute: 60)
+    /// Number records that one client address may read without logging in. Route lookups are not limited.
+    public var anonymousLookups = RateLimit(burst: 100, perMinute: 60)
     /// A wrong password or code is told no sooner than this, so that the time tells nothing about why.
     public var refusalDelay: Duration = .milliseconds(300)
     /// Whether the last use of keys and sessions is written down.

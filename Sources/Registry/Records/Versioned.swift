@@ -1,3 +1,5 @@
+import Numbering
+
 /// A record and the number of the version it was read at.
 public struct Versioned<Record: Sendable>: Sendable {
     public var record: Record
@@ -11,3 +13,10 @@ public struct Versioned<Record: Sendable>: Sendable {
 }
 
 extension Versioned: Equatable where Record: Equatable {}
+
+extension Versioned where Record: ClassifiedRecord {
+    /// The same version without the properties that the caller cannot see. For output only.
+    func visible(to caller: Caller?) -> Versioned {
+        Versioned(record.visible(to: caller), version: version)
+    }
+}

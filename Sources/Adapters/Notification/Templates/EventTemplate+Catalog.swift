@@ -8,6 +8,7 @@ extension EventTemplate {
         case .addressInUse: addressInUse
         case .passwordReset: passwordReset
         case .passwordChanged: passwordChanged
+        case .subscriberPasswordReset: subscriberPasswordReset
         case .wrongPasswords: wrongPasswords
         case .accessCode: accessCode
         case .pinChanged(_, let isSet): isSet ? pinSet : pinCleared
@@ -81,6 +82,17 @@ extension EventTemplate {
         mail: ["The password of your account at {service} was changed, and all its sessions were ended.", notYou],
         sms: "{service}: your password was changed. " + notYou,
         voice: ["This is {service}. Your password was changed.", notYou]
+    )
+
+    private static let subscriberPasswordReset = EventTemplate(
+        subject: "The password for {number} was reset",
+        mail: [
+            "The subscriber password for {number} was reset with a one-time code, and all its sessions were ended.",
+            "For the next few days, a PIN port of this number has a hold period during which it can be stopped.",
+            "If you did not expect this, lock the number against porting at {service} and contact its carrier.",
+        ],
+        sms: "{service}: the password for {number} was reset. If you did not expect this, contact your carrier.",
+        voice: ["This is {service}. The password was reset for the number", "{number}", notYou]
     )
 
     private static let wrongPasswords = EventTemplate(

@@ -77,7 +77,8 @@ public struct MessageWriter: Sendable {
             break
         case .wrongPasswords(let until):
             values["until"] = Self.text(until)
-        case .pinChanged(let number, _), .contactChanged(let number, _), .portLockChanged(let number, _):
+        case .pinChanged(let number, _), .contactChanged(let number, _), .portLockChanged(let number, _),
+            .subscriberPasswordReset(let number):
             values["number"] = number.description
         case .customerPINSet(let customer, let count):
             values.merge(["customer": customer, "count": "\(count)"]) { $1 }

@@ -45,7 +45,13 @@ extension NumberRecord: LogInRecord {
     public var admitsReset: Bool { password != nil }
 
     public mutating func noteCodeRedeemed(at time: Timestamp) {
-        if password == nil { noteFirstPassword() } else { portProtection.passwordResetAt = time }
+        guard password != nil else { return noteFirstPassword() }
+        // The carrier can invite anyone, so the person who accepts may not be the one who had the account.
+        if accessCode?.purpose == .invitation {
+            undergo(.subscriberChange)
+            noteFirstPassword()
+        }
+        portProtection.passwordResetAt = time
     }
 
     /// A new subscriber has the same identity as earlier ones, the number, but must not inherit their idempotency keys.

@@ -90,8 +90,11 @@ public struct MovePort: Sendable {
             }
             let time = context.time(after: record)
             let move = try permitted(port, at: time)
-            if move.to.isOpen, !port.isOpen, let refusal = gainingRecord.refusalAsHolder(port.gaining) {
-                throw refusal
+            // A port that is reopened must pass what a new one must, above all a lock that was set in the meantime.
+            if move.to.isOpen, !port.isOpen,
+                let obstacle = record.obstaclesToPorting(to: port.gaining, gainingRecord, at: context.now).first
+            {
+                throw obstacle
             }
             try context.refuseMismatch(with: version, of: record)
             return context.signed(apply(move, to: record, at: time), step.operation, digest, version: version)

@@ -1,9 +1,7 @@
-/// Gives a number back.
+/// Releases (disconnects) a number.
 ///
-/// A number that somebody used rests for the area code's aging time, and is available after that; a reservation and an
-/// administrative number are available at once. What could still move the number, prove it or lead to its last holder
-/// ends here: GUSI, PIN, password, access code, certificate, reachability and the holder's locks; so do the carrier's
-/// reference, the customer and the routing number. The rest stays while the number rests, for the carrier that reclaims it.
+/// A number that was in service ages for the area code's aging period and then becomes available. A reserved or
+/// administrative number is available at once. `NumberProperty.fate(on:)` says what an aging number keeps.
 public struct ReleaseNumber: Sendable {
     public var context: CommandContext
     public var number: TelephoneNumber
@@ -43,21 +41,7 @@ public struct ReleaseNumber: Sendable {
         var record = current
         let time = context.provenance(of: .releaseNumber, after: current.provenance).time
         record.stateUntil = time.adding(days: agingPolicy.days(for: current.businessClass))
-        record.gusi = gusi
-        record.locks.subtract([.subscriberPort, .carrierPort])
-        record.certificate = nil
-        record.reachability = []
-        record.reference = nil
-        record.customer = nil
-        record.routingNumber = nil
-        record.gainingRoutingNumber = nil
-        record.pin = nil
-        record.port = nil
-        record.portProtection = .none
-        record.password = nil
-        record.passwordAttempts = .none
-        record.accessCode = nil
-        record.contacts = .none
+        record.undergo(.release, gusi: gusi)
         return record
     }
 }

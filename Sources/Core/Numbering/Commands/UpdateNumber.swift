@@ -3,11 +3,14 @@ public struct UpdateNumber: Sendable {
     public var context: CommandContext
     public var number: TelephoneNumber
     public var changes: NumberChanges
+    /// The number's new GUSI, in case the changes take it away from its customer.
+    public var gusi: Identifier
 
-    public init(context: CommandContext, number: TelephoneNumber, changes: NumberChanges) {
+    public init(context: CommandContext, number: TelephoneNumber, changes: NumberChanges, gusi: Identifier) {
         self.context = context
         self.number = number
         self.changes = changes
+        self.gusi = gusi
     }
 
     /// Decides from the number's present record and its version; without a record they are `nil` and 0.
@@ -25,6 +28,7 @@ public struct UpdateNumber: Sendable {
                 throw refusal
             }
             var record = current
+            try record.changeOwner(to: changes.customer(replacing: current.customer), gusi: gusi)
             changes.apply(to: &record)
             return record
         }

@@ -58,6 +58,13 @@ public struct NumberChanges: Hashable, Sendable {
         return nil
     }
 
+    /// The customer that a number has after the changes.
+    func customer(replacing present: CustomerID?) -> CustomerID? {
+        guard edits.contains(where: { $0.field == .customer }) else { return present }
+        guard case .id(let id) = customer else { return nil }
+        return id
+    }
+
     /// The same changes, with the customer by id whom they name somehow.
     public func naming(_ customer: CustomerID) -> NumberChanges {
         guard let edit = edits.first(where: { $0.field == .customer }) else {

@@ -45,23 +45,8 @@ public enum NumberField: String, CaseIterable, Sendable {
     /// The names of the fields that an update can change.
     public static let settableNames: [String] = allCases.filter { $0.editors != .registry }.map(\.name)
 
-    /// Who may see the field.
-    public var access: FieldAccess {
-        switch self {
-        case .id, .number, .cnam, .ocn, .assignee, .certificate, .altSPID, .type, .createdAt, .updatedAt, .state,
-            .stateUntil, .lock, .version, .portedFrom, .originalOCN, .routingNumber:
-            .public
-        case .locationZIP, .location, .otc, .rao, .bsp, .collect, .serviceIndicator, .reachability, .gusi,
-            .businessClass:
-            .semiRestricted
-        case .notes, .tags:
-            .restricted
-        case .reference, .customer:
-            .own
-        case .pin, .password, .accessCode:
-            .secret
-        }
-    }
+    /// Who can see the field while the number is in service.
+    public var access: FieldAccess { property.access }
 
     /// Who may change the field by an update.
     public var editors: FieldEditors {
@@ -80,35 +65,8 @@ public enum NumberField: String, CaseIterable, Sendable {
 
     /// Whether a caller may see this field of a record; `nil` stands for the public.
     public func isVisible(to caller: Caller?, in record: NumberRecord) -> Bool {
-        switch access {
-        case .public:
-            true
-        case .semiRestricted:
-            caller.map { !$0.role.isServed || $0.isServed(with: record) } ?? false
-        case .restricted:
-            caller.map { $0.role.isForAllCarriers || $0.isCarrier(record.ocn) } ?? false
-        case .own:
-            caller?.isCarrier(record.ocn) ?? false
-        case .secret:
-            false
-        }
+        record.shows(property, to: caller)
     }
-}
-
-/// Who may see a field.
-///
-/// Source: RFC 8396, section 2.2.
-public enum FieldAccess: String, CaseIterable, Sendable {
-    /// Everybody.
-    case `public`
-    /// Carriers, and the number's subscriber and customer.
-    case semiRestricted
-    /// The number's carrier, system administrators and auditors.
-    case restricted
-    /// The number's carrier alone.
-    case own
-    /// Nobody. Stored as a hash only; the history says "changed".
-    case secret
 }
 
 /// Who may change a field by an update. A system administrator may what a carrier may.

@@ -9,6 +9,8 @@ public enum NotificationEvent: Hashable, Sendable {
     case passwordReset(code: String, expires: Timestamp)
     /// The password was changed, and every session is over.
     case passwordChanged
+    /// The password of a number's subscriber account was replaced by way of a code.
+    case subscriberPasswordReset(number: TelephoneNumber)
     /// Too many wrong passwords: logging in is locked until a time.
     case wrongPasswords(until: Timestamp)
     /// A code that proves that whoever enters it reads this address, or hears this number.
@@ -56,6 +58,7 @@ public enum NotificationEvent: Hashable, Sendable {
         case .addressInUse: "address-in-use"
         case .passwordReset: "password-reset"
         case .passwordChanged: "password-changed"
+        case .subscriberPasswordReset: "subscriber-password-reset"
         case .wrongPasswords: "wrong-passwords"
         case .accessCode: "access-code"
         case .pinChanged: "pin-changed"

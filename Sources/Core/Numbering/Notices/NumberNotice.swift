@@ -3,6 +3,10 @@ public struct NumberNotice: Hashable, Sendable {
     /// Who is told.
     public enum Audience: String, CaseIterable, Sendable {
         case subscriber
+        /// The users and the contact of the number's customer.
+        case customer
+        /// The carrier that holds the number.
+        case carrier
         case losingCarrier
         case gainingCarrier
     }
@@ -14,94 +18,106 @@ public struct NumberNotice: Hashable, Sendable {
     /// The carriers of the port, where the notice is about one.
     public var losing: OCN?
     public var gaining: OCN?
+
+    /// Whether the event removed the customer or the contacts from the record, so that the version before names who to tell.
+    public var concernsFormerOwner: Bool {
+        switch event {
+        case .portCompleted, .released, .subscriberPasswordReset: true
+        default: false
+        }
+    }
 }
 
 extension NumberRecord {
-    /// What people are to be told because of this version. Depends on its arguments only, so that every node that has
-    /// the version makes the same messages, under the same ids.
+    /// The notices that this version causes. Depends only on its arguments, so that every node creates the same messages
+    /// under the same IDs.
     ///
-    /// `company`: an OCN's company, as messages call it.
-    public func notices(company: (OCN) -> String) -> [NumberNotice] {
+    /// - Parameters:
+    ///   - former: The version before; `nil` if no reachable node has it.
+    ///   - company: The name of an OCN's company.
+    /// - Returns: Those about its port first.
+    public func notices(after former: NumberRecord?, company: (OCN) -> String) -> [NumberNotice] {
         guard causesNotices else { return [] }
-        let time = provenance.time
-        var notices: [NumberNotice] = []
-        func add(_ event: NotificationEvent, at time: Timestamp, _ audience: NumberNotice.Audience...) {
-            notices.append(
-                NumberNotice(
-                    event: event,
-                    cause: "n\(number.digits) \(time.millisecondsSinceEpoch)",
-                    audience: audience,
-                    losing: port?.losing,
-                    gaining: port?.gaining
-                )
-            )
+        return [completionNotice(after: former, company), portNotice(company), operationNotice].compactMap(\.self)
+    }
+
+    private static let portAudience: [NumberNotice.Audience] = [.subscriber, .customer, .losingCarrier, .gainingCarrier]
+
+    /// Any command first completes a port that is due, and may then replace or remove it.
+    private func completionNotice(after former: NumberRecord?, _ company: (OCN) -> String) -> NumberNotice? {
+        let settled = former?.settled(at: provenance.time)
+        let moved = settled.flatMap { $0.ocn == former?.ocn ? nil : $0 } ?? self
+        // A port order sends one notice for all its numbers.
+        guard let port = moved.port, port.order == nil, port.state == .completed, port != former?.port,
+            former != nil || moved.reportsCompletedPort
+        else { return nil }
+        let losing = port.losing.map(company) ?? "its carrier"
+        let event = NotificationEvent.portCompleted(number: number, gaining: company(port.gaining), losing: losing)
+        return moved.notice(event, at: port.changedAt, Self.portAudience)
+    }
+
+    private func portNotice(_ company: (OCN) -> String) -> NumberNotice? {
+        guard let port, port.order == nil else { return nil }
+        let gaining = company(port.gaining)
+        switch (port.state, provenance.operation) {
+        case (.requested, .requestPort), (.requested, .resubmitPort), (.requested, .restorePort):
+            let deadline = port.respondBy ?? port.dueAt
+            return notice(.portRequested(number: number, gaining: gaining, deadline: deadline), Self.portAudience)
+        case (.cooling, .requestPort), (.cooling, .restorePort), (.approved, .approvePort), (.approved, .restorePort),
+            (.approved, .resubmitPort):
+            return notice(.portPending(number: number, gaining: gaining, completes: port.dueAt), Self.portAudience)
+        case (.rejected, .rejectPort), (.conflict, .disputePort):
+            let reason = (port.cause ?? .general).sentence
+            let event = NotificationEvent.portRejected(number: number, gaining: gaining, reason: reason)
+            return notice(event, [.subscriber, .customer, .gainingCarrier])
+        case (.cancelled, .cancelPort), (.cancelled, .lockNumber):
+            // A later lock finds the port canceled already.
+            guard port.changedAt == provenance.time else { return nil }
+            return notice(.portStopped(number: number, gaining: gaining), Self.portAudience)
+        default: return nil
         }
-        // What becomes of a port of an order the order tells, once for all its numbers.
-        if let port, port.order == nil {
-            let gaining = company(port.gaining)
-            switch (port.state, provenance.operation) {
-            case (.completed, _) where time < port.changedAt.adding(milliseconds: Self.noticePeriod):
-                let losing = port.losing.map(company) ?? "its carrier"
-                add(
-                    .portCompleted(number: number, gaining: gaining, losing: losing),
-                    at: port.changedAt,
-                    .subscriber,
-                    .losingCarrier,
-                    .gainingCarrier
-                )
-            case (.requested, .requestPort), (.requested, .resubmitPort), (.requested, .restorePort):
-                let deadline = port.respondBy ?? port.dueAt
-                add(
-                    .portRequested(number: number, gaining: gaining, deadline: deadline),
-                    at: time,
-                    .subscriber,
-                    .losingCarrier
-                )
-            case (.cooling, .requestPort), (.cooling, .restorePort), (.approved, .approvePort),
-                (.approved, .restorePort), (.approved, .resubmitPort):
-                add(
-                    .portPending(number: number, gaining: gaining, completes: port.dueAt),
-                    at: time,
-                    .subscriber,
-                    .losingCarrier,
-                    .gainingCarrier
-                )
-            case (.rejected, .rejectPort), (.conflict, .disputePort):
-                let reason = (port.cause ?? .general).sentence
-                add(
-                    .portRejected(number: number, gaining: gaining, reason: reason),
-                    at: time,
-                    .subscriber,
-                    .gainingCarrier
-                )
-            case (.cancelled, .cancelPort), (.cancelled, .lockNumber):
-                add(
-                    .portStopped(number: number, gaining: gaining),
-                    at: time,
-                    .subscriber,
-                    .losingCarrier,
-                    .gainingCarrier
-                )
-            default: break
-            }
-        }
+    }
+
+    private var operationNotice: NumberNotice? {
         switch provenance.operation {
-        case .releaseNumber:
-            if let stateUntil { add(.released(number: number, until: stateUntil), at: time, .subscriber) }
-        case .setPIN: add(.pinChanged(number: number, isSet: true), at: time, .subscriber)
-        case .clearPIN: add(.pinChanged(number: number, isSet: false), at: time, .subscriber)
-        case .verifyContact: add(.contactChanged(number: number, isSet: true), at: time, .subscriber)
-        case .removeContact: add(.contactChanged(number: number, isSet: false), at: time, .subscriber)
+        case .releaseNumber: return stateUntil.map { notice(.released(number: number, until: $0), [.subscriber]) }
+        case .setPIN: return notice(.pinChanged(number: number, isSet: true), [.subscriber, .customer, .carrier])
+        case .setCustomerPIN:
+            // The customer and the carrier get one notice for all numbers. So does a contact that several numbers share.
+            var notice = notice(.pinChanged(number: number, isSet: true), [.subscriber])
+            notice.cause = "customer PIN \(provenance.requestID) \(provenance.time.millisecondsSinceEpoch)"
+            return hasSubscriber ? notice : nil
+        case .clearPIN: return notice(.pinChanged(number: number, isSet: false), [.subscriber])
+        case .setPassword:
+            guard portProtection.passwordResetAt == provenance.time else { return nil }
+            return notice(.subscriberPasswordReset(number: number), [.subscriber, .customer, .carrier])
+        case .verifyContact, .removeContact:
+            guard portProtection.contactChangedAt == provenance.time else { return nil }
+            let isSet = provenance.operation == .verifyContact
+            return notice(.contactChanged(number: number, isSet: isSet), [.subscriber, .customer])
         case .refusePIN:
-            if let until = portProtection.attempts.lockOut(at: time) {
-                add(.wrongPINs(number: number, until: until), at: until, .subscriber)
+            return portProtection.attempts.lockOut(at: provenance.time).map { until in
+                notice(.wrongPINs(number: number, until: until), at: until, [.subscriber, .customer])
             }
         case .lockNumber, .unlockNumber:
             let isLocked = !locks.isDisjoint(with: Self.portLocks)
-            add(.portLockChanged(number: number, isLocked: isLocked), at: time, .subscriber)
-        default: break
+            return notice(.portLockChanged(number: number, isLocked: isLocked), [.subscriber])
+        default: return nil
         }
-        return notices
+    }
+
+    private func notice(
+        _ event: NotificationEvent,
+        at time: Timestamp? = nil,
+        _ audience: [NumberNotice.Audience]
+    ) -> NumberNotice {
+        NumberNotice(
+            event: event,
+            cause: "n\(number.digits) \((time ?? provenance.time).millisecondsSinceEpoch)",
+            audience: audience,
+            losing: port?.losing,
+            gaining: port?.gaining
+        )
     }
 }
 

@@ -18,7 +18,7 @@ public struct ChangePortOrder: Sendable {
     public var step: Step
     /// `nil` for all that are in the order.
     public var numbers: [TelephoneNumber]?
-    /// What the desk has to say; `nil` leaves what it said before.
+    /// The carrier's remarks; `nil` keeps its earlier ones. A subscriber's are ignored.
     public var remarks: String?
     /// The customer that all of `numbers` are for, by their records; `nil` when there is none, or nobody looked.
     public var customer: CustomerID?
@@ -67,7 +67,7 @@ public struct ChangePortOrder: Sendable {
             }
             let time = max(context.now, order.updatedAt)
             try apply(to: &order, at: time, by: party)
-            if let remarks {
+            if let remarks, party != .subscriber {
                 if party == .losing { order.answer = remarks } else { order.remarks = remarks }
             }
             context.sign(

@@ -42,37 +42,15 @@ extension NumberRecord {
         }
     }
 
-    /// Moves the number to the gaining carrier of its port.
-    ///
-    /// The subscriber stays who it was: GUSI, password and sessions, name and place. What was the losing carrier's goes:
-    /// its certificate, its billing data, customer and remarks, its lock, the ways to reach the number through it, its routing
-    /// number, and codes it may have sent. The PIN is used up.
-    /// Source: RFC 8396, section 4.2.3.1; RFC 8226, section 10, for the certificate; rule S6 for `intermediate`.
+    /// Moves the number to the gaining carrier of its port. An intermediate number becomes assigned (rule S6).
     mutating func completePort(at time: Timestamp, by party: PortParty?) {
         guard var moved = port else {
             return
         }
+        undergo(.port)
         portedFrom = ocn
         ocn = moved.gaining
-        allocatedBy = nil
         if state == .intermediate { state = .assigned }
-        locks.subtract(.carrierPort)
-        certificate = nil
-        reachability = []
-        otc = nil
-        rao = nil
-        bsp = nil
-        altSPID = nil
-        notes = nil
-        tags = []
-        reference = nil
-        customer = nil
-        // Calls go where the gaining carrier's go, from this version on: `NumberRoute`.
-        routingNumber = nil
-        pin = nil
-        accessCode = nil
-        contacts.claim = nil
-        portProtection.attempts = .none
         moved.move(to: .completed, at: time, by: party)
         moved.dueAt = time
         port = moved
@@ -108,18 +86,5 @@ extension NumberRecord {
         if !locks.isEmpty { obstacles.append(.portLocked(locks)) }
         if let port = record.port, port.isOpen { obstacles.append(.portPending(since: port.requestedAt)) }
         return obstacles
-    }
-
-    /// Whether a caller sees the number's port: the carriers that it is between, the present carrier, the subscriber and
-    /// system administrators do. `nil` stands for the public.
-    public func showsPort(to caller: Caller?) -> Bool {
-        guard let caller, let port else {
-            return false
-        }
-        switch caller.role {
-        case .systemAdministrator, .auditor: return true
-        case .subscriber, .customer: return caller.isServed(with: self)
-        case .carrier, .ocnManager: return caller.ocn.map { [ocn, port.gaining, port.losing].contains($0) } ?? false
-        }
     }
 }

@@ -32,7 +32,7 @@ public struct APIKeyRecord: RegistryRecord {
     /// The most keys that one key can descend from, all of which are checked at every request.
     public static let maximumMakerCount = 8
     /// What a key's id follows where it appears as an actor.
-    static let actorPrefix = "key:"
+    public static let actorPrefix = "key:"
 
     public init(
         id: String,

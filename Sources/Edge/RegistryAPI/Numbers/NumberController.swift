@@ -27,7 +27,7 @@ struct NumberController: Sendable {
                         ),
                     ],
                     answers: [.json("Number")],
-                    problems: [.number, .rule, .notAssigned],
+                    problems: [.number, .rule, .notAssigned, .rateLimited],
                     hasVersion: true
                 ),
                 handle: show
@@ -98,7 +98,7 @@ struct NumberController: Sendable {
                 APIOperation(
                     query: [.choice("consistency", Consistency.self, "Whether a quorum is asked, or this node alone.")],
                     answers: [.text()],
-                    problems: [.number, .rule, .notAssigned],
+                    problems: [.number, .rule, .notAssigned, .rateLimited],
                     hasVersion: true
                 ),
                 handle: field
@@ -112,7 +112,7 @@ struct NumberController: Sendable {
                 APIOperation(
                     query: [.choice("consistency", Consistency.self, "Whether a quorum is asked, or this node alone.")],
                     answers: [.text()],
-                    problems: [.number, .rule, .notAssigned],
+                    problems: [.number, .rule, .notAssigned, .rateLimited],
                     hasVersion: true
                 )
             ) {
@@ -151,7 +151,7 @@ struct NumberController: Sendable {
     private func status(_ call: Call, _ query: Query) async throws(Problem) -> NumberStatus {
         let number = try call.number()
         let consistency: Consistency = try query.choice("consistency") ?? .linearizable
-        return try await numbers.show(number, consistency: consistency, caller: call.caller).get()
+        return try await numbers.show(number, consistency: consistency, caller: call.caller, from: call.origin).get()
     }
 
     private func field(_ call: Call) async throws(Problem) -> Response {
@@ -165,6 +165,8 @@ struct NumberController: Sendable {
         switch try await status(call, try call.query(["consistency"])) {
         case .held(let entry):
             guard field.isVisible(to: call.caller, in: entry.record) else {
+                // A former subscriber's caller name reads as empty, as it does in the record.
+                if field.access == .public { return .text("", version: entry.version) }
                 throw call.caller == nil
                     ? Problem(.unauthorised, "\(field.name) is not public")
                     : Problem(.forbidden, "\(field.name) is not open to this caller")

@@ -26,13 +26,14 @@ extension JSONWriter {
         member("state_until", record.stateUntil)
         member("ocn", record.ocn?.description)
         member("assignee", assignee)
-        member("cnam", record.cnam)
+        member("cnam", record.shows(.cnam, to: caller) ? record.cnam : nil)
         member("type", record.type?.rawValue)
         member("alt_spid", record.altSPID?.description)
         member("lock", record.locks.names)
         member("routingNumber", record.routingNumber?.description)
         // One question for each access class: all fields of a class have the same answer.
-        if NumberField.gusi.isVisible(to: caller, in: record) { semiRestricted(record, position) }
+        if NumberField.location.isVisible(to: caller, in: record) { location(record, position) }
+        if NumberField.gusi.isVisible(to: caller, in: record) { semiRestricted(record, caller) }
         if NumberField.notes.isVisible(to: caller, in: record) {
             member("notes", record.notes)
             member("tags", record.tags)
@@ -55,13 +56,16 @@ extension JSONWriter {
         endObject()
     }
 
-    private mutating func semiRestricted(_ record: NumberRecord, _ position: GeographicPosition?) {
+    private mutating func location(_ record: NumberRecord, _ position: GeographicPosition?) {
         member("location_zip", record.locationZIP)
         member("location", record.location)
         // Of a code whose place nobody knew.
         member("location_unresolved", record.locationZIP != nil && record.location == nil)
         degrees("latitude", position?.latitudeMicrodegrees)
         degrees("longitude", position?.longitudeMicrodegrees)
+    }
+
+    private mutating func semiRestricted(_ record: NumberRecord, _ caller: Caller?) {
         member("otc", record.otc)
         member("rao", record.rao)
         member("bsp", record.bsp)
@@ -69,7 +73,7 @@ extension JSONWriter {
         member("service_indicator", record.serviceIndicator?.rawValue)
         name("reachability")
         beginArray()
-        for entry in record.reachability {
+        for entry in record.reachability where record.shows(.reachability, to: caller) {
             beginObject()
             member("service", entry.service)
             member("uri", entry.uri)

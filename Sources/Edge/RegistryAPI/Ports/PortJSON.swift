@@ -25,7 +25,7 @@ extension JSONWriter {
         member("routingNumber", routingNumber?.description)
         member("order", port.order?.uuid)
         member("formerCause", port.formerCause?.rawValue)
-        if port.isOfDesk(reader), port.details != .none { details(port.details) }
+        if port.showsDetails(to: reader), port.details != .none { details(port.details) }
         endObject()
     }
 
@@ -94,14 +94,6 @@ extension JSONWriter {
         member("lockedUntil", status.lockedUntil)
         member("mayChoose", status.mayChoose)
         endObject()
-    }
-}
-
-extension NumberPort {
-    /// Whether the caller acts for one of its two carriers, or for the registry.
-    package func isOfDesk(_ caller: Caller?) -> Bool {
-        guard let caller else { return false }
-        return caller.role == .systemAdministrator || caller.isCarrier(gaining) || caller.isCarrier(losing)
     }
 }
 

@@ -46,7 +46,7 @@ extension Site {
         var model: Model = [
             "number": numberModel(record.number),
             "state": stateModel(record.effectiveState(at: now), until: record.stateUntil),
-            "cnam": record.deliveredCNAM ?? "",
+            "cnam": record.deliveredCNAM(for: caller) ?? "",
             "type": record.type?.rawValue ?? "",
             "updated": timeModel(record.updatedAt),
             "version": "\(entry.version)",

@@ -37,7 +37,8 @@ enum HistoryModel {
         let isOwn = provenance.actor.hasPrefix("node:")
         var model: Model = [
             "version": "\(entry.version)", "operation": provenance.operation.words,
-            "actor": isOwn ? "the registry" : provenance.actor, "role": isOwn ? "" : provenance.role.words,
+            "actor": isOwn ? "the registry" : provenance.actor,
+            "role": isOwn || provenance.actor == provenance.role.words ? "" : provenance.role.words,
             "node": "n\(provenance.node)", "time": site.timeModel(provenance.time),
             "requestID": provenance.requestID.text,
         ]

@@ -19,7 +19,7 @@ struct NumberModel {
             "version": "\(entry.version)",
             "updated": site.timeModel(record.updatedAt),
             "created": site.timeModel(record.createdAt),
-            "cnam": record.deliveredCNAM ?? "",
+            "cnam": record.deliveredCNAM(for: visit.caller) ?? "",
             "isOwn": visit.caller?.isServed(with: record) ?? false,
             "details": groups,
             "locks": lockModels,

@@ -25,7 +25,7 @@ struct NumberPages: Sendable {
         model["issued"] = visit.site.configuration.placeName(number) ?? ""
         if let problem { model["problem"] = AlertModel.make(problem) }
         let status = problem?.status ?? .ok
-        switch await numbers.show(number, caller: visit.caller) {
+        switch await numbers.show(number, caller: visit.caller, from: visit.origin) {
         case .done(.available(let available), _):
             model.merge(Self.available(available, visit)) { _, new in new }
             return visit.page(
@@ -44,6 +44,7 @@ struct NumberPages: Sendable {
                 model["chain"] = HistoryModel.chain(history)
             }
             return visit.page("number", title: visit.site.configuration.national(number), model, status: status)
+        case .rejected(.rateLimited(let until)): throw Explanation(.rateLimited(until: until), site: visit.site)
         case .rejected(let refusal):
             let explanation = Explanation(refusal, site: visit.site)
             model["rule"] = ["title": explanation.title, "detail": explanation.detail] as Model

@@ -36,7 +36,7 @@ struct PortModel {
         ]
         if let losing = port.losing { model["losing"] = site.carrierModel(losing) ?? [:] }
         if let deadline { model["deadline"] = deadline }
-        if port.isOfDesk(visit.caller) {
+        if port.showsDetails(to: visit.caller) {
             if let order = port.order { model["orderPath"] = "/port-orders/" + order.uuid }
             model["compared"] = Self.words(port.details)
         }

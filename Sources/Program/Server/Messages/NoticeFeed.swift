@@ -26,15 +26,12 @@ struct NoticeFeed: Sendable {
             let start = now.adding(milliseconds: -NumberRecord.noticePeriod)
             if isFull { seen = seen.filter { $0.value > start } }
             let since = isFull ? start : now.adding(milliseconds: -Self.recent)
-            let causes = await registry.messages.noticeCauses(since: since, seen: Set(seen.keys), isPatient: isFull)
-            for cause in causes {
-                await take(cause)
-                seen[cause.row] = cause.record.provenance.time
-            }
-            let orders = await registry.messages.portOrderCauses(since: since, seen: Set(seen.keys), isPatient: isFull)
-            for cause in orders {
-                await take(cause)
-                seen[cause.row] = cause.order.provenance.time
+            for batch in await registry.messages.notices(since: since, seen: Set(seen.keys), isPatient: isFull) {
+                for notice in batch.notices {
+                    let message = writer.message(notice.event, cause: notice.cause, to: Recipient(notice.address))
+                    await sender.take(message, causedBy: batch.provenance, registry)
+                }
+                seen[batch.row] = batch.provenance.time
             }
             if isFull {
                 for ending in registry.certificates.endings(since: start, until: now) {
@@ -52,79 +49,12 @@ struct NoticeFeed: Sendable {
         }
     }
 
-    private func take(_ cause: NoticeCause) async {
-        let record = cause.record
-        for notice in record.notices(company: company) {
-            for recipient in recipients(of: notice, cause) {
-                let message = writer.message(notice.event, cause: notice.cause, to: recipient)
-                await sender.take(message, causedBy: record.provenance, registry)
-            }
-        }
-    }
-
-    private func take(_ cause: PortOrderCause) async {
-        let order = cause.order
-        let due = registry.portOrders.zone(of: order).clock(order.dueAt)
-        for notice in order.notices(after: cause.former) {
-            func tell(_ numbers: OrderedNumbers, _ recipient: Recipient) async {
-                let event = order.event(notice.kind, numbers, due: due, company: company)
-                let message = writer.message(event, cause: notice.cause, to: recipient)
-                await sender.take(message, causedBy: order.provenance, registry)
-            }
-            let all = OrderedNumbers(first: notice.numbers[0], count: notice.numbers.count)
-            // Each address once, should a carrier's contact have numbers of the order himself.
-            let desks = Set(notice.carriers.flatMap(mail))
-            for desk in desks { await tell(all, desk) }
-            let listeners = await registry.messages.listeners(
-                to: notice.numbers,
-                of: order,
-                includingLines: notice.isForLines
-            )
-            for listener in listeners where !desks.contains(Recipient(listener.address)) {
-                await tell(listener.numbers, Recipient(listener.address))
-            }
-        }
-    }
-
-    private func company(_ ocn: OCN) -> String { registry.records.tables.company(of: ocn) ?? "OCN \(ocn)" }
-
     private func take(_ ending: CertificateEnding) async {
-        for recipient in mail(ending.ocn) {
+        for address in registry.messages.addresses(of: ending.ocn) {
             let event = NotificationEvent.certificateEnding(ocn: ending.ocn, ends: ending.end)
-            let message = writer.message(event, cause: ending.cause, to: recipient)
+            let message = writer.message(event, cause: ending.cause, to: Recipient(address))
             await sender.take(message, owner: ending.node, queuedAt: ending.since, registry)
         }
-    }
-
-    private func recipients(of notice: NumberNotice, _ cause: NoticeCause) -> [Recipient] {
-        notice.audience.flatMap { audience -> [Recipient] in
-            switch audience {
-            case .subscriber: subscriber(of: notice, cause)
-            case .losingCarrier: mail(notice.losing)
-            case .gainingCarrier: mail(notice.gaining)
-            }
-        }
-    }
-
-    /// The number itself and the verified contacts; of a change of contact also the one that is none any more. Of a number
-    /// that was given back, whoever had it: nobody, where nobody ever logged in or left a contact.
-    private func subscriber(of notice: NumberNotice, _ cause: NoticeCause) -> [Recipient] {
-        var record = cause.record
-        if case .released = notice.event {
-            guard let former = cause.former, former.password != nil || !former.contacts.addresses.isEmpty else {
-                return []
-            }
-            record = former
-        }
-        var addresses = record.contacts.addresses
-        if case .contactChanged = notice.event, let former = record.contacts.former { addresses.append(former) }
-        let own: Recipient = record.type == .landline ? .voice(record.number) : .sms(record.number)
-        return [own] + addresses.map { Recipient($0) }
-    }
-
-    private func mail(_ ocn: OCN?) -> [Recipient] {
-        guard let ocn else { return [] }
-        return registry.messages.contacts(of: ocn).map(\.mail).filter { !$0.isEmpty }.map { .mail($0) }
     }
 }
 

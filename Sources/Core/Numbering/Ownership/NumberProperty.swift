@@ -1,0 +1,74 @@
+/// A stored property of `NumberRecord`, by its name there.
+///
+/// Each one must say who can see it (`access`) and what happens to it when the number changes hands (`fate(on:)`). Both are
+/// exhaustive switches, and every `NumberField` must name its property. `ClassificationTests` fails if a stored property
+/// has no case here.
+public enum NumberProperty: String, CaseIterable, Sendable {
+    case id, number, gusi
+    case state, stateUntil, locks, createdAt
+    case ocn, portedFrom, originalOCN, allocatedBy
+    case cnam, certificate, locationZIP, location, otc, rao, bsp, collect, altSPID, serviceIndicator, reachability
+    case type, businessClass, notes, tags, reference, customer, routingNumber
+    case pin, password, accessCode, passwordAttempts, sessionGeneration, contacts
+    case port, gainingRoutingNumber, portProtection
+    case provenance, requests
+
+    /// Who can see the property.
+    public var access: FieldAccess {
+        switch self {
+        case .id, .number, .state, .stateUntil, .locks, .createdAt, .ocn, .portedFrom, .originalOCN, .cnam,
+            .certificate, .altSPID, .type, .routingNumber:
+            .public
+        case .gusi, .otc, .rao, .bsp, .collect, .serviceIndicator, .reachability, .businessClass: .semiRestricted
+        case .notes, .tags, .provenance: .restricted
+        case .reference, .customer: .own
+        case .port, .gainingRoutingNumber: .portParties
+        case .locationZIP, .location: .personal
+        case .contacts, .portProtection: .personalAccount
+        case .pin, .password, .accessCode, .passwordAttempts, .sessionGeneration, .allocatedBy, .requests: .secret
+        }
+    }
+
+    /// Whether the property identifies the subscriber, although calls need it to be widely visible. Such a property becomes
+    /// personal in past versions and once the number is out of service.
+    public var identifiesSubscriber: Bool { self == .cnam || self == .reachability }
+}
+
+extension NumberField {
+    /// The stored property that the field shows or is derived from.
+    public var property: NumberProperty {
+        switch self {
+        case .id, .version, .updatedAt: .id
+        case .number: .number
+        case .cnam: .cnam
+        case .ocn, .assignee: .ocn
+        case .certificate: .certificate
+        case .locationZIP: .locationZIP
+        case .location: .location
+        case .otc: .otc
+        case .rao: .rao
+        case .bsp: .bsp
+        case .collect: .collect
+        case .altSPID: .altSPID
+        case .serviceIndicator: .serviceIndicator
+        case .reachability: .reachability
+        case .type: .type
+        case .gusi: .gusi
+        case .pin: .pin
+        case .password: .password
+        case .accessCode: .accessCode
+        case .createdAt: .createdAt
+        case .state: .state
+        case .stateUntil: .stateUntil
+        case .lock: .locks
+        case .businessClass: .businessClass
+        case .portedFrom: .portedFrom
+        case .originalOCN: .originalOCN
+        case .notes: .notes
+        case .tags: .tags
+        case .reference: .reference
+        case .routingNumber: .routingNumber
+        case .customer: .customer
+        }
+    }
+}

@@ -1,0 +1,74 @@
+extension NumberRecord {
+    /// Does to every property what `NumberProperty.fate(on:)` says.
+    ///
+    /// - Parameters:
+    ///   - transition: How the number changes hands.
+    ///   - gusi: The new GUSI, for a transition that resets it.
+    mutating func undergo(_ transition: NumberTransition, gusi: Identifier? = nil) {
+        for property in NumberProperty.allCases {
+            switch property.fate(on: transition) {
+            case .kept: break
+            case .reset: reset(property, gusi: gusi)
+            case .trimmed: trim(property, on: transition)
+            }
+        }
+    }
+
+    /// Prepares the record for another customer, or for none.
+    ///
+    /// - Throws: `portPending` while a port is open. It was requested for the present owner, and canceling it here would let a
+    ///   losing carrier stop any port.
+    mutating func changeOwner(to customer: CustomerID?, gusi: Identifier) throws(Refusal) {
+        guard customer != self.customer else { return }
+        if let port, port.isOpen { throw .portPending(since: port.requestedAt) }
+        undergo(self.customer == nil ? .subscriberChange : .customerChange, gusi: gusi)
+    }
+
+    private mutating func reset(_ property: NumberProperty, gusi newGUSI: Identifier?) {
+        switch property {
+        case .gusi:
+            guard let newGUSI else { preconditionFailure("a transition that resets the GUSI brings a new one") }
+            gusi = newGUSI
+        case .allocatedBy: allocatedBy = nil
+        case .cnam: cnam = nil
+        case .certificate: certificate = nil
+        case .locationZIP: locationZIP = nil
+        case .location: location = nil
+        case .otc: otc = nil
+        case .rao: rao = nil
+        case .bsp: bsp = nil
+        case .collect: collect = nil
+        case .altSPID: altSPID = nil
+        case .reachability: reachability = []
+        case .notes: notes = nil
+        case .tags: tags = []
+        case .reference: reference = nil
+        case .customer: customer = nil
+        case .routingNumber: routingNumber = nil
+        case .pin: pin = nil
+        case .password: password = nil
+        case .accessCode: accessCode = nil
+        case .passwordAttempts: passwordAttempts = .none
+        case .sessionGeneration: sessionGeneration &+= 1
+        case .contacts: contacts = .none
+        case .port: port = nil
+        case .gainingRoutingNumber: gainingRoutingNumber = nil
+        case .portProtection: portProtection = .none
+        case .id, .number, .state, .stateUntil, .locks, .createdAt, .ocn, .portedFrom, .originalOCN, .type,
+            .serviceIndicator, .businessClass, .provenance, .requests:
+            preconditionFailure("no transition resets \(property)")
+        }
+    }
+
+    private mutating func trim(_ property: NumberProperty, on transition: NumberTransition) {
+        switch property {
+        case .locks: locks.subtract(transition == .port ? .carrierPort : [.carrierPort, .subscriberPort])
+        case .contacts: contacts.claim = nil
+        case .portProtection: portProtection.attempts = .none
+        case .port:
+            // A single port that failed can be restored or resubmitted, on the strength of the former owner's consent.
+            if let port, port.order == nil, !port.isOpen, port.state != .completed { self.port = nil }
+        default: preconditionFailure("no transition trims \(property)")
+        }
+    }
+}

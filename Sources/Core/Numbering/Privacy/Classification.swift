@@ -1,0 +1,169 @@
+// Who can see what of every record other than a number. All of it is in one file, so that it can be reviewed as a whole.
+
+extension AreaCodeRecord: ClassifiedRecord {
+    public static let open = PropertyClass(
+        .public,
+        ["areaCode", "status", "kind", "place", "country", "position", "timeZone", "overlay", "agingPolicy", "closing"]
+    )
+
+    public func stake(of caller: Caller) -> Stake { Stake() }
+}
+
+extension BlockRecord: ClassifiedRecord {
+    public static let open = PropertyClass(
+        .public,
+        ["prefix", "holder", "companyType", "routingNumber", "rateCentre", "closing"]
+    )
+
+    public func stake(of caller: Caller) -> Stake { Stake(isCarrier: caller.isCarrier(holder)) }
+}
+
+extension OCNRecord: ClassifiedRecord {
+    public static let open = PropertyClass(
+        .public,
+        ["ocn", "company", "state", "companyType", "isActive", "routing", "closing"]
+    )
+    public static let contactAccess = FieldAccess.managed
+    public static let narrower = [
+        NarrowerProperties<OCNRecord>(PropertyClass(contactAccess, ["contacts", "portAttempts", "poolUse"])) {
+            $0.contacts = []
+            $0.portAttempts = nil
+            $0.poolUse = nil
+        }
+    ]
+
+    public func stake(of caller: Caller) -> Stake { Stake(isCarrier: caller.isCarrier(ocn)) }
+
+    /// Whether a caller can see `contacts`, for outputs that tell "none" from "not shown".
+    public func showsContacts(to caller: Caller?) -> Bool {
+        Self.contactAccess.admits(caller, with: caller.map(stake) ?? Stake())
+    }
+}
+
+extension CarrierCertificate: ClassifiedRecord {
+    public static let open = PropertyClass(.public, ["ocn", "certificate", "removedAt"])
+
+    public func stake(of caller: Caller) -> Stake { Stake(isCarrier: caller.isCarrier(ocn)) }
+}
+
+extension PortOrderRecord: ClassifiedRecord {
+    public static let open = PropertyClass(
+        .portParties,
+        [
+            "id", "gaining", "losing", "state", "asked", "agreed", "removals", "placedAt", "respondBy", "dueAt",
+            "silence", "changedAt", "changedBy",
+        ]
+    )
+    public static let narrower = [
+        NarrowerProperties<PortOrderRecord>(
+            PropertyClass(NumberPort.detailsAccess, ["details", "reference", "remarks", "answer"])
+        ) {
+            $0.details = .none
+            $0.reference = nil
+            $0.remarks = nil
+            $0.answer = nil
+        }
+    ]
+    public static let secrets = ["pin", "hasLooseEnds"]
+
+    public func stake(of caller: Caller) -> Stake {
+        Stake(isPortCarrier: caller.isCarrier(gaining) || caller.isCarrier(losing))
+    }
+
+    /// The order as the subscriber or customer of some of its numbers sees it: as if it had no other numbers.
+    ///
+    /// - Parameters:
+    ///   - caller: A subscriber or a customer's user.
+    ///   - owned: The caller's numbers, ascending.
+    /// - Returns: A record for output only.
+    public func visible(to caller: Caller, owning owned: [TelephoneNumber]) -> PortOrderRecord {
+        var order = visible(to: caller)
+        order.asked = asked.intersection(owned)
+        order.agreed = agreed.intersection(owned)
+        order.removals = removals.compactMap { removal in
+            var removal = removal
+            removal.numbers = removal.numbers.intersection(owned)
+            return removal.numbers.isEmpty ? nil : removal
+        }
+        return order
+    }
+}
+
+extension CustomerRecord: ClassifiedRecord {
+    public static let open = PropertyClass(.own, ["id", "name", "reference", "contact", "isRemoved"])
+
+    public func stake(of caller: Caller) -> Stake { Stake(isCarrier: caller.isCarrier(id.ocn)) }
+}
+
+extension AccountRecord: ClassifiedRecord {
+    public static let open = PropertyClass(
+        .personalAccount,
+        [
+            "mail", "name", "role", "ocn", "customer", "isVerified", "isDisabled", "createdAt", "passwordAttempts",
+            "sessionGeneration", "passkeys", "providerName", "passwordResetAt",
+        ]
+    )
+    public static let secrets = ["password", "accessCode"]
+
+    public func stake(of caller: Caller) -> Stake {
+        Stake(isCarrier: caller.isCarrier(ocn), isOwner: caller.account == mail)
+    }
+}
+
+extension SessionRecord: ClassifiedRecord {
+    public static let open = PropertyClass(
+        .personalAccount,
+        ["id", "holder", "createdAt", "lastUsedAt", "expiresAt", "endedAt", "client", "method", "network", "isStep"]
+    )
+    public static let secrets = ["tokenHash", "generation"]
+
+    /// A session does not name a carrier. A carrier sees it only by way of the account that it manages.
+    public func stake(of caller: Caller) -> Stake {
+        switch holder {
+        case .account(let mail): Stake(isOwner: caller.account == mail)
+        case .number(let number, _): Stake(isOwner: caller.number == number)
+        }
+    }
+}
+
+extension APIKeyRecord: ClassifiedRecord {
+    public static let open = PropertyClass(
+        .managed,
+        [
+            "id", "name", "role", "ocn", "scopes", "withheldScopes", "createdAt", "expiresAt", "revokedAt", "owner",
+            "makers", "lastUsedAt",
+        ]
+    )
+    public static let secrets = ["salt", "secretHash"]
+
+    public func stake(of caller: Caller) -> Stake { Stake(isCarrier: caller.isCarrier(ocn)) }
+}
+
+extension HookRecord: ClassifiedRecord {
+    public static let open = PropertyClass(
+        .managed,
+        ["id", "ocn", "url", "subscriptions", "state", "createdAt", "madeBy"]
+    )
+    public static let secrets = ["secret", "formerSecret"]
+
+    public func stake(of caller: Caller) -> Stake { Stake(isCarrier: caller.isCarrier(ocn)) }
+}
+
+extension IdentityProviderRecord: ClassifiedRecord {
+    public static let open = PropertyClass(.restricted, ["ocn", "issuer", "clientID", "mailDomains", "isRequired"])
+    public static let secrets = ["clientSecret", "generation"]
+
+    public func stake(of caller: Caller) -> Stake { Stake(isCarrier: caller.isCarrier(ocn)) }
+}
+
+extension BlockRequestRecord: ClassifiedRecord {
+    public static let open = PropertyClass(
+        .managed,
+        [
+            "id", "ocn", "areaCode", "place", "isWholeCode", "purpose", "state", "block", "reason", "account",
+            "createdAt",
+        ]
+    )
+
+    public func stake(of caller: Caller) -> Stake { Stake(isCarrier: caller.isCarrier(ocn)) }
+}

@@ -1,0 +1,64 @@
+/// Who can see a field of a record. Every output asks this; `docs/PRIVACY.md` is generated from it.
+///
+/// Source: RFC 8396, section 2.2.
+public enum FieldAccess: String, CaseIterable, Sendable {
+    /// Everyone, without logging in.
+    case `public`
+    /// Every carrier, and the number's subscriber and customer.
+    case semiRestricted
+    /// The record's carrier, system administrators and auditors.
+    case restricted
+    /// The record's carrier and system administrators.
+    case managed
+    /// The record's carrier alone.
+    case own
+    /// The port's two carriers, the present carrier, the owner, system administrators and auditors.
+    case portParties
+    /// The port's two carriers and system administrators.
+    case portCarriers
+    /// The owner, the owner's carrier, system administrators and auditors.
+    case personal
+    /// The owner, the owner's carrier and system administrators.
+    case personalAccount
+    /// Nobody. The history says only that it changed.
+    case secret
+
+    /// Whether a caller is among those who can see the field.
+    ///
+    /// - Parameters:
+    ///   - caller: `nil` for the public.
+    ///   - stake: How the caller relates to the record.
+    /// - Returns: Whether the field may be shown.
+    public func admits(_ caller: Caller?, with stake: Stake) -> Bool {
+        guard let role = caller?.role else { return self == .public }
+        let isAdministrator = role == .systemAdministrator
+        return switch self {
+        case .public: true
+        case .semiRestricted: !role.isServed || stake.isOwner
+        case .restricted: stake.isCarrier || role.isForAllCarriers
+        case .managed: stake.isCarrier || isAdministrator
+        case .own: stake.isCarrier
+        case .portParties: stake.isPortCarrier || stake.isCarrier || stake.isOwner || role.isForAllCarriers
+        case .portCarriers: stake.isPortCarrier || isAdministrator
+        case .personal: stake.isOwner || stake.isCarrier || role.isForAllCarriers
+        case .personalAccount: stake.isOwner || stake.isCarrier || isAdministrator
+        case .secret: false
+        }
+    }
+}
+
+/// How a caller relates to one record.
+public struct Stake: Sendable {
+    /// The caller acts for the carrier that the record belongs to.
+    public let isCarrier: Bool
+    /// The caller acts for the gaining or the losing carrier of the record's port.
+    public let isPortCarrier: Bool
+    /// The record is about the caller: as subscriber, as customer or as the account's user.
+    public let isOwner: Bool
+
+    public init(isCarrier: Bool = false, isPortCarrier: Bool = false, isOwner: Bool = false) {
+        self.isCarrier = isCarrier
+        self.isPortCarrier = isPortCarrier
+        self.isOwner = isOwner
+    }
+}

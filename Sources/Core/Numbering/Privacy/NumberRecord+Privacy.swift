@@ -1,0 +1,62 @@
+extension NumberRecord {
+    /// Whether a caller can see a property of this record.
+    ///
+    /// - Parameters:
+    ///   - property: What is to be shown.
+    ///   - caller: `nil` for the public.
+    ///   - isPast: Whether the record comes from the history.
+    /// - Returns: Whether it may be shown.
+    public func shows(_ property: NumberProperty, to caller: Caller?, isPast: Bool = false) -> Bool {
+        let access = property.identifiesSubscriber && (isPast || !isInService) ? .personal : property.access
+        return access == .public || access.admits(caller, with: stake(of: caller))
+    }
+
+    /// Whether there is a port and the caller can see how it stands.
+    public func showsPort(to caller: Caller?) -> Bool {
+        port != nil && shows(.port, to: caller)
+    }
+
+    /// The caller name as it is delivered, in capital letters; `nil` if there is none that the caller can see.
+    public func deliveredCNAM(for caller: Caller?) -> String? {
+        shows(.cnam, to: caller) ? deliveredCNAM : nil
+    }
+
+    /// A past version without the subscriber's identity, unless the number was the caller's at that time.
+    public func pastVersion(for caller: Caller) -> NumberRecord {
+        var record = self
+        if !shows(.cnam, to: caller, isPast: true) { record.cnam = nil }
+        if !shows(.reachability, to: caller, isPast: true) { record.reachability = [] }
+        return record
+    }
+
+    private var isInService: Bool {
+        switch state {
+        case .assigned, .suspended, .intermediate, .administrative: true
+        // An aging number can be quarantined, and then still has its former subscriber's data.
+        case .available, .reserved, .aging, .quarantined: false
+        }
+    }
+
+    private func stake(of caller: Caller?) -> Stake {
+        guard let caller else { return Stake() }
+        return Stake(
+            isCarrier: caller.isCarrier(ocn),
+            isPortCarrier: port?.isBetweenCarriers(including: caller) ?? false,
+            isOwner: caller.isServed(with: self)
+        )
+    }
+}
+
+extension NumberPort {
+    /// Who can see `details`: the subscriber's name, account number, ZIP code and LOA date.
+    public static let detailsAccess = FieldAccess.portCarriers
+
+    /// Whether a caller can see `details`.
+    public func showsDetails(to caller: Caller?) -> Bool {
+        Self.detailsAccess.admits(caller, with: Stake(isPortCarrier: caller.map(isBetweenCarriers) ?? false))
+    }
+
+    fileprivate func isBetweenCarriers(including caller: Caller) -> Bool {
+        caller.isCarrier(gaining) || caller.isCarrier(losing)
+    }
+}

@@ -1,0 +1,14 @@
+import Numbering
+
+extension Records {
+    /// The time zone of a number's area code.
+    func zone(of number: TelephoneNumber) -> CivilZone {
+        TimeZones.civilZone(tables.areaCode(of: number)?.timeZone, around: now)
+    }
+
+    /// The time zone in which an order's times are shown: that of its first number.
+    func zone(of order: PortOrderRecord) -> CivilZone {
+        let first = [order.asked.first, order.agreed.first].compactMap(\.self).min { $0.value < $1.value }
+        return (first ?? order.removals.first?.numbers.first).map { zone(of: $0) } ?? .utc
+    }
+}

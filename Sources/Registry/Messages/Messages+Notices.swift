@@ -1,0 +1,96 @@
+import Numbering
+import Wire
+
+/// A notice for one recipient.
+public struct AddressedNotice: Hashable, Sendable {
+    public let event: NotificationEvent
+    /// The same on every node, so that a recipient gets one message however many nodes and versions report the event.
+    public let cause: String
+    public let address: ContactAddress
+}
+
+/// The notices that one version of a number or a port order causes.
+public struct NoticeBatch: Sendable {
+    /// The version's index row, to pass as `seen` next time.
+    public let row: [UInt8]
+    public let provenance: Provenance
+    public let notices: [AddressedNotice]
+}
+
+extension Messages {
+    /// The notices that versions since a time have caused, except for the rows in `seen`.
+    ///
+    /// - Parameters:
+    ///   - time: The earliest version to look at.
+    ///   - seen: Rows of earlier batches.
+    ///   - isPatient: Whether to ask peers for versions that this node lacks.
+    /// - Returns: Those of numbers by time, then those of port orders by time.
+    public func notices(since time: Timestamp, seen: Set<[UInt8]>, isPatient: Bool = true) async -> [NoticeBatch] {
+        var batches: [NoticeBatch] = []
+        for cause in await noticeCauses(since: time, seen: seen, isPatient: isPatient) {
+            batches.append(NoticeBatch(row: cause.row, provenance: cause.record.provenance, notices: notices(cause)))
+        }
+        for cause in await portOrderCauses(since: time, seen: seen, isPatient: isPatient) {
+            let notices = await notices(cause)
+            batches.append(NoticeBatch(row: cause.row, provenance: cause.order.provenance, notices: notices))
+        }
+        return batches
+    }
+
+    /// Where a carrier's notices go.
+    public func addresses(of ocn: OCN?) -> [ContactAddress] {
+        ocn.map { records.desk(of: $0).map { .mail($0.mail) } } ?? []
+    }
+
+    private func company(_ ocn: OCN) -> String { records.tables.company(of: ocn) ?? "OCN \(ocn)" }
+
+    // MARK: - Numbers
+
+    private func notices(_ cause: NoticeCause) -> [AddressedNotice] {
+        cause.record.notices(after: cause.former, company: company).flatMap { notice in
+            var seen: Set<ContactAddress> = []
+            return notice.audience.flatMap { addresses(of: $0, notice, cause) }
+                .filter { seen.insert($0).inserted }
+                .map { AddressedNotice(event: notice.event, cause: notice.cause, address: $0) }
+        }
+    }
+
+    private func addresses(
+        of audience: NumberNotice.Audience,
+        _ notice: NumberNotice,
+        _ cause: NoticeCause
+    ) -> [ContactAddress] {
+        // A port and a release remove the owner from the record, and the owner is who must be told.
+        let owned = notice.concernsFormerOwner ? cause.former ?? cause.record : cause.record
+        switch audience {
+        case .subscriber:
+            if case .released = notice.event, !owned.hasSubscriber { return [] }
+            var addresses = [owned.lineAddress] + owned.contacts.addresses
+            if case .contactChanged = notice.event, let former = owned.contacts.former { addresses.append(former) }
+            return addresses
+        case .customer: return owned.customer.map { records.people(of: $0).map { .mail($0.mail) } } ?? []
+        case .carrier: return addresses(of: cause.record.ocn)
+        case .losingCarrier: return addresses(of: notice.losing)
+        case .gainingCarrier: return addresses(of: notice.gaining)
+        }
+    }
+
+    // MARK: - Port orders
+
+    private func notices(_ cause: PortOrderCause) async -> [AddressedNotice] {
+        let order = cause.order
+        let due = records.zone(of: order).clock(order.dueAt)
+        var addressed: [AddressedNotice] = []
+        for notice in order.notices(after: cause.former) {
+            let all = OrderedNumbers(first: notice.numbers[0], count: notice.numbers.count)
+            let desks = notice.carriers.flatMap { addresses(of: $0) }.map { OrderListener(address: $0, numbers: all) }
+            let owners = await listeners(to: notice.numbers, of: order, includingLines: notice.isForLines)
+            var seen: Set<ContactAddress> = []
+            for listener in desks + owners where seen.insert(listener.address).inserted {
+                let event = order.event(notice.kind, listener.numbers, due: due, company: company)
+                addressed.append(AddressedNotice(event: event, cause: notice.cause, address: listener.address))
+            }
+        }
+        return addressed
+    }
+}

@@ -1,0 +1,68 @@
+"""Tests scripts/cache/swiftc with the real compiler, on a one-file dependency laid out as SwiftPM does."""
+
+import json
+import os
+import shutil
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+WRAPPER = Path(__file__).resolve().parents[2] / "scripts/cache/swiftc"
+
+
+class CacheTests(unittest.TestCase):
+    def setUp(self):
+        self.root = Path(tempfile.mkdtemp())
+        self.addCleanup(shutil.rmtree, self.root)
+        self.compiler = self.root / "bin/swiftc"
+        self.compiler.parent.mkdir()
+        self.compiler.write_text(f'#!/bin/sh\ntouch "{self.root}/compiled"\nexec swiftc "$@"\n')
+        self.compiler.chmod(0o755)
+
+    def compiles(self, clone, source="import CPart\npublic let size = SIZE", header="#define SIZE 1", flags=()):
+        """Builds the dependency in a clone, and returns whether that ran the compiler."""
+        checkout = self.root / clone / ".build/checkouts/part"
+        folder = self.root / clone / ".build/triple/release/Part.build"
+        module = folder.parent / "Modules/Part.swiftmodule"
+        for path in (checkout, folder, module.parent):
+            path.mkdir(parents=True)
+        file = checkout / "Part.swift"
+        file.write_text(source)
+        (checkout / "part.h").write_text(header)
+        (checkout / "module.modulemap").write_text('module CPart { header "part.h" }')
+        (folder / "sources").write_text(f"{file}\n")
+        outputs = {"": {"dependencies": f"{folder}/Part.d"}, str(file): {"object": f"{folder}/Part.swift.o"}}
+        (folder / "output-file-map.json").write_text(json.dumps(outputs))
+        settings = {"E164_SWIFTC": str(self.compiler), "E164_BUILD_CACHE": f"{self.root}/cache", "E164_TOOLCHAIN": "1"}
+        command = [WRAPPER, "-module-name", "Part", "-emit-dependencies", "-emit-module", "-emit-module-path", module]
+        command += ["-output-file-map", folder / "output-file-map.json", "-parse-as-library", "-I", checkout]
+        command += ["-whole-module-optimization", "-num-threads", "2", "-c", f"@{folder}/sources", *flags]
+        (self.root / "compiled").unlink(missing_ok=True)
+        subprocess.run(command, env=os.environ | settings, cwd=self.root, check=True)
+        self.assertTrue(module.stat().st_size and (folder / "Part.swift.o").stat().st_size)
+        return (self.root / "compiled").exists()
+
+    def test_a_second_clone_reuses_the_module(self):
+        self.assertTrue(self.compiles("first"))
+        self.assertFalse(self.compiles("second"))
+
+    def test_another_source_flag_or_header_compiles_again(self):
+        self.compiles("first")
+        self.assertTrue(self.compiles("source", source="public let size = 2"))
+        self.assertTrue(self.compiles("flag", flags=["-O"]))
+        self.assertTrue(self.compiles("header", header="#define SIZE 2"))
+
+    def test_a_damaged_entry_is_replaced(self):
+        self.compiles("first")
+        (entry,) = (self.root / "cache/swift").iterdir()
+        whole = entry.read_bytes()
+        middle = len(whole) // 2
+        for index, damaged in enumerate([b"", whole[:middle], whole[:middle] + bytes(64) + whole[middle + 64 :]]):
+            entry.write_bytes(damaged)
+            self.assertTrue(self.compiles(f"damaged-{index}"))
+        self.assertFalse(self.compiles("repaired"))
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,90 @@
+import Foundation
+import Numbering
+import Testing
+
+@Suite("The classification of fields")
+struct ClassificationTests {
+    private static let root = URL(fileURLWithPath: #filePath)
+        .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
+
+    /// The stored properties of every record type in the module's source, by type name.
+    private static func storedProperties() throws -> [String: Set<String>] {
+        let folder = root.appendingPathComponent("Sources/Core/Numbering")
+        var types: [String: Set<String>] = [:]
+        for path in try FileManager.default.subpathsOfDirectory(atPath: folder.path) where path.hasSuffix(".swift") {
+            var type: String?
+            let text = try String(contentsOf: folder.appendingPathComponent(path), encoding: .utf8)
+            for line in text.split(separator: "\n") {
+                if line.hasPrefix("public struct ") {
+                    type = line.prefixMatch(of: /public struct (\w+): \w+Record\b/).map { String($0.1) }
+                } else if line == "}" {
+                    type = nil
+                } else if let type, !line.contains("{"), !line.contains("static "),
+                    let property = line.prefixMatch(of: /    (?:[@\w()]+ )*(?:var|let) (\w+)/)
+                {
+                    types[type, default: []].insert(String(property.1))
+                }
+            }
+        }
+        return types
+    }
+
+    @Test("Every stored property of every record is classified exactly once")
+    func complete() throws {
+        var stored = try Self.storedProperties()
+        #expect(stored.removeValue(forKey: "NumberRecord") == Set(NumberProperty.allCases.map(\.rawValue)))
+        #expect(Set(stored.keys) == Set(PrivacyTables.records.map(\.type)))
+        for record in PrivacyTables.records {
+            let classified = record.classes.flatMap(\.names) + ["provenance", "requests"]
+            #expect(classified.sorted() == stored[record.type]?.sorted(), "\(record.type)")
+        }
+    }
+
+    @Test("No credential or contact survives a change of owner")
+    func credentials() {
+        for transition in NumberTransition.allCases where transition != .port {
+            for property in [NumberProperty.pin, .password, .accessCode, .sessionGeneration, .contacts] {
+                #expect(property.fate(on: transition) == .reset, "\(property) on \(transition)")
+            }
+        }
+    }
+
+    @Test("The authorization table lets nobody read a record that its class excludes")
+    func gates() {
+        let gates: [(Numbering.Operation, FieldAccess)] = [
+            (.manageAPIKeys, APIKeyRecord.open.access), (.manageHooks, HookRecord.open.access),
+            (.manageCustomers, CustomerRecord.open.access), (.manageAccounts, AccountRecord.open.access),
+            (.inviteCustomer, AccountRecord.open.access), (.requestBlock, BlockRequestRecord.open.access),
+            (.manageIdentityProvider, IdentityProviderRecord.open.access), (.listPorts, PortOrderRecord.open.access),
+            (.setContact, NumberProperty.contacts.access), (.setPIN, NumberProperty.portProtection.access),
+        ]
+        for (operation, access) in gates {
+            for role in Role.allCases {
+                let permission = AuthorisationTable.permission(for: operation, role: role)
+                let stake = Stake(
+                    isCarrier: permission == .ownOCN,
+                    isOwner: [.ownNumber, .ownCustomer, .ownAccount].contains(permission)
+                )
+                let isAdmitted = access.admits(Caller(role: role, actor: "a"), with: stake)
+                #expect(permission == .denied || isAdmitted, "\(role) may \(operation)")
+            }
+        }
+    }
+
+    @Test("The manual's tables are those of the code; E164_WRITE_DOCS=1 rewrites them")
+    func manual() throws {
+        let file = Self.root.appendingPathComponent("docs/PRIVACY.md")
+        let page = try String(contentsOf: file, encoding: .utf8)
+        var expected = page
+        for (name, table) in PrivacyTables.all {
+            let start = try #require(expected.range(of: "<!-- generated: \(name) -->\n"))
+            let end = try #require(expected.range(of: "<!-- end -->", range: start.upperBound..<expected.endIndex))
+            expected.replaceSubrange(start.upperBound..<end.lowerBound, with: table)
+        }
+        guard ProcessInfo.processInfo.environment["E164_WRITE_DOCS"] == nil else {
+            return try expected.write(to: file, atomically: true, encoding: .utf8)
+        }
+        let isCurrent = page == expected
+        #expect(isCurrent)
+    }
+}

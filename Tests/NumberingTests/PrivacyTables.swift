@@ -1,0 +1,89 @@
+import Numbering
+
+/// The tables of `docs/PRIVACY.md`, as Markdown.
+enum PrivacyTables {
+    struct Record {
+        let title: String
+        let type: String
+        let classes: [(access: FieldAccess, names: [String])]
+
+        init<Classified: ClassifiedRecord>(_ title: String, _ record: Classified.Type) {
+            self.title = title
+            type = "\(record)"
+            let shown = ([record.open] + record.narrower.map(\.properties)).map { (access: $0.access, names: $0.names) }
+            classes = shown + (record.secrets.isEmpty ? [] : [(access: .secret, names: record.secrets)])
+        }
+    }
+
+    static let records = [
+        Record("Port order", PortOrderRecord.self), Record("Customer", CustomerRecord.self),
+        Record("Account", AccountRecord.self), Record("Session", SessionRecord.self),
+        Record("API key", APIKeyRecord.self), Record("Webhook", HookRecord.self),
+        Record("Identity provider", IdentityProviderRecord.self), Record("Block request", BlockRequestRecord.self),
+        Record("Carrier", OCNRecord.self), Record("Carrier certificate", CarrierCertificate.self),
+        Record("Block", BlockRecord.self), Record("Area code", AreaCodeRecord.self),
+    ]
+
+    static var all: [(name: String, table: String)] {
+        [("classes", classes), ("numbers", numbers), ("records", others)]
+    }
+
+    private static var classes: String {
+        func caller(_ role: Role) -> Caller { Caller(role: role, actor: "a") }
+        let readers: [(title: String, caller: Caller?, stake: Stake)] = [
+            ("Public", nil, Stake()), ("Owner", caller(.subscriber), Stake(isOwner: true)),
+            ("Its carrier", caller(.carrier), Stake(isCarrier: true)),
+            ("Carrier in the port", caller(.carrier), Stake(isPortCarrier: true)),
+            ("Other carrier", caller(.carrier), Stake()), ("Auditor", caller(.auditor), Stake()),
+            ("System administrator", caller(.systemAdministrator), Stake()),
+        ]
+        return table(
+            ["Class"] + readers.map(\.title),
+            FieldAccess.allCases.map { access in
+                [title(access)] + readers.map { access.admits($0.caller, with: $0.stake) ? "yes" : "no" }
+            }
+        )
+    }
+
+    private static var numbers: String {
+        let rows = NumberProperty.allCases.map { property in
+            let fields = NumberField.allCases.filter { $0.property == property }.map(\.name)
+            let access = title(property.access) + (property.identifiesSubscriber ? ", later personal" : "")
+            return [code(fields.isEmpty ? [property.rawValue] : fields), access]
+                + NumberTransition.allCases.map { "\(property.fate(on: $0))" }
+        }
+        let details = ["`port` details", title(NumberPort.detailsAccess)] + Array(repeating: "as `port`", count: 4)
+        return table(
+            ["Field", "Class", "On a port", "On a release", "On a customer change", "On a subscriber change"],
+            rows + [details]
+        )
+    }
+
+    private static var others: String {
+        table(
+            ["Record", "Class", "Stored fields"],
+            records.flatMap { record in record.classes.map { [record.title, title($0.access), code($0.names)] } }
+        )
+    }
+
+    private static func title(_ access: FieldAccess) -> String {
+        switch access {
+        case .public: "Public"
+        case .semiRestricted: "Shared among carriers"
+        case .restricted: "Carrier-private, audited"
+        case .managed: "Carrier-private, administered"
+        case .own: "Carrier-private"
+        case .portParties: "Parties to a port"
+        case .portCarriers: "Parties to a port, carriers only"
+        case .personal: "Personal, audited"
+        case .personalAccount: "Personal"
+        case .secret: "Secret"
+        }
+    }
+
+    private static func code(_ names: [String]) -> String { names.map { "`\($0)`" }.joined(separator: ", ") }
+
+    private static func table(_ head: [String], _ rows: [[String]]) -> String {
+        ([head, head.map { _ in "---" }] + rows).map { "| " + $0.joined(separator: " | ") + " |\n" }.joined()
+    }
+}
