@@ -130,7 +130,9 @@ struct AllocateNumberTests {
             let update = UpdateNumber(
                 context: Fixture.context(known(RequestID("u\(index)"), "u"), now: Fixture.noon.adding(days: 1)),
                 number: Fixture.number,
-                changes: try NumberChanges(["notes": "\(index)"]), gusi: Fixture.nextGUSI)
+                changes: try NumberChanges(["notes": "\(index)"]),
+                gusi: Fixture.nextGUSI
+            )
             record = try #require(update.decide(current: record, version: UInt64(index + 1)).written)
         }
         #expect(record.requests.entry(for: "first") == nil)

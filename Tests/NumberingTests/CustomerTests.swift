@@ -73,14 +73,24 @@ struct CustomerTests {
         let other = CustomerID(ocn: Fixture.telnyx, bits: 1)
         for (text, isRight) in [(Fixture.customer.description, true), (other.description, false), ("A-1077", false)] {
             let changes = try NumberChanges(["customer": text])
-            let update = UpdateNumber(context: Fixture.context(), number: Fixture.number, changes: changes, gusi: Fixture.nextGUSI)
+            let update = UpdateNumber(
+                context: Fixture.context(),
+                number: Fixture.number,
+                changes: changes,
+                gusi: Fixture.nextGUSI
+            )
             #expect((update.decide(current: Fixture.record(), version: 1).written != nil) == isRight, "\(text)")
             var allocate = Fixture.allocation()
             allocate.changes = changes
             #expect((allocate.decide(current: nil, version: 0).written?.customer == Fixture.customer) == isRight)
         }
         let named = try NumberChanges(["customer": "A-1077"]).naming(Fixture.customer)
-        let update = UpdateNumber(context: Fixture.context(), number: Fixture.number, changes: named, gusi: Fixture.nextGUSI)
+        let update = UpdateNumber(
+            context: Fixture.context(),
+            number: Fixture.number,
+            changes: named,
+            gusi: Fixture.nextGUSI
+        )
         #expect(update.decide(current: Fixture.record(), version: 1).written?.customer == Fixture.customer)
     }
 
@@ -104,7 +114,9 @@ struct CustomerTests {
         let notes = UpdateNumber(
             context: context,
             number: Fixture.number,
-            changes: try NumberChanges(["customer": ""]), gusi: Fixture.nextGUSI)
+            changes: try NumberChanges(["customer": ""]),
+            gusi: Fixture.nextGUSI
+        )
         #expect(notes.decide(current: record, version: 1).refusal != nil)
         #expect(NumberField.gusi.isVisible(to: Self.person, in: record) == isOwn)
         #expect(!NumberField.notes.isVisible(to: Self.person, in: record))

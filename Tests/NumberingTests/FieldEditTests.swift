@@ -45,7 +45,9 @@ struct FieldEditTests {
         let command = UpdateNumber(
             context: Fixture.context(),
             number: Fixture.number,
-            changes: try NumberChanges([field.name: ""]), gusi: Fixture.nextGUSI)
+            changes: try NumberChanges([field.name: ""]),
+            gusi: Fixture.nextGUSI
+        )
         let written = try #require(command.decide(current: record, version: 1).written)
         #expect(written.text(of: field) == nil)
     }

@@ -48,7 +48,9 @@ struct NoticeTests {
         return record
     }
 
-    private static func notices(_ record: NumberRecord) -> [NumberNotice] { record.notices(after: nil) { "Company \($0)" } }
+    private static func notices(_ record: NumberRecord) -> [NumberNotice] {
+        record.notices(after: nil) { "Company \($0)" }
+    }
 
     @Test("A number says nothing of an order that it is in: the order does, once for all")
     func orders() {

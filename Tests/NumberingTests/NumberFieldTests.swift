@@ -73,7 +73,10 @@ struct NumberFieldTests {
         (Fixture.subscriber(of: Fixture.number), [.public, .semiRestricted, .personal]),
         (Fixture.carrier(Fixture.telnyx), [.public, .semiRestricted]),
         (Fixture.carrier(), [.public, .semiRestricted, .personal, .restricted, .own]),
-        (Caller(role: .ocnManager, ocn: Fixture.verizon, actor: "m"), [.public, .semiRestricted, .personal, .restricted, .own]),
+        (
+            Caller(role: .ocnManager, ocn: Fixture.verizon, actor: "m"),
+            [.public, .semiRestricted, .personal, .restricted, .own]
+        ),
         (Fixture.administrator, [.public, .semiRestricted, .personal, .restricted]),
         (Caller(role: .auditor, actor: "a"), [.public, .semiRestricted, .personal, .restricted]),
     ]

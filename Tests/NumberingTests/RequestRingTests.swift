@@ -112,7 +112,9 @@ struct RequestRingTests {
             return UpdateNumber(
                 context: context,
                 number: Fixture.number,
-                changes: try NumberChanges(["cnam": id.uppercased()]), gusi: Fixture.nextGUSI)
+                changes: try NumberChanges(["cnam": id.uppercased()]),
+                gusi: Fixture.nextGUSI
+            )
         }
         var record = try #require(
             try update("first", at: 1, second: 0).decide(current: Fixture.record(), version: 1).written
@@ -134,7 +136,9 @@ struct RequestRingTests {
             UpdateNumber(
                 context: Fixture.context(known(RequestID(id), "u"), now: now, ifMatch: version),
                 number: Fixture.number,
-                changes: try NumberChanges(["cnam": id.uppercased()]), gusi: Fixture.nextGUSI)
+                changes: try NumberChanges(["cnam": id.uppercased()]),
+                gusi: Fixture.nextGUSI
+            )
         }
         var record = try #require(try update("first").decide(current: Fixture.record(), version: 1).written)
         for index in 2...64 {

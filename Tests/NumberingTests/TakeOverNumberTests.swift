@@ -95,7 +95,9 @@ struct TakeOverNumberTests {
         let update = UpdateNumber(
             context: Fixture.context("update"),
             number: Fixture.number,
-            changes: try Self.changes(["notes": "calls back"]), gusi: Fixture.nextGUSI)
+            changes: try Self.changes(["notes": "calls back"]),
+            gusi: Fixture.nextGUSI
+        )
         let changed = try #require(update.decide(current: record, version: 1).written)
         #expect(correction.decide(current: changed, version: 2).refusal?.field == "cnam")
         #expect(Self.command(first, request: "second").decide(current: changed, version: 2).repeated == changed)

@@ -4,7 +4,12 @@ import Testing
 struct UpdateNumberTests {
     private func update(_ context: CommandContext, _ values: [String: String] = ["cnam": "ACME"]) throws -> UpdateNumber
     {
-        UpdateNumber(context: context, number: Fixture.number, changes: try NumberChanges(values), gusi: Fixture.nextGUSI)
+        UpdateNumber(
+            context: context,
+            number: Fixture.number,
+            changes: try NumberChanges(values),
+            gusi: Fixture.nextGUSI
+        )
     }
 
     @Test(

@@ -36,7 +36,10 @@ struct OwnedNumber {
     /// Has Verizon invite an account's user or a number's subscriber, who sets a password.
     static func accept(_ api: APIFixture, _ path: String) async throws {
         let invited = try await api.ask(.post, path + "/invite", as: api.core.verizonToken)
-        let code = try #require(invited["code"]?.string ?? api.core.outbox.entries.first?.event?.code, "\(invited.text)")
+        let code = try #require(
+            invited["code"]?.string ?? api.core.outbox.entries.first?.event?.code,
+            "\(invited.text)"
+        )
         let body = #"{"code": "\#(code)", "password": "\#(AccountTests.password)"}"#
         let set = try await api.ask(.post, path + "/reset", body)
         try #require(set.status == 200, "\(set.text)")
@@ -49,7 +52,11 @@ struct OwnedNumber {
     }
 
     func logIn() async throws -> Reply {
-        try await api.ask(.post, "/v1/session", #"{"number": "\#(Self.number)", "password": "\#(AccountTests.password)"}"#)
+        try await api.ask(
+            .post,
+            "/v1/session",
+            #"{"number": "\#(Self.number)", "password": "\#(AccountTests.password)"}"#
+        )
     }
 
     func auditor() async throws -> String {

@@ -22,7 +22,9 @@ struct OwnershipTests {
         let subscriber = try await owned.subscriber()
         _ = try await api.ask(.post, path + "/contact", as: owned.acme, #"{"mail": "legal@acme.example"}"#)
         let code = try #require(api.core.outbox.entries.first?.event?.code)
-        #expect(try await api.ask(.post, path + "/contact/verify", as: owned.acme, #"{"code": "\#(code)"}"#).status == 200)
+        #expect(
+            try await api.ask(.post, path + "/contact/verify", as: owned.acme, #"{"code": "\#(code)"}"#).status == 200
+        )
         let pin = try await owned.pin(as: owned.acme)
         let changed = try await api.ask(.patch, path, as: owned.verizon, #"{"customer": \#(customer)}"#)
         #expect(changed.status == 200 && changed["cnam"] == .null && changed["location"] == .null, "\(changed.text)")
@@ -66,7 +68,9 @@ struct OwnershipTests {
         #expect(try await owned.port(with: pin).code == "wrong-pin")
     }
 
-    @Test("A PIN, a password reset and a port reach the line, the customer's users and the carriers' contacts or managers")
+    @Test(
+        "A PIN, a password reset and a port reach the line, the customer's users and the carriers' contacts or managers"
+    )
     func notices() async throws {
         try await AccountTests.make(api, "boss@verizon.example", role: "ocnManager")
         try await AccountTests.make(api, "boss@telnyx.example", role: "ocnManager", ocn: "073H")

@@ -34,8 +34,8 @@ struct HookPostTests {
         }
 
         /// A node's way to its webhooks, as after a start.
-        func post(_ registry: Registry, room: Int = 400) throws -> HookPost {
-            HookPost(
+        func post(_ registry: Registry, room: Int = 400) throws -> WebhookDispatcher {
+            WebhookDispatcher(
                 registry: registry,
                 members: [1, 2],
                 networks: try #require(AddressNetworks(["127.0.0.1"])),
@@ -65,7 +65,7 @@ struct HookPostTests {
 
     private static let number = RegistryFixture.number("+12127360001")
 
-    private static func work(_ posts: HookPost...) async {
+    private static func work(_ posts: WebhookDispatcher...) async {
         for post in posts {
             while await post.feed.step() {}
             await post.sender.sendDue()
@@ -184,8 +184,8 @@ struct HookPostTests {
         let fixture = try await RegistryFixture()
         let networks = try #require(AddressNetworks(["127.0.0.1"]))
         let clock = Clock(clock: fixture.clock)
-        let some = HookPost(registry: fixture.registry, members: [1], networks: networks, clock: clock)
-        let none = HookPost(registry: fixture.registry, members: [1], networks: .none, clock: clock)
+        let some = WebhookDispatcher(registry: fixture.registry, members: [1], networks: networks, clock: clock)
+        let none = WebhookDispatcher(registry: fixture.registry, members: [1], networks: .none, clock: clock)
         for (text, isGood) in [("http://127.0.0.1/", true), ("https://127.0.0.2/", false), ("https://[::1]/", false)] {
             let address = try #require(WebAddress(text))
             #expect((some.problem(of: address) == nil) == isGood, "\(text)")

@@ -25,7 +25,7 @@ public struct GuardedClient: Sendable {
     }
 
     /// Why there is no answer, as a part of a sentence. Without addresses: what names mean inside is not for everybody.
-    public struct Problem: Error, Hashable, Sendable {
+    public struct Failure: Error, Hashable, Sendable {
         public let reason: String
 
         public init(reason: String) {
@@ -33,7 +33,7 @@ public struct GuardedClient: Sendable {
         }
     }
 
-    public struct Answer: Sendable {
+    public struct Response: Sendable {
         public var status: Int
         public var headers: HTTPHeaders
         /// The beginning of it, if it is longer than what was to be read or broke off.
@@ -58,15 +58,15 @@ public struct GuardedClient: Sendable {
         _ request: HTTPClientRequest,
         to address: WebAddress,
         readingAtMost limit: Int
-    ) async -> Result<Answer, Problem> {
+    ) async -> Result<Response, Failure> {
         guard let ip = await lookUp(address.host, address.port)?.ipAddress, let verdict = addresses.verdict(on: ip)
-        else { return .failure(Problem(reason: "its host is not found")) }
+        else { return .failure(Failure(reason: "its host is not found")) }
         switch verdict {
         case .isRefused:
             let reason = "its host is in a network that is not public, and '\(setting)' does not allow it"
-            return .failure(Problem(reason: reason))
+            return .failure(Failure(reason: reason))
         case .isPublic where !address.isSecure:
-            return .failure(Problem(reason: "plain HTTP is for networks that '\(setting)' allows"))
+            return .failure(Failure(reason: "plain HTTP is for networks that '\(setting)' allows"))
         case .isPublic, .isAllowed: break
         }
         var request = request
@@ -80,7 +80,7 @@ public struct GuardedClient: Sendable {
         at ip: String,
         of host: String,
         _ limit: Int
-    ) async -> Result<Answer, Problem> {
+    ) async -> Result<Response, Failure> {
         var configuration = HTTPClient.Configuration(redirectConfiguration: .disallow)
         configuration.dnsOverride = [host: ip]
         configuration.timeout = .init(connect: Self.patience, read: Self.patience)
@@ -92,14 +92,14 @@ public struct GuardedClient: Sendable {
             eventLoopGroupProvider: .shared(MultiThreadedEventLoopGroup.singleton),
             configuration: configuration
         )
-        let answer = await withTaskGroup(of: Result<Answer, Problem>.self) { group in
+        let answer = await withTaskGroup(of: Result<Response, Failure>.self) { group in
             group.addTask { await Self.answer(client, request, limit) }
             group.addTask {
                 try? await Task.sleep(for: Self.wholePatience)
-                return .failure(Problem(reason: "no answer in time"))
+                return .failure(Failure(reason: "no answer in time"))
             }
             defer { group.cancelAll() }
-            return await group.next() ?? .failure(Problem(reason: "no answer in time"))
+            return await group.next() ?? .failure(Failure(reason: "no answer in time"))
         }
         try? await client.shutdown()
         return answer
@@ -109,18 +109,18 @@ public struct GuardedClient: Sendable {
         _ client: HTTPClient,
         _ request: HTTPClientRequest,
         _ limit: Int
-    ) async -> Result<Answer, Problem> {
+    ) async -> Result<Response, Failure> {
         do {
             let response = try await client.execute(request, timeout: patience)
             let (body, isWhole) = await read(response.body, limit)
             return .success(
-                Answer(status: Int(response.status.code), headers: response.headers, body: body, isWhole: isWhole)
+                Response(status: Int(response.status.code), headers: response.headers, body: body, isWhole: isWhole)
             )
         } catch let error as HTTPClientError where [.deadlineExceeded, .readTimeout, .connectTimeout].contains(error) {
-            return .failure(Problem(reason: "no answer in time"))
+            return .failure(Failure(reason: "no answer in time"))
         } catch {
             // Errors of others might tell addresses.
-            return .failure(Problem(reason: "it can't be reached, or its certificate is not good"))
+            return .failure(Failure(reason: "it can't be reached, or its certificate is not good"))
         }
     }
 

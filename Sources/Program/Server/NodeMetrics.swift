@@ -11,7 +11,7 @@ struct NodeMetrics: Sendable {
     let replica: ReplicaDriver
     let audit: RegisterAudit
     /// `nil` where no messages are sent.
-    let post: MessagePost?
+    let post: MessageDispatcher?
     /// `nil` where none are made by schedule.
     let backups: (scheduled: ScheduledBackups, settings: NodeConfiguration.Backup)?
 

@@ -39,7 +39,7 @@ extension NodeService {
         )
         let clients = ClientChannel(
             connections: connections.api,
-            answer: Answers(responder: site, logger: logger).answer
+            answer: RootResponder(responder: site, logger: logger).answer
         )
         return try server(for: clients, connections.api.limits, certificate, on: threads)
     }

@@ -12,13 +12,13 @@ import Wire
 
 extension NodeService {
     /// The way of messages to people; `nil` where there is none.
-    func openPost(_ replica: ReplicaDriver) throws -> MessagePost? {
+    func openPost(_ replica: ReplicaDriver) throws -> MessageDispatcher? {
         var outbox: DevelopmentOutbox?
         if configuration.development?.outbox ?? false {
             logger.warning("messages are kept in memory and not sent: for trials only")
             outbox = DevelopmentOutbox { WallClock.now }
         }
-        return try MessagePost(configuration, outbox: outbox, logger: logger) { number in
+        return try MessageDispatcher(configuration, outbox: outbox, logger: logger) { number in
             let content = replica.local(RegisterKeys.key(number))?.version.content
             return content.flatMap { try? RecordCodec.decodeNumber($0) }?.type == .landline
         }

@@ -88,7 +88,7 @@ public final class Blocks: Sendable {
             case .correct: .correction
             }
         let key = RegisterKeys.key(prefix)
-        let decided = await records.informed(about: prefix.numbers.lowerBound) {
+        let decided = await records.retryingOnStaleData(about: prefix.numbers.lowerBound) {
             var put = blockPut(prefix, holder: change.holder, context: context)
             put.purpose = purpose
             put.mustExist = mustExist

@@ -19,7 +19,7 @@ extension Numbers {
         let generation = records.underWay.enter()
         defer { records.underWay.leave(generation) }
         let context = records.context(request)
-        return await records.informed(about: number) {
+        return await records.retryingOnStaleData(about: number) {
             let reserve = ReserveNumber(
                 context: context,
                 claim: claim(of: ocn, to: number),
@@ -45,7 +45,7 @@ extension Numbers {
         let generation = records.underWay.enter()
         defer { records.underWay.leave(generation) }
         let context = records.context(request)
-        return await records.informed(about: number) {
+        return await records.retryingOnStaleData(about: number) {
             let set = SetAdministrative(
                 context: context,
                 claim: claim(of: ocn ?? request.caller.ocn, to: number),
@@ -69,7 +69,7 @@ extension Numbers {
         guard let ocn = ocn ?? request.caller.ocn else { return .rejected(.field(.missingOCN)) }
         let generation = records.underWay.enter()
         defer { records.underWay.leave(generation) }
-        return await records.informed(about: number) {
+        return await records.retryingOnStaleData(about: number) {
             let reclaim = ReclaimNumber(context: records.context(request), claim: claim(of: ocn, to: number))
             return await records.run(RegisterKeys.key(number), reclaim.decide)
         }
@@ -96,7 +96,7 @@ extension Numbers {
         delegate: OCN?,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<NumberRecord>> {
-        await records.informed(about: number) {
+        await records.retryingOnStaleData(about: number) {
             let set = SetIntermediate(
                 context: records.context(request),
                 number: number,

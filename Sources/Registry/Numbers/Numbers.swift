@@ -56,7 +56,7 @@ public final class Numbers: Sendable {
             return .rejected(.field(error))
         }
         let named = changes
-        return await records.informed(about: number) {
+        return await records.retryingOnStaleData(about: number) {
             var allocate = allocation(
                 of: number,
                 to: ocn,
@@ -96,7 +96,7 @@ public final class Numbers: Sendable {
         }
         let update = updating(number, changes: changes, context: context)
         let command = Command(key: RegisterKeys.key(number), decide: update.decide)
-        return await records.informed(about: number) {
+        return await records.retryingOnStaleData(about: number) {
             if let refusal = earlyRefusal(refusal ?? self.refusal(of: update.changes), of: command) {
                 return .rejected(refusal)
             }
@@ -161,7 +161,7 @@ public final class Numbers: Sendable {
         _ consistency: Consistency
     ) async -> Answer<NumberStatus> {
         guard consistency == .linearizable else { return available(number, version: version) }
-        return await records.informed(about: number) { available(number, version: version) }
+        return await records.retryingOnStaleData(about: number) { available(number, version: version) }
     }
 
     private func available(_ number: TelephoneNumber, version: UInt64) -> Answer<NumberStatus> {

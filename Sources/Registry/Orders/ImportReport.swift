@@ -7,12 +7,12 @@ public struct ImportReport: Sendable {
     /// Rows that said what the registry knew already.
     public var unchanged = 0
     /// Rows that did not take effect, ascending by line.
-    public var problems: [Problem] = []
+    public var problems: [RowFailure] = []
 
     public init() {}
 
     /// Why a row did not take effect, or may not have.
-    public struct Problem: Sendable {
+    public struct RowFailure: Sendable {
         public var line: Int
         public var reason: Reason
 
@@ -51,9 +51,9 @@ public struct ImportReport: Sendable {
         case .done(let entry, let isRepetition):
             let isOwn = entry.record.requests.entry(for: requestID) != nil
             if isRepetition, !isOwn { unchanged += 1 } else { changed += 1 }
-        case .rejected(let refusal): problems.append(Problem(line: line, reason: .rejected(refusal)))
-        case .unknown: problems.append(Problem(line: line, reason: .unknown))
-        case .unavailable, .unreadable: problems.append(Problem(line: line, reason: .unavailable))
+        case .rejected(let refusal): problems.append(RowFailure(line: line, reason: .rejected(refusal)))
+        case .unknown: problems.append(RowFailure(line: line, reason: .unknown))
+        case .unavailable, .unreadable: problems.append(RowFailure(line: line, reason: .unavailable))
         }
     }
 }

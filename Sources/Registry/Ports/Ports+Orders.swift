@@ -27,7 +27,9 @@ extension Ports {
             await records.run(RegisterKeys.key(portOrder: id), change.decide)
         let caller = request.caller
         guard caller.role.isServed else { return answer.map { $0.visible(to: caller) } }
-        return answer.map { Versioned($0.record.visible(to: caller, owning: change.numbers ?? []), version: $0.version) }
+        return answer.map {
+            Versioned($0.record.visible(to: caller, owning: change.numbers ?? []), version: $0.version)
+        }
     }
 
     /// What somebody does to the port of one number, as a step of the order that it is part of.

@@ -172,7 +172,7 @@ public final class Ports: Sendable {
     ) async -> Answer<Versioned<NumberRecord>> {
         let generation = records.underWay.enter()
         defer { records.underWay.leave(generation) }
-        return await records.informed(about: number) {
+        return await records.retryingOnStaleData(about: number) {
             let handOver = HandOverNumber(
                 context: records.context(request),
                 number: number,
@@ -208,7 +208,7 @@ public final class Ports: Sendable {
             }
         case .approve, .reject, .dispute, .cancel: break
         }
-        let answer = await records.informed(about: number) {
+        let answer = await records.retryingOnStaleData(about: number) {
             var move = move(of: number, step, to: gaining, request)
             move.details = details
             return await records.run(RegisterKeys.key(number), move.decide)

@@ -21,7 +21,7 @@ extension Records {
     /// Makes an attempt again when it was refused by an outdated record of the tables.
     ///
     /// `number`: What it is about, for area code and block.
-    func informed<Value>(
+    func retryingOnStaleData<Value>(
         about number: TelephoneNumber,
         _ attempt: () async -> Answer<Value>
     ) async -> Answer<Value> {

@@ -5,7 +5,7 @@ import NIOHTTP1
 
 /// One request to a provider, and what it means.
 struct HTTPExchange: Sendable {
-    struct Answer: Sendable {
+    struct Response: Sendable {
         var status: Int
         var body: Data
         /// How many seconds to wait before the next request (RFC 9110, section 10.2.3). The providers here send no dates.
@@ -22,7 +22,7 @@ struct HTTPExchange: Sendable {
     static let maximumByteCount = 256 << 10
 
     /// `nil` when the provider can't be reached.
-    func post(_ url: String, type: String, body: String, authorization: String? = nil) async -> Answer? {
+    func post(_ url: String, type: String, body: String, authorization: String? = nil) async -> Response? {
         var request = HTTPClientRequest(url: url)
         request.method = .POST
         request.headers.add(name: "Content-Type", value: type)
@@ -32,7 +32,7 @@ struct HTTPExchange: Sendable {
         guard let response = try? await client.execute(request, timeout: timeout),
             let buffer = try? await response.body.collect(upTo: Self.maximumByteCount)
         else { return nil }
-        return Answer(
+        return Response(
             status: Int(response.status.code),
             body: Data(buffer.readableBytesView),
             wait: response.headers.first(name: "Retry-After").flatMap { Int($0) }

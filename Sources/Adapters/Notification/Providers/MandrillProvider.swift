@@ -57,7 +57,7 @@ public struct MandrillProvider: MessageProvider {
         return Self.delivery(answer)
     }
 
-    private static func delivery(_ answer: HTTPExchange.Answer) -> Delivery {
+    private static func delivery(_ answer: HTTPExchange.Response) -> Delivery {
         guard answer.status == 200 else {
             // Mandrill answers errors of all kinds with 500 and a name.
             switch (try? JSONDecoder().decode(Failure.self, from: answer.body))?.name {

@@ -76,7 +76,7 @@ public struct TwilioProvider: MessageProvider {
         21_202, 21_211, 21_214, 21_217, 21_265, 21_266, 21_268, 21_610, 21_614, 21_635,
     ]
 
-    private static func delivery(_ answer: HTTPExchange.Answer) -> Delivery {
+    private static func delivery(_ answer: HTTPExchange.Response) -> Delivery {
         let code = (try? JSONDecoder().decode(Failure.self, from: answer.body))?.code
         switch answer.status {
         case 200...299:

@@ -48,7 +48,7 @@ public final class WebhookProvider: MessageProvider {
 
     // MARK: - What the answer means
 
-    private func delivery(_ answer: Answer, _ hook: String) async -> Delivery {
+    private func delivery(_ answer: ReceiverResponse, _ hook: String) async -> Delivery {
         let text = answer.text.isEmpty ? "\(answer.status)" : "\(answer.status) \(answer.text)"
         switch answer.status {
         case 200..<300:
@@ -73,7 +73,7 @@ public final class WebhookProvider: MessageProvider {
 
     // MARK: - One request
 
-    private struct Answer: Sendable {
+    private struct ReceiverResponse: Sendable {
         var status: Int
         var text: String
         /// How many seconds to wait before the next request (RFC 9110, section 10.2.3); dates are not read.
@@ -84,10 +84,10 @@ public final class WebhookProvider: MessageProvider {
         _ id: String,
         _ body: String,
         _ receiver: WebhookReceiver
-    ) async -> Result<Answer, GuardedClient.Problem> {
+    ) async -> Result<ReceiverResponse, GuardedClient.Failure> {
         await client.send(request(id, body, receiver), to: receiver.address, readingAtMost: Self.answerBytes).map {
             answer in
-            Answer(
+            ReceiverResponse(
                 status: answer.status,
                 text: Self.text(of: answer.body),
                 wait: answer.headers.first(name: "Retry-After").flatMap { Int($0) }

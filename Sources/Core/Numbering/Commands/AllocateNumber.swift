@@ -8,7 +8,7 @@ public struct AllocateNumber: Sendable {
     /// The carrier that gets the number.
     public var ocn: OCN
     /// The carrier's entry in the OCN table; `nil` when it has none.
-    @Seldom public var ocnRecord: OCNRecord?
+    @Boxed public var ocnRecord: OCNRecord?
     public var facts: CodeFacts
     public var policy: NumberingPolicy
     /// Values for the new record.

@@ -2,16 +2,16 @@
 ///
 /// The block itself is given beforehand, by `PutBlock`.
 public struct AnswerBlockRequest: Sendable {
-    public enum Answer: Hashable, Sendable {
+    public enum Resolution: Hashable, Sendable {
         case grant(BlockPrefix)
         case refuse(reason: String)
         case withdraw
     }
 
     public var context: CommandContext
-    public var answer: Answer
+    public var answer: Resolution
 
-    public init(context: CommandContext, answer: Answer) {
+    public init(context: CommandContext, answer: Resolution) {
         self.context = context
         self.answer = answer
     }

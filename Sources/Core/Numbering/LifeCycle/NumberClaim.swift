@@ -7,7 +7,7 @@ public struct NumberClaim: Sendable {
     /// The carrier; `nil` for the registry itself, which uses numbers administratively.
     public var ocn: OCN?
     /// The carrier's entry in the OCN table; `nil` when it has none.
-    @Seldom public var ocnRecord: OCNRecord?
+    @Boxed public var ocnRecord: OCNRecord?
     public var facts: CodeFacts
     public var policy: NumberingPolicy
 

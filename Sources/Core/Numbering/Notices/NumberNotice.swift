@@ -41,7 +41,9 @@ extension NumberRecord {
         return [completionNotice(after: former, company), portNotice(company), operationNotice].compactMap(\.self)
     }
 
-    private static let portAudience: [NumberNotice.Audience] = [.subscriber, .customer, .losingCarrier, .gainingCarrier]
+    private static let portAudience: [NumberNotice.Audience] = [
+        .subscriber, .customer, .losingCarrier, .gainingCarrier,
+    ]
 
     /// Any command first completes a port that is due, and may then replace or remove it.
     private func completionNotice(after former: NumberRecord?, _ company: (OCN) -> String) -> NumberNotice? {

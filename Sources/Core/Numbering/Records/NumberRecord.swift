@@ -37,7 +37,7 @@ public struct NumberRecord: RegistryRecord {
 
     /// Calling name as entered: 1 to 15 printable ASCII characters. `nil` when there is none, as below.
     public var cnam: String?
-    @Seldom public var certificate: NumberCertificate?
+    @Boxed public var certificate: NumberCertificate?
     /// `10025`, `10025-1234` or a Canadian postal code.
     public var locationZIP: String?
     /// A place, as `New York, NY 10025, USA`; at most 100 characters.
@@ -70,11 +70,11 @@ public struct NumberRecord: RegistryRecord {
     // MARK: Secrets, as salted hashes
 
     /// Porting PIN; `nil` unless somebody wants to port the number.
-    @Seldom public var pin: PortingPIN?
+    @Boxed public var pin: PortingPIN?
     /// The subscriber's password for the web pages.
     public var password: [UInt8]?
     /// One-time code to set a password.
-    @Seldom public var accessCode: OneTimeCode?
+    @Boxed public var accessCode: OneTimeCode?
 
     // MARK: The subscriber's log-in
 
@@ -84,17 +84,17 @@ public struct NumberRecord: RegistryRecord {
     public var sessionGeneration: UInt32
 
     /// Where the subscriber is reached besides by the number.
-    @Seldom public var contacts: SubscriberContacts
+    @Boxed public var contacts: SubscriberContacts
 
     // MARK: Porting
 
     /// The port that is under way, or the last one; `nil` when there was none since the number was taken.
-    @Seldom public var port: NumberPort?
+    @Boxed public var port: NumberPort?
     /// Where calls went for the gaining carrier of `port` when it was asked for: for nodes that hear of the port before they
     /// hear of the carrier's routing.
     public var gainingRoutingNumber: TelephoneNumber?
     /// Wrong PINs, and changes that ask for care.
-    @Seldom public var portProtection: PortProtection
+    @Boxed public var portProtection: PortProtection
 
     // MARK: Change
 

@@ -13,7 +13,7 @@ public struct Caller: Hashable, Sendable {
     public var account: MailAddress?
     /// The customer that the caller belongs to; `nil` for the other roles.
     public var customer: CustomerID?
-    @Seldom public var credential: Credential
+    @Boxed public var credential: Credential
 
     public init(
         role: Role,

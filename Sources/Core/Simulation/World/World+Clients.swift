@@ -159,7 +159,7 @@ extension World {
         of attempt: WorldEvent.Attempt,
         _ key: Int,
         _ node: Int
-    ) -> WorldEvent.Answer {
+    ) -> WorldEvent.Reply {
         switch outcome {
         case .chosen(let accepted):
             checkShown(accepted, key, node)
@@ -181,7 +181,7 @@ extension World {
         }
     }
 
-    mutating func answered(_ attempt: WorldEvent.Attempt, _ answer: WorldEvent.Answer) {
+    mutating func answered(_ attempt: WorldEvent.Attempt, _ answer: WorldEvent.Reply) {
         let operation = attempt.operation
         guard isPresent(attempt) else { return }
         switch answer {

@@ -7,7 +7,7 @@ import Replication
 /// the same time.
 struct Inquiry {
     /// What a node makes of a request that it is asked about again.
-    enum Answer: String {
+    enum Reply: String {
         /// Now or before.
         case tookEffect = "took effect"
         case turnedAway = "was turned away"
@@ -18,7 +18,7 @@ struct Inquiry {
     /// The operations to ask about; the last one is asked about just now.
     var waiting: [Int]
     /// What the nodes said of that one.
-    var answers: [Answer] = []
+    var answers: [Reply] = []
     /// How many nodes have not answered.
     var open = 0
 }
@@ -94,7 +94,7 @@ extension World {
         }
     }
 
-    private mutating func answered(_ answer: Inquiry.Answer) {
+    private mutating func answered(_ answer: Inquiry.Reply) {
         guard let index = inquiry?.waiting.last else { return }
         inquiry?.answers.append(answer)
         inquiry?.open -= 1

@@ -16,7 +16,7 @@ enum WorldEvent {
     case think(client: Int)
     /// A request reaches a node.
     case ask(Attempt)
-    case answer(Attempt, Answer)
+    case answer(Attempt, Reply)
     /// The client waits no longer.
     case lostPatience(Attempt)
     case retry(client: Int, operation: Int)
@@ -79,7 +79,7 @@ enum WorldEvent {
     }
 
     /// What a client hears.
-    enum Answer: Hashable {
+    enum Reply: Hashable {
         case tookEffect(version: UInt64?)
         case saw(version: UInt64)
         /// This attempt has not taken effect and never will.

@@ -80,7 +80,7 @@ struct APIKeyController: Sendable {
         ]
     }
 
-    private func list(_ call: Call) async throws(Problem) -> Response {
+    private func list(_ call: APIRequest) async throws(Problem) -> Response {
         let query = try call.query(["cursor", "limit"])
         let page = Page<Versioned<APIKeyRecord>, String>.page(
             of: try apiKeys.list(visibleTo: try call.identifiedCaller()).get(),
@@ -98,20 +98,20 @@ struct APIKeyController: Sendable {
         }
     }
 
-    private func show(_ call: Call) async throws(Problem) -> Response {
+    private func show(_ call: APIRequest) async throws(Problem) -> Response {
         _ = try call.query([])
         let caller = try call.identifiedCaller()
         return try response(apiKeys.show(try call.parameter("id"), visibleTo: caller), nil)
     }
 
-    private func history(_ call: Call) async throws(Problem) -> Response {
+    private func history(_ call: APIRequest) async throws(Problem) -> Response {
         let id = try call.parameter("id")
         let (window, verify) = try call.historyWindow()
         let history = try await apiKeys.history(of: id, window, caller: try call.identifiedCaller()).get()
         return .json { $0.history(history, key: ("id", id), verify: verify) }
     }
 
-    private func make(_ call: Call) async throws(Problem) -> Response {
+    private func make(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         var body = try await call.bodyObject()
         let name = try body.requiredText("name")
@@ -141,7 +141,7 @@ struct APIKeyController: Sendable {
         }
     }
 
-    private func change(_ call: Call) async throws(Problem) -> Response {
+    private func change(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         var body = try await call.bodyObject()
         let name = try body.text("name")
@@ -153,7 +153,7 @@ struct APIKeyController: Sendable {
         return try response(answer, command.id)
     }
 
-    private func revoke(_ call: Call) async throws(Problem) -> Response {
+    private func revoke(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         return try response(await apiKeys.revoke(try call.parameter("id"), command), command.id)
     }

@@ -141,7 +141,7 @@ struct AccountController: Sendable {
         ]
     }
 
-    private func list(_ call: Call) async throws(Problem) -> Response {
+    private func list(_ call: APIRequest) async throws(Problem) -> Response {
         let query = try call.query(["cursor", "limit", "ocn", "role", "customer"])
         let customer = try query.value("customer", CustomerID.rule) { CustomerID($0) }
         let ocn = try query.ocn()
@@ -160,13 +160,13 @@ struct AccountController: Sendable {
         return .json { $0.page(page, cursor: \.self) { $0.account($1, now: page.asOf) } }
     }
 
-    private func show(_ call: Call) async throws(Problem) -> Response {
+    private func show(_ call: APIRequest) async throws(Problem) -> Response {
         _ = try call.query([])
         let entry = try accounts.show(try mail(call), visibleTo: try call.identifiedCaller()).get()
         return .json(version: entry.version) { $0.account(entry, now: records.now) }
     }
 
-    private func history(_ call: Call) async throws(Problem) -> Response {
+    private func history(_ call: APIRequest) async throws(Problem) -> Response {
         let mail = try mail(call)
         let (window, verify) = try call.historyWindow()
         let caller = try call.identifiedCaller()
@@ -176,7 +176,7 @@ struct AccountController: Sendable {
         return .json { $0.history(history, key: ("mail", mail.text), verify: verify) }
     }
 
-    private func make(_ call: Call) async throws(Problem) -> Response {
+    private func make(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         var body = try await call.bodyObject()
         let mail = try Self.mail(try body.requiredText("mail"))
@@ -186,7 +186,7 @@ struct AccountController: Sendable {
         return try response(await accounts.make(mail, draft, command), .created, command)
     }
 
-    private func change(_ call: Call) async throws(Problem) -> Response {
+    private func change(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         let mail = try mail(call)
         var body = try await call.bodyObject()
@@ -196,19 +196,19 @@ struct AccountController: Sendable {
         return try response(await accounts.change(mail, draft, command), .ok, command)
     }
 
-    private func removePasskeys(_ call: Call) async throws(Problem) -> Response {
+    private func removePasskeys(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         let entry = try await accounts.removePasskeys(of: try mail(call), command).get(command.id)
         return .json(version: entry.version) { $0.account(entry, now: records.now) }
     }
 
-    private func forgetIdentity(_ call: Call) async throws(Problem) -> Response {
+    private func forgetIdentity(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         let entry = try await accounts.forgetIdentity(of: try mail(call), command).get(command.id)
         return .json(version: entry.version) { $0.account(entry, now: records.now) }
     }
 
-    private func set(_ call: Call, isDisabled: Bool) async throws(Problem) -> Response {
+    private func set(_ call: APIRequest, isDisabled: Bool) async throws(Problem) -> Response {
         let command = try call.command()
         try await call.bodyObject().finish()
         var draft = AccountDraft()
@@ -216,19 +216,19 @@ struct AccountController: Sendable {
         return try response(await accounts.change(try mail(call), draft, command), .ok, command)
     }
 
-    private func invite(_ call: Call) async throws(Problem) -> Response {
+    private func invite(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         try await call.bodyObject().finish()
         return try .issued(await accounts.invite(try mail(call), command), command)
     }
 
-    private func reset(_ call: Call) async throws(Problem) -> Response {
+    private func reset(_ call: APIRequest) async throws(Problem) -> Response {
         try await call.resetPassword(of: .account(try mail(call)), by: accounts)
     }
 
     // MARK: - Parts
 
-    private func mail(_ call: Call) throws(Problem) -> MailAddress {
+    private func mail(_ call: APIRequest) throws(Problem) -> MailAddress {
         try Self.mail(try call.parameter("mail"))
     }
 
@@ -284,7 +284,7 @@ extension Response {
     }
 }
 
-extension Call {
+extension APIRequest {
     /// Where a code is to go.
     private enum ResetAddress: String, CaseIterable {
         /// To the number itself.

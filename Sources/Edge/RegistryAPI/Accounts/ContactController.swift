@@ -69,12 +69,12 @@ struct ContactController: Sendable {
         ]
     }
 
-    private func show(_ call: Call) async throws(Problem) -> Response {
+    private func show(_ call: APIRequest) async throws(Problem) -> Response {
         _ = try call.query([])
         return try response(await accounts.contacts(of: try call.number(), caller: try call.identifiedCaller()))
     }
 
-    private func set(_ call: Call) async throws(Problem) -> Response {
+    private func set(_ call: APIRequest) async throws(Problem) -> Response {
         let (number, command) = (try call.number(), try call.command())
         var body = try await call.bodyObject()
         let address = try body.contactAddress(configuration)
@@ -88,7 +88,7 @@ struct ContactController: Sendable {
         }
     }
 
-    private func verify(_ call: Call) async throws(Problem) -> Response {
+    private func verify(_ call: APIRequest) async throws(Problem) -> Response {
         let (number, caller) = (try call.number(), try call.identifiedCaller())
         var body = try await call.bodyObject()
         let code = try body.requiredText("code")
@@ -96,7 +96,7 @@ struct ContactController: Sendable {
         return try response(await accounts.verifyContact(of: number, code: code, by: caller, from: call.origin))
     }
 
-    private func remove(_ call: Call) async throws(Problem) -> Response {
+    private func remove(_ call: APIRequest) async throws(Problem) -> Response {
         let (number, command) = (try call.number(), try call.command())
         guard let kind = ContactKind(rawValue: try call.parameter("kind")) else { throw Problem(.noSuchResource) }
         try await call.bodyObject().finish()

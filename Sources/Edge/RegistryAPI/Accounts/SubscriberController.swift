@@ -37,13 +37,13 @@ struct SubscriberController: Sendable {
         ]
     }
 
-    private func invite(_ call: Call) async throws(Problem) -> Response {
+    private func invite(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         try await call.bodyObject().finish()
         return try .issued(await accounts.inviteSubscriber(of: try call.number(), command), command)
     }
 
-    private func reset(_ call: Call) async throws(Problem) -> Response {
+    private func reset(_ call: APIRequest) async throws(Problem) -> Response {
         try await call.resetPassword(of: .number(try call.number()), hasContacts: true, by: accounts)
     }
 }

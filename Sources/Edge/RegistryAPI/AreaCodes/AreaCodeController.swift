@@ -69,7 +69,7 @@ struct AreaCodeController: Sendable {
         ]
     }
 
-    private func list(_ call: Call) async throws(Problem) -> Response {
+    private func list(_ call: APIRequest) async throws(Problem) -> Response {
         let query = try call.query(["cursor", "limit"])
         let page = Page<Versioned<AreaCodeRecord>, String>.page(
             of: records.tables.areaCodes.sorted { $0.record.areaCode.description < $1.record.areaCode.description },
@@ -82,7 +82,7 @@ struct AreaCodeController: Sendable {
         return .json { $0.page(page, cursor: \.self) { $0.areaCode($1, voters: voters) } }
     }
 
-    private func show(_ call: Call) async throws(Problem) -> Response {
+    private func show(_ call: APIRequest) async throws(Problem) -> Response {
         _ = try call.query([])
         guard let entry = await records.areaCode(try key(try call.parameter("areaCode"))) else {
             throw Problem(.noSuchResource, "the area code has no record")
@@ -90,14 +90,14 @@ struct AreaCodeController: Sendable {
         return .json(version: entry.version) { $0.areaCode(entry, voters: records.voters) }
     }
 
-    private func history(_ call: Call) async throws(Problem) -> Response {
+    private func history(_ call: APIRequest) async throws(Problem) -> Response {
         let areaCode = try key(try call.parameter("areaCode"))
         let (window, verify) = try call.historyWindow()
         let history = try await areaCodes.history(of: areaCode, window, caller: try call.identifiedCaller()).get()
         return .json { $0.history(history, key: ("areaCode", areaCode.description), verify: verify) }
     }
 
-    private func add(_ call: Call) async throws(Problem) -> Response {
+    private func add(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         var body = try await call.bodyObject()
         let areaCode = try key(try body.requiredText("areaCode"))
@@ -105,7 +105,7 @@ struct AreaCodeController: Sendable {
         return try response(await areaCodes.put(areaCode, draft, command), .created, command)
     }
 
-    private func change(_ call: Call) async throws(Problem) -> Response {
+    private func change(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         let areaCode = try key(try call.parameter("areaCode"))
         var body = try await call.bodyObject()

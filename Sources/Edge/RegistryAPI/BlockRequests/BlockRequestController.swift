@@ -116,14 +116,14 @@ struct BlockRequestController: Sendable {
         ]
     }
 
-    private static func id(_ call: Call) throws(Problem) -> BlockRequestID {
+    private static func id(_ call: APIRequest) throws(Problem) -> BlockRequestID {
         guard let id = BlockRequestID(try call.parameter("id")) else {
             throw Problem(.noSuchResource, "no request has this id")
         }
         return id
     }
 
-    private func list(_ call: Call) async throws(Problem) -> Response {
+    private func list(_ call: APIRequest) async throws(Problem) -> Response {
         let query = try call.query(["ocn", "open", "cursor", "limit"])
         let page = try await blockRequests.list(
             of: try query.ocn(),
@@ -141,7 +141,7 @@ struct BlockRequestController: Sendable {
         }
     }
 
-    private func show(_ call: Call) async throws(Problem) -> Response {
+    private func show(_ call: APIRequest) async throws(Problem) -> Response {
         _ = try call.query([])
         let caller = try call.identifiedCaller()
         let entry = try await blockRequests.show(try Self.id(call), caller: caller).get()
@@ -175,7 +175,7 @@ struct BlockRequestController: Sendable {
         }
     }
 
-    private func ask(_ call: Call) async throws(Problem) -> Response {
+    private func ask(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         var body = try await call.bodyObject()
         let text = try body.requiredText("areaCode")

@@ -102,7 +102,7 @@ struct BlockController: Sendable {
         )
     }
 
-    private func list(_ call: Call) async throws(Problem) -> Response {
+    private func list(_ call: APIRequest) async throws(Problem) -> Response {
         let query = try call.query(["ocn", "areaCode", "cursor", "limit"])
         var wanted = BlockQuery(limit: try query.limit(maximum: records.limits.pageSize))
         wanted.ocn = try query.ocn()
@@ -118,7 +118,7 @@ struct BlockController: Sendable {
         }
     }
 
-    private func show(_ call: Call) async throws(Problem) -> Response {
+    private func show(_ call: APIRequest) async throws(Problem) -> Response {
         _ = try call.query([])
         guard let entry = blocks.show(try prefix(try call.parameter("block"))) else {
             throw Problem(.noSuchResource, "the block has no record")
@@ -130,14 +130,14 @@ struct BlockController: Sendable {
         }
     }
 
-    private func history(_ call: Call) async throws(Problem) -> Response {
+    private func history(_ call: APIRequest) async throws(Problem) -> Response {
         let block = try prefix(try call.parameter("block"))
         let (window, verify) = try call.historyWindow()
         let history = try await blocks.history(of: block, window, caller: try call.identifiedCaller()).get()
         return .json { $0.history(history, key: ("block", block.description), verify: verify) }
     }
 
-    private func grant(_ call: Call) async throws(Problem) -> Response {
+    private func grant(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         var body = try await call.bodyObject()
         let prefix = try prefix(try body.requiredText("block"))
@@ -146,7 +146,7 @@ struct BlockController: Sendable {
         return try response(await blocks.change(prefix, .grant(holder), command), .created, command)
     }
 
-    private func change(_ call: Call) async throws(Problem) -> Response {
+    private func change(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         let prefix = try prefix(try call.parameter("block"))
         var body = try await call.bodyObject()
@@ -171,7 +171,7 @@ struct BlockController: Sendable {
         return try response(answer, .ok, command)
     }
 
-    private func transfer(_ call: Call) async throws(Problem) -> Response {
+    private func transfer(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         let prefix = try prefix(try call.parameter("block"))
         var body = try await call.bodyObject()
@@ -180,15 +180,15 @@ struct BlockController: Sendable {
         return try response(await blocks.change(prefix, .transfer(holder), command), .ok, command)
     }
 
-    private func donate(_ call: Call) async throws(Problem) -> Response {
+    private func donate(_ call: APIRequest) async throws(Problem) -> Response {
         try await toPool(call, .donate)
     }
 
-    private func reclaim(_ call: Call) async throws(Problem) -> Response {
+    private func reclaim(_ call: APIRequest) async throws(Problem) -> Response {
         try await toPool(call, .reclaim)
     }
 
-    private func toPool(_ call: Call, _ change: BlockChange) async throws(Problem) -> Response {
+    private func toPool(_ call: APIRequest, _ change: BlockChange) async throws(Problem) -> Response {
         let command = try call.command()
         let prefix = try prefix(try call.parameter("block"))
         try await call.bodyObject().finish()

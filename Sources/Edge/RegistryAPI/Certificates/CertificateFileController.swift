@@ -54,7 +54,7 @@ struct CertificateFileController: Sendable {
         ]
     }
 
-    private func show(_ call: Call) throws(Problem) -> Response {
+    private func show(_ call: APIRequest) throws(Problem) -> Response {
         _ = try call.query([])
         let name = try call.parameter("certificate")
         let number = try call.number()
@@ -74,7 +74,7 @@ struct CertificateFileController: Sendable {
     }
 
     private func list(
-        _ call: Call,
+        _ call: APIRequest,
         type: String,
         _ body: ([UInt8]) -> ByteBuffer
     ) async throws(Problem) -> Response {

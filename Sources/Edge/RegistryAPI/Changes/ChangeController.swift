@@ -38,7 +38,7 @@ struct ChangeController: Sendable {
         ]
     }
 
-    private func list(_ call: Call) async throws(Problem) -> Response {
+    private func list(_ call: APIRequest) async throws(Problem) -> Response {
         let caller = try call.identifiedCaller()
         let query = try call.query(["after", "kind", "limit"])
         let limit = try query.limit(maximum: writer.records.limits.pageSize)

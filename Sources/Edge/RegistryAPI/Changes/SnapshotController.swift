@@ -40,7 +40,7 @@ struct SnapshotController: Sendable {
     /// Records of one piece, which is packed by itself.
     private static let pieceSize = 1_000
 
-    private func latest(_ call: Call) async throws(Problem) -> Response {
+    private func latest(_ call: APIRequest) async throws(Problem) -> Response {
         let caller = try call.identifiedCaller()
         let format: SnapshotFormat = try call.query(["format"]).choice("format") ?? .ndjson
         guard callRoutes.isReady else { throw Problem(.notReady, "another node may answer") }

@@ -8,12 +8,12 @@ import Replication
 ///
 /// The file is not handed out here: it holds the hashes of all secrets, so who wants it must be let onto the machine.
 extension OperationsController {
-    func startBackup(_ call: Call) async throws(Problem) -> Response {
+    func startBackup(_ call: APIRequest) async throws(Problem) -> Response {
         _ = try call.query([])
         return try answer(cluster.startBackup(caller: try call.identifiedCaller()))
     }
 
-    func backup(_ call: Call) async throws(Problem) -> Response {
+    func backup(_ call: APIRequest) async throws(Problem) -> Response {
         _ = try call.query([])
         return try answer(cluster.backupReport(caller: try call.identifiedCaller()))
     }

@@ -6,7 +6,7 @@ import Replication
 
 /// `POST /v1/cluster/membership`: a node comes, gets a vote, or leaves.
 extension OperationsController {
-    func changeMembership(_ call: Call) async throws(Problem) -> Response {
+    func changeMembership(_ call: APIRequest) async throws(Problem) -> Response {
         _ = try call.query([])
         let caller = try call.identifiedCaller()
         var body = try BodyObject(try await call.json(limit: configuration.bodyLimit))

@@ -7,12 +7,12 @@ import Replication
 
 /// `/v1/cluster/verification`: compares what the nodes hold, and shows how far that is.
 extension OperationsController {
-    func startVerification(_ call: Call) async throws(Problem) -> Response {
+    func startVerification(_ call: APIRequest) async throws(Problem) -> Response {
         _ = try call.query([])
         return try answer(cluster.startAudit(caller: try call.identifiedCaller()))
     }
 
-    func verification(_ call: Call) async throws(Problem) -> Response {
+    func verification(_ call: APIRequest) async throws(Problem) -> Response {
         _ = try call.query([])
         return try answer(cluster.auditReport(caller: try call.identifiedCaller()))
     }

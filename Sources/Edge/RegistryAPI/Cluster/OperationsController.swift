@@ -100,7 +100,7 @@ struct OperationsController: Sendable {
         ]
     }
 
-    private func ready(_ call: Call) async throws(Problem) -> Response {
+    private func ready(_ call: APIRequest) async throws(Problem) -> Response {
         let readiness = records.readiness
         let isReady: Bool
         // Balancers may add to a query what they like.
@@ -119,7 +119,7 @@ struct OperationsController: Sendable {
         return .text("ready\n")
     }
 
-    private func scrape(_ call: Call) async throws(Problem) -> Response {
+    private func scrape(_ call: APIRequest) async throws(Problem) -> Response {
         var text = ""
         metrics.write(to: &text)
         ReplicaMetrics.write(records.status, records.readiness, to: &text)
@@ -129,7 +129,7 @@ struct OperationsController: Sendable {
         return .text(text, type: "text/plain; version=0.0.4; charset=utf-8")
     }
 
-    private func cluster(_ call: Call) async throws(Problem) -> Response {
+    private func cluster(_ call: APIRequest) async throws(Problem) -> Response {
         _ = try call.query([])
         if let denial = cluster.denial(to: try call.identifiedCaller()) { throw Problem(refused: denial) }
         let status = records.status

@@ -86,7 +86,7 @@ struct CustomerController: Sendable {
         ]
     }
 
-    private func list(_ call: Call) async throws(Problem) -> Response {
+    private func list(_ call: APIRequest) async throws(Problem) -> Response {
         let query = try call.query(["q", "cursor", "limit"])
         let last = try query.value("cursor", "must be the `next` of an earlier page") { CustomerID($0) }
         let page = try await customers.list(
@@ -98,20 +98,20 @@ struct CustomerController: Sendable {
         return .json { $0.page(page, cursor: \.description) { $0.customer($1) } }
     }
 
-    private func show(_ call: Call) async throws(Problem) -> Response {
+    private func show(_ call: APIRequest) async throws(Problem) -> Response {
         _ = try call.query([])
         let entry = try await customers.show(try await id(call), caller: try call.identifiedCaller()).get()
         return .json(version: entry.version) { $0.customer(entry) }
     }
 
-    private func history(_ call: Call) async throws(Problem) -> Response {
+    private func history(_ call: APIRequest) async throws(Problem) -> Response {
         let id = try await id(call)
         let (window, verify) = try call.historyWindow()
         let history = try await customers.history(of: id, window, caller: try call.identifiedCaller()).get()
         return .json { $0.history(history, key: ("id", id.description), verify: verify) }
     }
 
-    private func add(_ call: Call) async throws(Problem) -> Response {
+    private func add(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         var body = try await call.bodyObject()
         let draft = try draft(&body)
@@ -119,19 +119,19 @@ struct CustomerController: Sendable {
         return try response(await customers.add(draft, command), .created, command)
     }
 
-    private func change(_ call: Call) async throws(Problem) -> Response {
+    private func change(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         let id = try await id(call)
         var body = try await call.bodyObject()
         return try response(await customers.change(id, try draft(&body), command), .ok, command)
     }
 
-    private func remove(_ call: Call) async throws(Problem) -> Response {
+    private func remove(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         return try response(await customers.remove(try await id(call), command), .ok, command)
     }
 
-    private func id(_ call: Call) async throws(Problem) -> CustomerID {
+    private func id(_ call: APIRequest) async throws(Problem) -> CustomerID {
         try await call.customer(among: customers)
     }
 
@@ -164,7 +164,7 @@ struct CustomerController: Sendable {
     }
 }
 
-extension Call {
+extension APIRequest {
     /// The customer in the path, by id or by the caller's own reference.
     func customer(among customers: Customers) async throws(Problem) -> CustomerID {
         let text = try parameter("id")

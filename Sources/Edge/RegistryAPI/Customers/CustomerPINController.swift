@@ -29,7 +29,7 @@ struct CustomerPINController: Sendable {
         ] + CustomerProtectionController(records: records, customers: customers, ports: ports).routes
     }
 
-    private func setPIN(_ call: Call) async throws(Problem) -> Response {
+    private func setPIN(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         let id = try await call.customer(among: customers)
         var body = try await call.bodyObject(limit: configuration.bulkBodyLimit)

@@ -51,7 +51,7 @@ struct CustomerProtectionController: Sendable {
         ]
     }
 
-    private func list(_ call: Call) async throws(Problem) -> Response {
+    private func list(_ call: APIRequest) async throws(Problem) -> Response {
         _ = try call.query([])
         let id = try await call.customer(among: customers)
         let overview = try await ports.overview(of: id, caller: try call.identifiedCaller()).get()
@@ -79,7 +79,7 @@ struct CustomerProtectionController: Sendable {
         }
     }
 
-    private func stop(_ call: Call) async throws(Problem) -> Response {
+    private func stop(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         let id = try await call.customer(among: customers)
         var body = try await call.bodyObject()
@@ -92,11 +92,11 @@ struct CustomerProtectionController: Sendable {
         return try response(answer, command)
     }
 
-    private func lock(_ call: Call) async throws(Problem) -> Response { try await setLocks(call, to: true) }
+    private func lock(_ call: APIRequest) async throws(Problem) -> Response { try await setLocks(call, to: true) }
 
-    private func unlock(_ call: Call) async throws(Problem) -> Response { try await setLocks(call, to: false) }
+    private func unlock(_ call: APIRequest) async throws(Problem) -> Response { try await setLocks(call, to: false) }
 
-    private func setLocks(_ call: Call, to isLocked: Bool) async throws(Problem) -> Response {
+    private func setLocks(_ call: APIRequest, to isLocked: Bool) async throws(Problem) -> Response {
         let command = try call.command()
         let id = try await call.customer(among: customers)
         // A list of numbers in the body must not be mistaken for a request to change all of them.

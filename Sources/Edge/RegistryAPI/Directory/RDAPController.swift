@@ -11,7 +11,7 @@ struct RDAPController: Sendable {
     let directory: NumberDirectory
     let configuration: APIConfiguration
 
-    private static let answer = APIOperation.Answer(
+    private static let answer = APIOperation.DocumentedResponse(
         status: .ok,
         contents: [("application/rdap+json", "DirectoryObject")]
     )
@@ -46,7 +46,7 @@ struct RDAPController: Sendable {
         ]
     }
 
-    private func show(_ text: String, _ call: Call) throws(Problem) -> Response {
+    private func show(_ text: String, _ call: APIRequest) throws(Problem) -> Response {
         _ = try call.query([])
         let number = try DirectoryQuestion.number(text, configuration)
         guard directory.isReady else { throw Problem(.notReady, "another node may answer") }

@@ -25,7 +25,7 @@ struct ErasureController: Sendable {
         _ path: String,
         _ summary: String,
         problems: [ProblemCode] = [],
-        _ erase: @escaping @Sendable (Call, RegistryRequest) async throws(Problem) -> Answer<ErasureReport>
+        _ erase: @escaping @Sendable (APIRequest, RegistryRequest) async throws(Problem) -> Answer<ErasureReport>
     ) -> Route {
         let operation = APIOperation(answers: [.json("Erasure")], problems: problems, takesVersion: true)
         return Route(.post, path, .apiKey, summary, operation) { (call) async throws(Problem) -> Response in
@@ -38,20 +38,24 @@ struct ErasureController: Sendable {
         }
     }
 
-    private func number(_ call: Call, _ command: RegistryRequest) async throws(Problem) -> Answer<ErasureReport> {
+    private func number(_ call: APIRequest, _ command: RegistryRequest) async throws(Problem) -> Answer<ErasureReport> {
         await erasures.erase(try call.number(), command)
     }
 
-    private func customer(_ call: Call, _ command: RegistryRequest) async throws(Problem) -> Answer<ErasureReport> {
+    private func customer(_ call: APIRequest, _ command: RegistryRequest) async throws(Problem) -> Answer<ErasureReport>
+    {
         await erasures.erase(CustomerName(try call.parameter("id")), command)
     }
 
-    private func portOrder(_ call: Call, _ command: RegistryRequest) async throws(Problem) -> Answer<ErasureReport> {
+    private func portOrder(_ call: APIRequest, _ command: RegistryRequest) async throws(Problem) -> Answer<
+        ErasureReport
+    > {
         guard let id = Identifier(uuid: try call.parameter("id")) else { throw Problem(.noSuchResource) }
         return await erasures.erase(portOrder: id, command)
     }
 
-    private func account(_ call: Call, _ command: RegistryRequest) async throws(Problem) -> Answer<ErasureReport> {
+    private func account(_ call: APIRequest, _ command: RegistryRequest) async throws(Problem) -> Answer<ErasureReport>
+    {
         await erasures.erase(account: try AccountController.mail(try call.parameter("mail")), command)
     }
 }

@@ -4,7 +4,7 @@ import Logging
 import NIOCore
 import Registry
 
-/// What Hummingbird carries along with a request, and the connection that it came by: a route's handler gets a `Call`.
+/// What Hummingbird carries along with a request, and the connection that it came by: a route's handler gets a `APIRequest`.
 public struct APIRequestContext: RequestContext {
     public var coreContext: CoreRequestContextStorage
     /// What the answer says as its `Request-Id`, and the log beside what it has about the request.

@@ -31,7 +31,7 @@ struct PlaceController: Sendable {
         ]
     }
 
-    private func find(_ call: Call) async throws(Problem) -> Response {
+    private func find(_ call: APIRequest) async throws(Problem) -> Response {
         let query = try call.query(["zip", "near", "q", "limit"])
         let limit = try query.limit(default: 10, maximum: Self.maximumCount)
         let near = try query.value("near", SearchPlace.nearRule, HoldingsController.position)

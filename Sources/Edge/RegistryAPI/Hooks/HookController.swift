@@ -103,7 +103,7 @@ struct HookController: Sendable {
 
     // MARK: - Hooks
 
-    private func list(_ call: Call) async throws(Problem) -> Response {
+    private func list(_ call: APIRequest) async throws(Problem) -> Response {
         let query = try call.query(["cursor", "limit"])
         let page = Page<Versioned<HookRecord>, String>.page(
             of: try hooks.list(visibleTo: try call.identifiedCaller()).get(),
@@ -115,12 +115,12 @@ struct HookController: Sendable {
         return .json { $0.page(page, cursor: \.self) { $0.hook($1) } }
     }
 
-    private func show(_ call: Call) async throws(Problem) -> Response {
+    private func show(_ call: APIRequest) async throws(Problem) -> Response {
         _ = try call.query([])
         return try response(hooks.show(try call.parameter("id"), visibleTo: try call.identifiedCaller()), nil)
     }
 
-    private func add(_ call: Call) async throws(Problem) -> Response {
+    private func add(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         var body = try await call.bodyObject()
         let written = try body.requiredText("url")
@@ -135,7 +135,7 @@ struct HookController: Sendable {
         return try response(await hooks.add(draft, command), command.id, .created)
     }
 
-    private func change(_ call: Call) async throws(Problem) -> Response {
+    private func change(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         var body = try await call.bodyObject()
         var edit = HookEdit()
@@ -151,20 +151,20 @@ struct HookController: Sendable {
         return try response(await hooks.change(try call.parameter("id"), edit, command), command.id)
     }
 
-    private func remove(_ call: Call) async throws(Problem) -> Response {
+    private func remove(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         let id = try call.parameter("id")
         return try response(await hooks.change(id, HookEdit(state: .removed), command), command.id)
     }
 
-    private func renewSecret(_ call: Call) async throws(Problem) -> Response {
+    private func renewSecret(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         return try response(await hooks.renewSecret(of: try call.parameter("id"), command), command.id, .ok)
     }
 
     // MARK: - Deliveries
 
-    private func deliveries(_ call: Call) async throws(Problem) -> Response {
+    private func deliveries(_ call: APIRequest) async throws(Problem) -> Response {
         let limit = try call.query(["limit"]).limit(maximum: 1_000)
         let caller = try call.identifiedCaller()
         let deliveries = try await hooks.deliveries(of: try call.parameter("id"), for: caller).get()
@@ -179,12 +179,12 @@ struct HookController: Sendable {
         }
     }
 
-    private func test(_ call: Call) async throws(Problem) -> Response {
+    private func test(_ call: APIRequest) async throws(Problem) -> Response {
         let delivery = try await hooks.test(try call.parameter("id"), try call.command()).get()
         return .json { $0.delivery(delivery) }
     }
 
-    private func resend(_ call: Call) async throws(Problem) -> Response {
+    private func resend(_ call: APIRequest) async throws(Problem) -> Response {
         let (id, delivery) = (try call.parameter("id"), try call.parameter("delivery"))
         let sent = try await hooks.resend(delivery, of: id, try call.command()).get()
         return .json { $0.delivery(sent) }

@@ -3,7 +3,7 @@ import Numbering
 import Paxos
 import Registry
 
-extension Call {
+extension APIRequest {
     /// Which part of a history is asked for, and whether its chain of hashes is to be looked at.
     func historyWindow() throws(Problem) -> (window: HistoryWindow, verify: Bool) {
         let query = try query(["cursor", "limit", "verify"])

@@ -62,7 +62,7 @@ struct OutboxController: Sendable {
         return try answer.get()
     }
 
-    private func services(_ call: Call) async throws(Problem) -> Response {
+    private func services(_ call: APIRequest) async throws(Problem) -> Response {
         _ = try call.query([])
         let services = try Self.found(await messages.services(for: try call.identifiedCaller()))
         return .json { writer in
@@ -76,7 +76,7 @@ struct OutboxController: Sendable {
         }
     }
 
-    private func test(_ call: Call) async throws(Problem) -> Response {
+    private func test(_ call: APIRequest) async throws(Problem) -> Response {
         let caller = try call.identifiedCaller()
         var body = try await call.bodyObject()
         let address = try body.contactAddress(configuration)
@@ -85,7 +85,7 @@ struct OutboxController: Sendable {
         return .json { $0.state(of: message) }
     }
 
-    private func states(_ call: Call) async throws(Problem) -> Response {
+    private func states(_ call: APIRequest) async throws(Problem) -> Response {
         let query = try call.query(["limit"])
         let limit = try query.limit(maximum: 1_000)
         let messages = try Self.found(await messages.list(for: try call.identifiedCaller()))
@@ -100,7 +100,7 @@ struct OutboxController: Sendable {
         }
     }
 
-    private func list(_ call: Call) async throws(Problem) -> Response {
+    private func list(_ call: APIRequest) async throws(Problem) -> Response {
         let query = try call.query(["limit"])
         let limit = try query.limit(maximum: DevelopmentOutbox.capacity)
         let entries = try messages.outbox(for: try call.identifiedCaller()).get()

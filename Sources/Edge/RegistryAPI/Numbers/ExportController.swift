@@ -33,7 +33,7 @@ struct ExportController: Sendable {
         case ndjson
     }
 
-    private func export(_ call: Call) async throws(Problem) -> Response {
+    private func export(_ call: APIRequest) async throws(Problem) -> Response {
         let caller = try call.identifiedCaller()
         let query = try call.query(HoldingsController.filters.union(["format"]))
         let holdings = try HoldingsController.holdings(query, limit: records.limits.pageSize)

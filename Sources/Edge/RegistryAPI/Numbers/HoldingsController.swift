@@ -52,7 +52,7 @@ package struct HoldingsController: Sendable {
         ]
     }
 
-    private func list(_ call: Call) async throws(Problem) -> Response {
+    private func list(_ call: APIRequest) async throws(Problem) -> Response {
         let caller = try call.identifiedCaller()
         let query = try call.query(Self.filters.union(["cursor", "limit"]))
         var holdings = try Self.holdings(query, limit: try query.limit(maximum: records.limits.pageSize))
@@ -93,7 +93,7 @@ package struct HoldingsController: Sendable {
         return holdings
     }
 
-    private func available(_ call: Call) async throws(Problem) -> Response {
+    private func available(_ call: APIRequest) async throws(Problem) -> Response {
         let query = try call.query([
             "areaCode", "block", "near", "zip", "place", "startsWith", "endsWith", "contains", "ocn", "cursor", "limit",
             "rateCentre",

@@ -37,7 +37,7 @@ struct LifeCycleController: Sendable {
         _ summary: String,
         body: String,
         answer status: HTTPResponse.Status = .ok,
-        _ handle: @escaping @Sendable (Call) async throws(Problem) -> Response
+        _ handle: @escaping @Sendable (APIRequest) async throws(Problem) -> Response
     ) -> Route {
         let operation = APIOperation(
             body: .json(body, isRequired: false),
@@ -51,7 +51,7 @@ struct LifeCycleController: Sendable {
 
     private var controller: NumberController { NumberController(records: records, numbers: numbers) }
 
-    private func reserve(_ call: Call) async throws(Problem) -> Response {
+    private func reserve(_ call: APIRequest) async throws(Problem) -> Response {
         let (number, command) = (try call.number(), try call.command())
         var body = try await call.bodyObject()
         let ocn = try body.ocn()
@@ -60,7 +60,7 @@ struct LifeCycleController: Sendable {
         return try controller.response(await numbers.reserve(number, for: ocn, days: days, command), .created, command)
     }
 
-    private func reclaim(_ call: Call) async throws(Problem) -> Response {
+    private func reclaim(_ call: APIRequest) async throws(Problem) -> Response {
         let (number, command) = (try call.number(), try call.command())
         var body = try await call.bodyObject()
         let ocn = try body.ocn()
@@ -68,31 +68,31 @@ struct LifeCycleController: Sendable {
         return try controller.response(await numbers.reclaim(number, for: ocn, command), .ok, command)
     }
 
-    private func suspend(_ call: Call) async throws(Problem) -> Response {
+    private func suspend(_ call: APIRequest) async throws(Problem) -> Response {
         let (number, command) = (try call.number(), try call.command())
         try await call.bodyObject().finish()
         return try controller.response(await numbers.suspend(number, command), .ok, command)
     }
 
-    private func resume(_ call: Call) async throws(Problem) -> Response {
+    private func resume(_ call: APIRequest) async throws(Problem) -> Response {
         let (number, command) = (try call.number(), try call.command())
         try await call.bodyObject().finish()
         return try controller.response(await numbers.resume(number, command), .ok, command)
     }
 
-    private func lock(_ call: Call) async throws(Problem) -> Response {
+    private func lock(_ call: APIRequest) async throws(Problem) -> Response {
         let (number, command) = (try call.number(), try call.command())
         let locks = try await locks(call)
         return try controller.response(await numbers.lock(number, locks, command), .ok, command)
     }
 
-    private func unlock(_ call: Call) async throws(Problem) -> Response {
+    private func unlock(_ call: APIRequest) async throws(Problem) -> Response {
         let (number, command) = (try call.number(), try call.command())
         let locks = try await locks(call)
         return try controller.response(await numbers.unlock(number, locks, command), .ok, command)
     }
 
-    private func intermediate(_ call: Call) async throws(Problem) -> Response {
+    private func intermediate(_ call: APIRequest) async throws(Problem) -> Response {
         let (number, command) = (try call.number(), try call.command())
         var body = try await call.bodyObject()
         let delegate = try body.ocn(NumberField.altSPID.name)
@@ -101,7 +101,7 @@ struct LifeCycleController: Sendable {
         return try controller.response(answer, .ok, command)
     }
 
-    private func administrative(_ call: Call) async throws(Problem) -> Response {
+    private func administrative(_ call: APIRequest) async throws(Problem) -> Response {
         let (number, command) = (try call.number(), try call.command())
         var body = try await call.bodyObject()
         let ocn = try body.ocn()
@@ -109,14 +109,14 @@ struct LifeCycleController: Sendable {
         return try controller.response(await numbers.setAdministrative(number, for: ocn, command), .ok, command)
     }
 
-    private func quarantine(_ call: Call) async throws(Problem) -> Response {
+    private func quarantine(_ call: APIRequest) async throws(Problem) -> Response {
         let (number, command) = (try call.number(), try call.command())
         try await call.bodyObject().finish()
         return try controller.response(await numbers.quarantine(number, command), .ok, command)
     }
 
     /// The locks that the body names; `nil` when it names none.
-    private func locks(_ call: Call) async throws(Problem) -> NumberLocks? {
+    private func locks(_ call: APIRequest) async throws(Problem) -> NumberLocks? {
         var body = try await call.bodyObject()
         let locks = try body.locks()
         try body.finish()

@@ -22,7 +22,7 @@ struct LookUpController: Sendable {
         ]
     }
 
-    private func lookUp(_ call: Call) async throws(Problem) -> Response {
+    private func lookUp(_ call: APIRequest) async throws(Problem) -> Response {
         let caller = try call.identifiedCaller()
         var body = try await call.bodyObject(limit: configuration.bulkBodyLimit)
         let limit = records.limits.lookUpSize

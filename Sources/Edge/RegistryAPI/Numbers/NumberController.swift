@@ -123,7 +123,7 @@ struct NumberController: Sendable {
 
     // MARK: - Reading
 
-    private func show(_ call: Call) async throws(Problem) -> Response {
+    private func show(_ call: APIRequest) async throws(Problem) -> Response {
         let query = try call.query(["consistency", "asOf", "version"])
         if query["asOf"] != nil || query["version"] != nil { return try await showPast(call, query) }
         switch try await status(call, query) {
@@ -135,7 +135,7 @@ struct NumberController: Sendable {
     }
 
     /// The record as it was at a version or an instant.
-    private func showPast(_ call: Call, _ query: Query) async throws(Problem) -> Response {
+    private func showPast(_ call: APIRequest, _ query: Query) async throws(Problem) -> Response {
         let number = try call.number()
         let caller = try call.identifiedCaller()
         let version = try query.integer("version", in: 1...Int.max)
@@ -148,19 +148,19 @@ struct NumberController: Sendable {
         return response(entry, caller: caller, now: time ?? entry.record.updatedAt)
     }
 
-    private func status(_ call: Call, _ query: Query) async throws(Problem) -> NumberStatus {
+    private func status(_ call: APIRequest, _ query: Query) async throws(Problem) -> NumberStatus {
         let number = try call.number()
         let consistency: Consistency = try query.choice("consistency") ?? .linearizable
         return try await numbers.show(number, consistency: consistency, caller: call.caller, from: call.origin).get()
     }
 
-    private func field(_ call: Call) async throws(Problem) -> Response {
+    private func field(_ call: APIRequest) async throws(Problem) -> Response {
         let name = try call.parameter("field")
         guard let field = NumberField(rawValue: name) else { throw Problem(.noSuchResource, "no such field") }
         return try await show(field, call)
     }
 
-    func show(_ field: NumberField, _ call: Call) async throws(Problem) -> Response {
+    func show(_ field: NumberField, _ call: APIRequest) async throws(Problem) -> Response {
         guard field.access != .secret else { throw Problem(.forbidden, "\(field.name) is never shown") }
         switch try await status(call, try call.query(["consistency"])) {
         case .held(let entry):
@@ -191,7 +191,7 @@ struct NumberController: Sendable {
         }
     }
 
-    private func history(_ call: Call) async throws(Problem) -> Response {
+    private func history(_ call: APIRequest) async throws(Problem) -> Response {
         let number = try call.number()
         let (window, verify) = try call.historyWindow()
         let history = try await numbers.history(of: number, window, caller: try call.identifiedCaller()).get()
@@ -200,7 +200,7 @@ struct NumberController: Sendable {
 
     // MARK: - Writing
 
-    private func allocate(_ call: Call) async throws(Problem) -> Response {
+    private func allocate(_ call: APIRequest) async throws(Problem) -> Response {
         let number = try call.number()
         let command = try call.command()
         var body = try await call.bodyObject()
@@ -210,7 +210,7 @@ struct NumberController: Sendable {
         return try response(answer, .created, command)
     }
 
-    private func update(_ call: Call) async throws(Problem) -> Response {
+    private func update(_ call: APIRequest) async throws(Problem) -> Response {
         let number = try call.number()
         let command = try call.command()
         var body = try await call.bodyObject()
@@ -226,7 +226,7 @@ struct NumberController: Sendable {
         return try response(answer, .ok, command)
     }
 
-    private func release(_ call: Call) async throws(Problem) -> Response {
+    private func release(_ call: APIRequest) async throws(Problem) -> Response {
         let number = try call.number()
         let command = try call.command()
         try await call.bodyObject().finish()

@@ -60,13 +60,13 @@ struct IdentityProviderController: Sendable {
         ]
     }
 
-    private func show(_ call: Call) async throws(Problem) -> Response {
+    private func show(_ call: APIRequest) async throws(Problem) -> Response {
         _ = try call.query([])
         let entry = try identityProviders.show(try ocn(call), visibleTo: try call.identifiedCaller()).get()
         return .json(version: entry.version) { write(entry, to: &$0) }
     }
 
-    private func change(_ call: Call) async throws(Problem) -> Response {
+    private func change(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         var body = try await call.bodyObject()
         var draft = IdentityProviderDraft()
@@ -79,12 +79,12 @@ struct IdentityProviderController: Sendable {
         return try response(await identityProviders.put(try ocn(call), draft, command), command)
     }
 
-    private func remove(_ call: Call) async throws(Problem) -> Response {
+    private func remove(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         return try response(await identityProviders.remove(try ocn(call), command), command)
     }
 
-    private func test(_ call: Call) async throws(Problem) -> Response {
+    private func test(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         try await call.bodyObject().finish()
         let address = configuration.providerReturnAddresses.first ?? ProviderVisit.returnPath
@@ -100,14 +100,14 @@ struct IdentityProviderController: Sendable {
         }
     }
 
-    private func history(_ call: Call) async throws(Problem) -> Response {
+    private func history(_ call: APIRequest) async throws(Problem) -> Response {
         let ocn = try ocn(call)
         let (window, verify) = try call.historyWindow()
         let history = try await identityProviders.history(of: ocn, window, caller: try call.identifiedCaller()).get()
         return .json { $0.history(history, key: ("ocn", ocn.description), verify: verify) }
     }
 
-    private func ocn(_ call: Call) throws(Problem) -> OCN {
+    private func ocn(_ call: APIRequest) throws(Problem) -> OCN {
         let text = try call.parameter("ocn")
         guard let ocn = OCN(written: text) else {
             throw .field("ocn", "must be 4 digits or capital letters", value: text)

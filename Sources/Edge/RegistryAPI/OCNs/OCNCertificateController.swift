@@ -73,7 +73,7 @@ struct OCNCertificateController: Sendable {
         ]
     }
 
-    private func list(_ call: Call) throws(Problem) -> Response {
+    private func list(_ call: APIRequest) throws(Problem) -> Response {
         _ = try call.query([])
         let ocn = try ocn(call)
         let now = records.now
@@ -89,7 +89,7 @@ struct OCNCertificateController: Sendable {
         }
     }
 
-    private func show(_ call: Call) throws(Problem) -> Response {
+    private func show(_ call: APIRequest) throws(Problem) -> Response {
         _ = try call.query([])
         let name = try call.parameter("certificate")
         let isFile = name.hasSuffix(CertificateFileController.ending)
@@ -100,7 +100,7 @@ struct OCNCertificateController: Sendable {
             : .json(version: entry.version) { write(entry, records.now, to: &$0) }
     }
 
-    private func add(_ call: Call) async throws(Problem) -> Response {
+    private func add(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         var body = try await call.bodyObject()
         let text = try body.requiredText("certificate")
@@ -108,20 +108,20 @@ struct OCNCertificateController: Sendable {
         return try response(await certificates.add(text, to: try ocn(call), command), .created, command)
     }
 
-    private func remove(_ call: Call) async throws(Problem) -> Response {
+    private func remove(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         let name = try call.parameter("certificate")
         return try response(await certificates.remove(name, of: try ocn(call), command), .ok, command)
     }
 
-    private func history(_ call: Call) async throws(Problem) -> Response {
+    private func history(_ call: APIRequest) async throws(Problem) -> Response {
         let (ocn, name) = (try ocn(call), try call.parameter("certificate"))
         let (window, verify) = try call.historyWindow()
         let history = try await certificates.history(of: name, ocn, window, caller: try call.identifiedCaller()).get()
         return .json { $0.history(history, key: ("certificate", name), verify: verify) }
     }
 
-    private func ocn(_ call: Call) throws(Problem) -> OCN {
+    private func ocn(_ call: APIRequest) throws(Problem) -> OCN {
         let text = try call.parameter("ocn")
         guard let ocn = OCN(written: text) else {
             throw .field("ocn", "must be 4 digits or capital letters", value: text)

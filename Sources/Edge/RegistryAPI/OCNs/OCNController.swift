@@ -73,7 +73,7 @@ struct OCNController: Sendable {
         case inactive
     }
 
-    private func list(_ call: Call) async throws(Problem) -> Response {
+    private func list(_ call: APIRequest) async throws(Problem) -> Response {
         let query = try call.query(["cursor", "limit"])
         let page = Page<Versioned<OCNRecord>, String>.page(
             of: records.tables.ocns,
@@ -86,7 +86,7 @@ struct OCNController: Sendable {
         return .json { $0.page(page, cursor: \.self) { $0.ocn($1, caller: call.caller, voters: voters) } }
     }
 
-    private func show(_ call: Call) async throws(Problem) -> Response {
+    private func show(_ call: APIRequest) async throws(Problem) -> Response {
         _ = try call.query([])
         guard let entry = await records.ocn(try key(try call.parameter("ocn"))) else {
             throw Problem(.noSuchResource, "the OCN has no record")
@@ -94,14 +94,14 @@ struct OCNController: Sendable {
         return .json(version: entry.version) { $0.ocn(entry, caller: call.caller, voters: records.voters) }
     }
 
-    private func history(_ call: Call) async throws(Problem) -> Response {
+    private func history(_ call: APIRequest) async throws(Problem) -> Response {
         let ocn = try key(try call.parameter("ocn"))
         let (window, verify) = try call.historyWindow()
         let history = try await ocns.history(of: ocn, window, caller: try call.identifiedCaller()).get()
         return .json { $0.history(history, key: ("ocn", ocn.description), verify: verify) }
     }
 
-    private func add(_ call: Call) async throws(Problem) -> Response {
+    private func add(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         var body = try await call.bodyObject()
         let ocn = try key(try body.requiredText("ocn"))
@@ -109,7 +109,7 @@ struct OCNController: Sendable {
         return try response(await ocns.put(ocn, draft, command), .created, command)
     }
 
-    private func change(_ call: Call) async throws(Problem) -> Response {
+    private func change(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         let ocn = try key(try call.parameter("ocn"))
         var body = try await call.bodyObject()

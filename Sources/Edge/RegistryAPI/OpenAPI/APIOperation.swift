@@ -35,23 +35,23 @@ struct APIOperation: Sendable {
     }
 
     /// An answer that is no problem.
-    struct Answer: Sendable {
+    struct DocumentedResponse: Sendable {
         let status: HTTPResponse.Status
         /// By media type: the name of a schema; text where `nil`.
         let contents: [(type: String, schema: String?)]
 
-        static func json(_ schema: String, _ status: HTTPResponse.Status = .ok) -> Answer {
-            Answer(status: status, contents: [("application/json", schema)])
+        static func json(_ schema: String, _ status: HTTPResponse.Status = .ok) -> DocumentedResponse {
+            DocumentedResponse(status: status, contents: [("application/json", schema)])
         }
 
-        static func text(_ type: String = "text/plain") -> Answer {
-            Answer(status: .ok, contents: [(type, nil)])
+        static func text(_ type: String = "text/plain") -> DocumentedResponse {
+            DocumentedResponse(status: .ok, contents: [(type, nil)])
         }
     }
 
     var query: [Parameter] = []
     var body: Body?
-    var answers: [Answer]
+    var answers: [DocumentedResponse]
     /// Beyond those that every route of its kind can have.
     var problems: [ProblemCode] = []
     /// Whether it honours `If-Match`.

@@ -6,7 +6,7 @@ import Registry
 /// Turns the rows of a list of blocks into what the registry grants.
 struct BlockImportParser {
     private(set) var rows: [BlockImportRow] = []
-    private(set) var problems: [ImportReport.Problem] = []
+    private(set) var problems: [ImportReport.RowFailure] = []
     /// Rows of blocks that nobody holds. They say nothing to import.
     private(set) var noHolder = 0
 

@@ -56,7 +56,7 @@ struct ImportController: Sendable {
         ]
     }
 
-    private func importBlocks(_ call: Call) async throws(Problem) -> Response {
+    private func importBlocks(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         let query = try call.query(["firstLine", "unknownOCNs"])
         let firstLine = try query.integer("firstLine", in: 1...1_000_000_000) ?? 1
@@ -80,7 +80,7 @@ struct ImportController: Sendable {
         case reject
     }
 
-    private func importNumbers(_ call: Call) async throws(Problem) -> Response {
+    private func importNumbers(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         let query = try call.query(["firstLine", "unknownColumns"])
         let firstLine = try query.integer("firstLine", in: 1...1_000_000_000) ?? 1
@@ -108,7 +108,8 @@ struct ImportController: Sendable {
         case ignore
     }
 
-    private func table<List: NumberingList>(_ call: Call, firstLine: Int) async throws(Problem) -> ListTable<List> {
+    private func table<List: NumberingList>(_ call: APIRequest, firstLine: Int) async throws(Problem) -> ListTable<List>
+    {
         try ImportedTable.read(
             try await call.csv(),
             firstLine: firstLine,

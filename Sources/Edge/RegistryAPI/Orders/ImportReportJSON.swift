@@ -10,7 +10,7 @@ extension Response {
     /// `standing`: of an inventory, how its numbers stand now.
     static func importReport(
         _ report: ImportReport,
-        _ malformed: [ImportReport.Problem],
+        _ malformed: [ImportReport.RowFailure],
         rows: Int,
         noHolder: Int = 0,
         unusedColumns: [String],
@@ -66,7 +66,7 @@ extension JSONWriter {
     }
 
     /// A row that did not take effect: its line, a code and a sentence.
-    fileprivate mutating func importProblem(_ problem: ImportReport.Problem) {
+    fileprivate mutating func importProblem(_ problem: ImportReport.RowFailure) {
         beginObject()
         member("line", problem.line)
         switch problem.reason {

@@ -6,7 +6,7 @@ import Registry
 /// Turns the rows of an inventory into what the registry takes over.
 package struct InventoryParser {
     package private(set) var rows: [InventoryRow] = []
-    package private(set) var problems: [ImportReport.Problem] = []
+    package private(set) var problems: [ImportReport.RowFailure] = []
     /// Rows of numbers that nobody has, or another carrier than the inventory's.
     package private(set) var notHeld = 0
 

@@ -9,7 +9,7 @@ import Registry
 /// imported as it is.
 package struct NumberImportParser {
     package private(set) var rows: [NumberImportRow] = []
-    package private(set) var problems: [ImportReport.Problem] = []
+    package private(set) var problems: [ImportReport.RowFailure] = []
 
     private let configuration: APIConfiguration
 

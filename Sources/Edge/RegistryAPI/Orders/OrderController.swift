@@ -54,7 +54,7 @@ struct OrderController: Sendable {
         ]
     }
 
-    private func order(_ call: Call) async throws(Problem) -> Response {
+    private func order(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         var body = try await call.bodyObject(limit: configuration.bulkBodyLimit)
         guard let operation: Order.Operation = try body.choice("operation") else {
@@ -111,7 +111,7 @@ struct OrderController: Sendable {
         }
     }
 
-    private func show(_ call: Call) async throws(Problem) -> Response {
+    private func show(_ call: APIRequest) async throws(Problem) -> Response {
         let query = try call.query(["cursor", "limit"])
         let limit = try query.limit(maximum: records.limits.pageSize)
         let first = try query.integer("cursor", in: 0...records.limits.jobSize) ?? 0
@@ -123,13 +123,13 @@ struct OrderController: Sendable {
         }
     }
 
-    private func cancel(_ call: Call) async throws(Problem) -> Response {
+    private func cancel(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         let job = try await orders.cancel(try id(call), caller: command.caller).get(command.id)
         return .json { $0.job(job, results: [], next: nil) }
     }
 
-    private func id(_ call: Call) throws(Problem) -> Numbering.RequestID {
+    private func id(_ call: APIRequest) throws(Problem) -> Numbering.RequestID {
         guard let id = Numbering.RequestID(try call.parameter("id")) else {
             throw Problem(.noSuchResource, "no order has this id")
         }

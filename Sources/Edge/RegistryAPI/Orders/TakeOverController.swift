@@ -37,7 +37,7 @@ struct TakeOverController: Sendable {
         ]
     }
 
-    private func takeOver(_ call: Call) async throws(Problem) -> Response {
+    private func takeOver(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         let query = try call.query(["firstLine", "ocn", "source", "dryRun"])
         let firstLine = try query.integer("firstLine", in: 1...1_000_000_000) ?? 1

@@ -106,7 +106,7 @@ struct PortOrderController: Sendable {
 
     // MARK: - Handling
 
-    private func place(_ call: Call) async throws(Problem) -> Response {
+    private func place(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         var body = try await call.bodyObject(limit: configuration.bulkBodyLimit)
         let texts = try body.texts("numbers", limit: PortOrderRecord.maximumCount)
@@ -145,7 +145,7 @@ struct PortOrderController: Sendable {
         ) { $0.portOrder(report, unread: unread, dueAt: dueAt, zone) }
     }
 
-    private func list(_ call: Call) async throws(Problem) -> Response {
+    private func list(_ call: APIRequest) async throws(Problem) -> Response {
         let caller = try call.identifiedCaller()
         let query = try call.query(["side", "ocn", "ended", "cursor", "limit"])
         var wanted = PortOrdersQuery(
@@ -165,7 +165,7 @@ struct PortOrderController: Sendable {
         }
     }
 
-    private func show(_ call: Call) async throws(Problem) -> Response {
+    private func show(_ call: APIRequest) async throws(Problem) -> Response {
         response(try await portOrders.show(try Self.id(call), caller: try call.identifiedCaller()).get())
     }
 
@@ -178,7 +178,7 @@ struct PortOrderController: Sendable {
         }
     }
 
-    private static func id(_ call: Call) throws(Problem) -> Identifier {
+    private static func id(_ call: APIRequest) throws(Problem) -> Identifier {
         guard let id = Identifier(uuid: try call.parameter("id")) else { throw Problem(.noSuchResource) }
         return id
     }

@@ -68,7 +68,7 @@ struct PINController: Sendable {
         ]
     }
 
-    private func pinStatus(_ call: Call) async throws(Problem) -> Response {
+    private func pinStatus(_ call: APIRequest) async throws(Problem) -> Response {
         let status = try await ports.pinStatus(of: try call.number(), caller: try call.identifiedCaller()).get()
         return .json { $0.pinStatus(status) }
     }
@@ -78,7 +78,7 @@ struct PINController: Sendable {
         case set
     }
 
-    private func setPIN(_ call: Call) async throws(Problem) -> Response {
+    private func setPIN(_ call: APIRequest) async throws(Problem) -> Response {
         let (number, command) = (try call.number(), try call.command())
         var body = try await call.bodyObject()
         let mode: PINMode = try body.choice("mode") ?? .generate
@@ -92,7 +92,7 @@ struct PINController: Sendable {
         return .json(.created, isRepetition: answer.isRepetition) { $0.pin(issued) }
     }
 
-    private func clearPIN(_ call: Call) async throws(Problem) -> Response {
+    private func clearPIN(_ call: APIRequest) async throws(Problem) -> Response {
         let (number, command) = (try call.number(), try call.command())
         try await call.bodyObject().finish()
         return try NumberController(records: records, numbers: numbers)

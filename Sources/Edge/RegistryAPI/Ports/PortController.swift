@@ -128,7 +128,7 @@ struct PortController: Sendable {
         }
     }
 
-    private func check(_ call: Call) async throws(Problem) -> Response {
+    private func check(_ call: APIRequest) async throws(Problem) -> Response {
         let number = try call.number()
         let ocn = try call.query(["ocn"]).ocn()
         let caller = try call.identifiedCaller()
@@ -136,7 +136,7 @@ struct PortController: Sendable {
         return .json { $0.portability(number, obstacles) }
     }
 
-    private func show(_ call: Call) async throws(Problem) -> Response {
+    private func show(_ call: APIRequest) async throws(Problem) -> Response {
         let number = try call.number()
         let caller = try call.identifiedCaller()
         switch try await numbers.show(number, caller: caller).get() {
@@ -150,7 +150,7 @@ struct PortController: Sendable {
         }
     }
 
-    private func request(_ call: Call) async throws(Problem) -> Response {
+    private func request(_ call: APIRequest) async throws(Problem) -> Response {
         let (number, command) = (try call.number(), try call.command())
         var body = try await call.bodyObject()
         let text = try body.text("pin")
@@ -165,7 +165,7 @@ struct PortController: Sendable {
         )
     }
 
-    private func handOver(_ call: Call) async throws(Problem) -> Response {
+    private func handOver(_ call: APIRequest) async throws(Problem) -> Response {
         let (number, command) = (try call.number(), try call.command())
         var body = try await call.bodyObject()
         let ocn = try body.ocn()
@@ -174,7 +174,7 @@ struct PortController: Sendable {
         return try response(await ports.handOver(number, to: ocn, command), command)
     }
 
-    private func approve(_ call: Call) async throws(Problem) -> Response {
+    private func approve(_ call: APIRequest) async throws(Problem) -> Response {
         let (number, command) = (try call.number(), try call.command())
         var body = try await call.bodyObject()
         let dueAt = try body.time("dueAt")
@@ -182,19 +182,19 @@ struct PortController: Sendable {
         return try response(await ports.move(of: number, .approve(dueAt: dueAt), command), command)
     }
 
-    private func reject(_ call: Call) async throws(Problem) -> Response {
+    private func reject(_ call: APIRequest) async throws(Problem) -> Response {
         let (number, command) = (try call.number(), try call.command())
         let cause = try await Self.cause(call)
         return try response(await ports.move(of: number, .reject(cause), command), command)
     }
 
-    private func dispute(_ call: Call) async throws(Problem) -> Response {
+    private func dispute(_ call: APIRequest) async throws(Problem) -> Response {
         let (number, command) = (try call.number(), try call.command())
         let cause = try await Self.cause(call)
         return try response(await ports.move(of: number, .dispute(cause), command), command)
     }
 
-    private func resubmit(_ call: Call) async throws(Problem) -> Response {
+    private func resubmit(_ call: APIRequest) async throws(Problem) -> Response {
         let (number, command) = (try call.number(), try call.command())
         var body = try await call.bodyObject()
         let details = try body.portDetails()
@@ -203,7 +203,7 @@ struct PortController: Sendable {
         return try response(await ports.move(of: number, .resubmit, details: corrected, command), command)
     }
 
-    private static func cause(_ call: Call) async throws(Problem) -> PortCause {
+    private static func cause(_ call: APIRequest) async throws(Problem) -> PortCause {
         var body = try await call.bodyObject()
         let cause = try body.portCause()
         try body.finish()

@@ -11,7 +11,7 @@ struct PortListController: Sendable {
     let configuration: APIConfiguration
 
     /// The most numbers of one request for ports.
-    static let orderSize = PortOrder.maximumCount
+    static let orderSize = PortBatch.maximumCount
 
     var routes: [Route] {
         [
@@ -55,7 +55,7 @@ struct PortListController: Sendable {
         ]
     }
 
-    private func list(_ call: Call) async throws(Problem) -> Response {
+    private func list(_ call: APIRequest) async throws(Problem) -> Response {
         let caller = try call.identifiedCaller()
         let query = try call.query(["side", "ocn", "ended", "state", "cursor", "limit"])
         var wanted = PortsQuery(
@@ -75,7 +75,7 @@ struct PortListController: Sendable {
         }
     }
 
-    private func order(_ call: Call) async throws(Problem) -> Response {
+    private func order(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         var body = try await call.bodyObject()
         let ocn = try body.ocn()
@@ -83,19 +83,19 @@ struct PortListController: Sendable {
         let items = try body.take("ports").map(Self.items)
         try body.finish()
         guard let items else { throw .field("ports", "is required") }
-        let answers = await PortOrder(ports: ports, configuration: configuration)
+        let answers = await PortBatch(ports: ports, configuration: configuration)
             .run(items, to: ocn, isSimple: isSimple, command)
         return .json { $0.portReport(answers) }
     }
 
-    private static func items(_ value: JSONValue) throws(Problem) -> [PortOrder.Item] {
+    private static func items(_ value: JSONValue) throws(Problem) -> [PortBatch.Item] {
         guard case .array(let values) = value, (1...orderSize).contains(values.count) else {
             throw .field("ports", "must be a list of 1 to \(orderSize) objects")
         }
-        var items: [PortOrder.Item] = []
+        var items: [PortBatch.Item] = []
         for (index, value) in values.enumerated() {
             var body = try BodyObject(value, path: "ports[\(index)].")
-            let item = PortOrder.Item(number: try body.requiredText("number"), pin: try body.text("pin"))
+            let item = PortBatch.Item(number: try body.requiredText("number"), pin: try body.text("pin"))
             try body.finish()
             // What is no PIN is its number's own answer; what no PIN can be is the request's fault.
             guard item.pin.map({ $0.unicodeScalars.count <= APISchemas.pinLength.upperBound }) ?? true else {

@@ -64,7 +64,7 @@ struct ReportController: Sendable {
 
     // MARK: - Utilisation
 
-    private func utilisation(_ call: Call) async throws(Problem) -> Response {
+    private func utilisation(_ call: APIRequest) async throws(Problem) -> Response {
         try await report(call, Self.utilisationColumns) { row in
             let numbers = row.utilisation
             return [
@@ -81,7 +81,7 @@ struct ReportController: Sendable {
         "outsideBlocks", "utilisationPercent",
     ]
 
-    private func exhaust(_ call: Call) async throws(Problem) -> Response {
+    private func exhaust(_ call: APIRequest) async throws(Problem) -> Response {
         try await report(call, Self.exhaustColumns) { row in
             [
                 .string(row.key), row.ocn.map { .string("\($0)") } ?? .null, Self.number(row.utilisation.available),
@@ -98,7 +98,7 @@ struct ReportController: Sendable {
     ]
 
     private func report(
-        _ call: Call,
+        _ call: APIRequest,
         _ columns: [String],
         _ values: @escaping @Sendable (UtilisationRow) -> [JSONValue]
     ) async throws(Problem) -> Response {
@@ -129,7 +129,7 @@ struct ReportController: Sendable {
 
     // MARK: - Disconnections
 
-    private func disconnected(_ call: Call) async throws(Problem) -> Response {
+    private func disconnected(_ call: APIRequest) async throws(Problem) -> Response {
         let caller = try call.identifiedCaller()
         let query = try call.query(["ocn", "since", "before", "cursor", "limit", "format"])
         var wanted = DisconnectionQuery(limit: try query.limit(maximum: records.limits.pageSize))

@@ -45,13 +45,13 @@ struct RouteController: Sendable {
         ]
     }
 
-    private func show(_ call: Call) async throws(Problem) -> Response {
+    private func show(_ call: APIRequest) async throws(Problem) -> Response {
         _ = try call.query([])
         let entry = try entry(try call.number(), call.caller)
         return .json { $0.route(entry.route) }
     }
 
-    private func list(_ call: Call) async throws(Problem) -> Response {
+    private func list(_ call: APIRequest) async throws(Problem) -> Response {
         let caller = try call.identifiedCaller()
         var body = try await call.bodyObject()
         guard let texts = try body.texts("numbers", limit: Self.listSize) else {
@@ -78,7 +78,7 @@ struct RouteController: Sendable {
         }
     }
 
-    private func showLocationRoutingNumber(_ call: Call) async throws(Problem) -> Response {
+    private func showLocationRoutingNumber(_ call: APIRequest) async throws(Problem) -> Response {
         let query = try call.query(Set(LocationRoutingNumber.parameters.map(\.name)))
         guard let text = query["tn"] else { throw .field("tn", "is required") }
         _ = try query.value("extended", "must be true or false") { ["true", "false"].contains($0) ? $0 : nil }

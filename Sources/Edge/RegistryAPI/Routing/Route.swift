@@ -21,7 +21,7 @@ final class Route: Sendable {
     let summary: String
     /// What else the API's description says of it.
     let operation: APIOperation
-    let handle: @Sendable (Call) async throws(Problem) -> Response
+    let handle: @Sendable (APIRequest) async throws(Problem) -> Response
 
     init(
         _ method: HTTPRequest.Method,
@@ -29,7 +29,7 @@ final class Route: Sendable {
         _ access: Access,
         _ summary: String,
         _ operation: APIOperation,
-        handle: @escaping @Sendable (Call) async throws(Problem) -> Response
+        handle: @escaping @Sendable (APIRequest) async throws(Problem) -> Response
     ) {
         self.method = method
         self.path = path

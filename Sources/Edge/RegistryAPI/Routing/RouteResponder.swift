@@ -27,7 +27,7 @@ struct RouteResponder: HTTPResponder {
             if route.isWrite, sentKey == nil { madeKey = records.identifiers.requestID() }
             let requestID = sentKey ?? madeKey
             let rehearsal = try rehearsal(request)
-            let call = Call(
+            let call = APIRequest(
                 request: request,
                 parameters: context.parameters,
                 caller: authentication?.caller,
@@ -53,7 +53,7 @@ struct RouteResponder: HTTPResponder {
         }
     }
 
-    private func guarding(_ stream: Response, of call: Call) throws(Problem) -> Response {
+    private func guarding(_ stream: Response, of call: APIRequest) throws(Problem) -> Response {
         let token = call.request.headers.value(.authorization).flatMap(Self.bearerToken) ?? ""
         return try StreamGuard(sessions: sessions, configuration: configuration)
             .guarding(stream, for: call.caller.map { ($0, token) }, eventKind: .events)

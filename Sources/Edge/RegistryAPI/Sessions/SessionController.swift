@@ -82,7 +82,7 @@ struct SessionController: Sendable {
         ]
     }
 
-    private func logIn(_ call: Call) async throws(Problem) -> Response {
+    private func logIn(_ call: APIRequest) async throws(Problem) -> Response {
         var body = try await call.bodyObject()
         let answer: Answer<NewSession>
         if let code = try body.text("code") {
@@ -118,7 +118,7 @@ struct SessionController: Sendable {
         throw .field("mail", "is required, or else number")
     }
 
-    private func show(_ call: Call) async throws(Problem) -> Response {
+    private func show(_ call: APIRequest) async throws(Problem) -> Response {
         _ = try call.query([])
         let caller = try call.identifiedCaller()
         var session: Versioned<SessionRecord>?
@@ -132,7 +132,7 @@ struct SessionController: Sendable {
         }
     }
 
-    private func logOut(_ call: Call) async throws(Problem) -> Response {
+    private func logOut(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         guard let session = call.session else {
             throw Problem(.forbidden, "this is an API key, not a session: revoke it at /v1/api-keys")
@@ -140,7 +140,7 @@ struct SessionController: Sendable {
         return try ended(await sessions.end(session, command), command)
     }
 
-    private func changePassword(_ call: Call) async throws(Problem) -> Response {
+    private func changePassword(_ call: APIRequest) async throws(Problem) -> Response {
         let caller = try call.identifiedCaller()
         var body = try await call.bodyObject()
         let present = try body.requiredText("currentPassword")
@@ -150,7 +150,7 @@ struct SessionController: Sendable {
         return .told("the password is changed; every session is over, log in again")
     }
 
-    private func list(_ call: Call) async throws(Problem) -> Response {
+    private func list(_ call: APIRequest) async throws(Problem) -> Response {
         let query = try call.query(["cursor", "limit"])
         let page = Page<Versioned<SessionRecord>, String>.page(
             of: try sessions.list(of: try call.identifiedCaller()).get(),
@@ -163,14 +163,14 @@ struct SessionController: Sendable {
         return .json { $0.page(page, cursor: \.self) { $0.session($1, current: current) } }
     }
 
-    private func logOutEverywhere(_ call: Call) async throws(Problem) -> Response {
+    private func logOutEverywhere(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         let answer = await sessions.endAll(command)
         try answer.get(command.id)
         return Response(status: .noContent)
     }
 
-    private func end(_ call: Call) async throws(Problem) -> Response {
+    private func end(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         guard let id = Identifier(base32: try call.parameter("id")) else { throw Problem(.noSuchResource) }
         return try ended(await sessions.end(id, command), command)

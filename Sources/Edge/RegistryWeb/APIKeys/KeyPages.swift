@@ -16,7 +16,7 @@ struct KeyPages: Sendable {
         ]
     }
 
-    private func list(_ visit: Visit, problem: Explanation? = nil) throws -> Response {
+    private func list(_ visit: PageRequest, problem: Explanation? = nil) throws -> Response {
         let keys = try apiKeys.list(visibleTo: visit.person()).value(visit.site)
         let now = visit.now
         let role = visit.caller?.role ?? .subscriber
@@ -47,7 +47,7 @@ struct KeyPages: Sendable {
         return visit.page("keys", title: "API keys", model, status: problem?.status ?? .ok)
     }
 
-    private func make(_ visit: Visit) async throws -> Response {
+    private func make(_ visit: PageRequest) async throws -> Response {
         do {
             let form = visit.form
             guard let name = form["name"] else { throw Explanation.field("name", "is missing") }
@@ -78,7 +78,7 @@ struct KeyPages: Sendable {
         }
     }
 
-    private func revoke(_ visit: Visit) async throws -> Response {
+    private func revoke(_ visit: PageRequest) async throws -> Response {
         do {
             _ = try await apiKeys.revoke(try visit.parameter("id"), visit.command()).value(visit.site)
             return visit.redirect("/keys", notice: "The key opens nothing any more.")

@@ -24,7 +24,7 @@ struct AccountPages: Sendable {
         ]
     }
 
-    private func list(_ visit: Visit, problem: Explanation? = nil) throws -> Response {
+    private func list(_ visit: PageRequest, problem: Explanation? = nil) throws -> Response {
         let accounts = try accounts.list(visibleTo: visit.person()).value(visit.site)
         let role = visit.caller?.role ?? .subscriber
         let now = visit.now
@@ -58,7 +58,7 @@ struct AccountPages: Sendable {
         return visit.page("people", title: "People", model, status: problem?.status ?? .ok)
     }
 
-    private func make(_ visit: Visit) async throws -> Response {
+    private func make(_ visit: PageRequest) async throws -> Response {
         do {
             guard let mail = MailAddress(visit.form["mail"] ?? "") else {
                 throw Explanation.field("mail", MailAddress.rule)
@@ -76,7 +76,7 @@ struct AccountPages: Sendable {
         }
     }
 
-    private func invite(_ visit: Visit) async throws -> Response {
+    private func invite(_ visit: PageRequest) async throws -> Response {
         do {
             return try await Self.invited(try mail(visit), visit, accounts, back: "/people")
         } catch let explanation as Explanation where !explanation.isUnknown {
@@ -87,7 +87,7 @@ struct AccountPages: Sendable {
     /// Sends a code, or shows it to whoever invites; `back` is where the page leads then.
     static func invited(
         _ mail: MailAddress,
-        _ visit: Visit,
+        _ visit: PageRequest,
         _ accounts: Accounts,
         back: String
     ) async throws -> Response {
@@ -103,12 +103,12 @@ struct AccountPages: Sendable {
         )
     }
 
-    private func mail(_ visit: Visit) throws -> MailAddress {
+    private func mail(_ visit: PageRequest) throws -> MailAddress {
         guard let mail = MailAddress(try visit.parameter("mail")) else { throw Explanation.notFound }
         return mail
     }
 
-    private func removePasskeys(_ visit: Visit) async throws -> Response {
+    private func removePasskeys(_ visit: PageRequest) async throws -> Response {
         do {
             let mail = try mail(visit)
             _ = try await accounts.removePasskeys(of: mail, visit.command()).value(visit.site)
@@ -118,7 +118,7 @@ struct AccountPages: Sendable {
         }
     }
 
-    private func forgetIdentity(_ visit: Visit) async throws -> Response {
+    private func forgetIdentity(_ visit: PageRequest) async throws -> Response {
         do {
             let mail = try mail(visit)
             _ = try await accounts.forgetIdentity(of: mail, visit.command()).value(visit.site)
@@ -131,7 +131,7 @@ struct AccountPages: Sendable {
         }
     }
 
-    private func set(_ visit: Visit, isDisabled: Bool) async throws -> Response {
+    private func set(_ visit: PageRequest, isDisabled: Bool) async throws -> Response {
         do {
             var draft = AccountDraft()
             draft.isDisabled = isDisabled

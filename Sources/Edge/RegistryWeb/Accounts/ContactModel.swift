@@ -3,7 +3,7 @@ import Registry
 
 /// Where a number's subscriber is reached besides by the number, on the number's page.
 struct ContactModel {
-    let visit: Visit
+    let visit: PageRequest
     let record: NumberRecord
 
     /// `nil` for whoever is not to see it, and for a number that has no subscriber.

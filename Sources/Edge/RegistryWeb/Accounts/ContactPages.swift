@@ -19,7 +19,7 @@ struct ContactPages: Sendable {
         ]
     }
 
-    private func set(_ visit: Visit) async throws -> Response {
+    private func set(_ visit: PageRequest) async throws -> Response {
         try await change(visit) { number in
             let address = try Self.address(visit)
             _ = try await accounts.setContact(of: number, to: address, visit.command(), from: visit.origin)
@@ -29,13 +29,13 @@ struct ContactPages: Sendable {
         }
     }
 
-    private static func address(_ visit: Visit) throws -> ContactAddress {
+    private static func address(_ visit: PageRequest) throws -> ContactAddress {
         visit.form["telephone"] == nil
             ? try visit.mailContact("mail")
             : try visit.telephoneContact("telephone", isVoice: visit.form["channel"] == "voice")
     }
 
-    private func verify(_ visit: Visit) async throws -> Response {
+    private func verify(_ visit: PageRequest) async throws -> Response {
         try await change(visit) { number in
             let code = visit.form["code"] ?? ""
             _ = try await accounts.verifyContact(of: number, code: code, by: visit.person(), from: visit.origin)
@@ -44,7 +44,7 @@ struct ContactPages: Sendable {
         }
     }
 
-    private func remove(_ visit: Visit) async throws -> Response {
+    private func remove(_ visit: PageRequest) async throws -> Response {
         guard let kind = ContactKind(rawValue: try visit.parameter("kind")) else { throw Explanation.notFound }
         return try await change(visit) { number in
             _ = try await accounts.removeContact(kind, of: number, visit.command()).value(visit.site)
@@ -54,7 +54,7 @@ struct ContactPages: Sendable {
 
     /// Does it, and goes back to the number's page, which says what was done or why not.
     private func change(
-        _ visit: Visit,
+        _ visit: PageRequest,
         _ change: (TelephoneNumber) async throws -> String
     ) async throws -> Response {
         let number = try visit.number()
@@ -66,7 +66,7 @@ struct ContactPages: Sendable {
     }
 }
 
-extension Visit {
+extension PageRequest {
     /// A mail address in a form.
     func mailContact(_ field: String) throws -> ContactAddress {
         guard let text = form[field] else { throw Explanation.field(field, "is missing") }

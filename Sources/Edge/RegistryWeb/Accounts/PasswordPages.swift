@@ -17,17 +17,17 @@ struct PasswordPages: Sendable {
         ]
     }
 
-    private func isSubscriber(_ visit: Visit) -> Bool {
+    private func isSubscriber(_ visit: PageRequest) -> Bool {
         (visit.form["as"] ?? visit.query["as"]) == "subscriber"
     }
 
-    private func forgot(_ visit: Visit, problem: Explanation? = nil) -> Response {
+    private func forgot(_ visit: PageRequest, problem: Explanation? = nil) -> Response {
         var model: Model = ["isSubscriber": isSubscriber(visit), "name": visit.form["name"] ?? ""]
         if let problem { model["problem"] = AlertModel.make(problem) }
         return visit.page("forgot", title: "Forgotten password", model, status: problem?.status ?? .ok)
     }
 
-    private func sendCode(_ visit: Visit) async throws -> Response {
+    private func sendCode(_ visit: PageRequest) async throws -> Response {
         do {
             let text = visit.form["name"] ?? ""
             let name = try LogInPages.name(text, visit, isSubscriber: isSubscriber(visit))
@@ -44,7 +44,7 @@ struct PasswordPages: Sendable {
         }
     }
 
-    private func register(_ visit: Visit, problem: Explanation? = nil) -> Response {
+    private func register(_ visit: PageRequest, problem: Explanation? = nil) -> Response {
         var model: Model = [
             "isSubscriber": isSubscriber(visit), "name": visit.form["name"] ?? visit.query["name"] ?? "",
             "isReset": (visit.form["reset"] ?? visit.query["reset"]) != nil,
@@ -53,7 +53,7 @@ struct PasswordPages: Sendable {
         return visit.page("register", title: "Set your password", model, status: problem?.status ?? .ok)
     }
 
-    private func setPassword(_ visit: Visit) async throws -> Response {
+    private func setPassword(_ visit: PageRequest) async throws -> Response {
         do {
             let text = visit.form["name"] ?? ""
             let name = try LogInPages.name(text, visit, isSubscriber: isSubscriber(visit))
@@ -75,7 +75,7 @@ struct PasswordPages: Sendable {
     }
 
     /// The password of a form that asks for it twice.
-    static func newPassword(_ visit: Visit) throws -> String {
+    static func newPassword(_ visit: PageRequest) throws -> String {
         guard let password = visit.form.raw("password"), !password.isEmpty else {
             throw Explanation.field("password", "is missing")
         }

@@ -20,7 +20,7 @@ struct ProfilePages: Sendable {
         ]
     }
 
-    func page(_ visit: Visit, problem: Explanation? = nil) throws -> Response {
+    func page(_ visit: PageRequest, problem: Explanation? = nil) throws -> Response {
         let caller = try visit.person()
         let sessions = try sessions.list(of: caller).value(visit.site)
         var model: Model = [
@@ -45,7 +45,7 @@ struct ProfilePages: Sendable {
         return visit.page("me", title: "Your account", model, status: problem?.status ?? .ok)
     }
 
-    private static func passkeys(of account: AccountRecord, _ visit: Visit) -> Model {
+    private static func passkeys(of account: AccountRecord, _ visit: PageRequest) -> Model {
         [
             "challenge": PasskeyChallenge.make(visit.formToken, at: visit.now),
             "domain": visit.site.configuration.passkeyDomain ?? "", "user": account.mail.text,
@@ -61,7 +61,7 @@ struct ProfilePages: Sendable {
         ]
     }
 
-    private func changePassword(_ visit: Visit) async throws -> Response {
+    private func changePassword(_ visit: PageRequest) async throws -> Response {
         do {
             let password = try PasswordPages.newPassword(visit)
             try await accounts.changePassword(
@@ -81,7 +81,7 @@ struct ProfilePages: Sendable {
         }
     }
 
-    private func endSession(_ visit: Visit) async throws -> Response {
+    private func endSession(_ visit: PageRequest) async throws -> Response {
         guard let id = Identifier(base32: try visit.parameter("id")) else { throw Explanation.notFound }
         _ = try await sessions.end(id, visit.command()).value(visit.site)
         return visit.redirect("/me", notice: "That session is over.")

@@ -15,7 +15,7 @@ struct SubscriptionPages: Sendable {
         [PageRoute(.post, "/numbers/{number}/subscribe", .anybody, handle: subscribe)]
     }
 
-    private func subscribe(_ visit: Visit) async throws -> Response {
+    private func subscribe(_ visit: PageRequest) async throws -> Response {
         let number = try visit.number()
         guard let registrar = visit.site.configuration.registrar, visit.caller == nil else {
             throw Explanation.notFound
@@ -39,7 +39,7 @@ struct SubscriptionPages: Sendable {
     }
 
     private func form(
-        _ visit: Visit,
+        _ visit: PageRequest,
         _ subscription: Subscription,
         code: String? = nil,
         problem: Explanation? = nil
@@ -52,7 +52,7 @@ struct SubscriptionPages: Sendable {
         return visit.page("subscribe", title: "Get a number", model, status: problem?.status ?? .ok)
     }
 
-    private func take(_ visit: Visit, _ subscription: Subscription) async throws -> Response {
+    private func take(_ visit: PageRequest, _ subscription: Subscription) async throws -> Response {
         let start = ContinuousClock.now
         let entry: Versioned<NumberRecord>
         let password: String

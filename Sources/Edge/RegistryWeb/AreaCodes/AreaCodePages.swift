@@ -17,7 +17,7 @@ struct AreaCodePages: Sendable {
         ]
     }
 
-    private func list(_ visit: Visit, problem: Explanation? = nil) throws -> Response {
+    private func list(_ visit: PageRequest, problem: Explanation? = nil) throws -> Response {
         let text = (visit.query["q"] ?? "").lowercased()
         let found = visit.records.tables.areaCodes.filter { entry in
             text.isEmpty || entry.record.areaCode.digits.hasPrefix(text)
@@ -39,7 +39,7 @@ struct AreaCodePages: Sendable {
         return visit.page("area-codes", title: "Area codes", model, status: problem?.status ?? .ok)
     }
 
-    private func add(_ visit: Visit) async throws -> Response {
+    private func add(_ visit: PageRequest) async throws -> Response {
         do {
             let code = try visit.form.read("code", "must be three digits, as 212") { AreaCode($0) }
             guard let code else { throw Explanation.field("code", "is missing") }
@@ -60,12 +60,12 @@ struct AreaCodePages: Sendable {
         }
     }
 
-    private func code(_ visit: Visit) throws -> AreaCode {
+    private func code(_ visit: PageRequest) throws -> AreaCode {
         guard let code = AreaCode(try visit.parameter("code")) else { throw Explanation.notFound }
         return code
     }
 
-    private func show(_ visit: Visit, problem: Explanation? = nil) async throws -> Response {
+    private func show(_ visit: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let code = try code(visit)
         guard let entry = await visit.records.areaCode(code) else { throw Explanation.notFound }
         let record = entry.record
@@ -92,7 +92,7 @@ struct AreaCodePages: Sendable {
         return visit.page("area-code", title: "Area code \(code.digits)", model, status: problem?.status ?? .ok)
     }
 
-    private func change(_ visit: Visit) async throws -> Response {
+    private func change(_ visit: PageRequest) async throws -> Response {
         let code = try code(visit)
         do {
             var draft = AreaCodeDraft()

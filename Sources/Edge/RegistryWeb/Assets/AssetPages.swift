@@ -17,7 +17,7 @@ struct AssetPages: Sendable {
         ]
     }
 
-    private func response(_ visit: Visit, _ name: String, version: String) throws -> Response {
+    private func response(_ visit: PageRequest, _ name: String, version: String) throws -> Response {
         guard let asset = site.assets[name] else { throw Explanation.notFound }
         let isPresent = site.assets.base == "/assets/" + version
         var headers: HTTPFields = [.contentType: asset.type, .vary: "Accept-Encoding"]

@@ -32,7 +32,7 @@ struct BlockRequestPages: Sendable {
         ]
     }
 
-    private func list(_ visit: Visit, problem: Explanation? = nil) async throws -> Response {
+    private func list(_ visit: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let query = visit.query
         let isAdministrator = visit.caller?.role == .systemAdministrator
         // Whoever answers looks for what waits.
@@ -75,7 +75,7 @@ struct BlockRequestPages: Sendable {
         return model
     }
 
-    private func ask(_ visit: Visit) async throws -> Response {
+    private func ask(_ visit: PageRequest) async throws -> Response {
         try await visit.failing({ try await list(visit, problem: $0) }) {
             let form = visit.form
             guard let areaCode = AreaCode(form["areaCode"] ?? "")?.nanp else {
@@ -92,13 +92,13 @@ struct BlockRequestPages: Sendable {
         }
     }
 
-    private static func id(_ visit: Visit) throws -> BlockRequestID {
+    private static func id(_ visit: PageRequest) throws -> BlockRequestID {
         guard let id = BlockRequestID(try visit.parameter("id")) else { throw Explanation.notFound }
         return id
     }
 
     /// The request, and beside it how the carrier uses its numbers in the area code.
-    private func show(_ visit: Visit, problem: Explanation? = nil) async throws -> Response {
+    private func show(_ visit: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let caller = try visit.person()
         let entry = try await blockRequests.show(try Self.id(visit), caller: caller).value(visit.site)
         let record = entry.record
@@ -134,7 +134,8 @@ struct BlockRequestPages: Sendable {
         _ verb: String,
         _ operation: Numbering.Operation,
         _ notice: String,
-        _ answer: @escaping @Sendable (BlockRequestID, Visit) async throws -> Answer<Versioned<BlockRequestRecord>>
+        _ answer:
+            @escaping @Sendable (BlockRequestID, PageRequest) async throws -> Answer<Versioned<BlockRequestRecord>>
     ) -> PageRoute {
         PageRoute(.post, "/block-requests/{id}/" + verb, .operation(operation)) { visit in
             let id = try Self.id(visit)

@@ -23,7 +23,7 @@ struct BlockPages: Sendable {
 
     // MARK: - The list
 
-    private func list(_ visit: Visit, problem: Explanation? = nil) async throws -> Response {
+    private func list(_ visit: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let query = visit.query
         let isCarrier = visit.caller?.ocn != nil && query["all"] == nil && query["ocn"] == nil
         var wanted = BlockQuery(limit: 50)
@@ -69,7 +69,7 @@ struct BlockPages: Sendable {
         return prefix
     }
 
-    private func grant(_ visit: Visit) async throws -> Response {
+    private func grant(_ visit: PageRequest) async throws -> Response {
         do {
             let prefix = try prefix(visit.form["block"] ?? "")
             guard let ocn = try visit.ocn("ocn") else { throw Explanation.field("ocn", "is missing") }
@@ -81,7 +81,7 @@ struct BlockPages: Sendable {
         }
     }
 
-    private func change(_ visit: Visit) async throws -> Response {
+    private func change(_ visit: PageRequest) async throws -> Response {
         let prefix = try prefix(try visit.parameter("block"))
         do {
             let change: BlockChange
@@ -101,7 +101,7 @@ struct BlockPages: Sendable {
         }
     }
 
-    private func route(_ visit: Visit) async throws -> Response {
+    private func route(_ visit: PageRequest) async throws -> Response {
         let prefix = try prefix(try visit.parameter("block"))
         do {
             let start = ContinuousClock.now
@@ -116,7 +116,7 @@ struct BlockPages: Sendable {
         }
     }
 
-    private static func notice(_ grant: BlockGrant, _ start: ContinuousClock.Instant, _ visit: Visit) -> String {
+    private static func notice(_ grant: BlockGrant, _ start: ContinuousClock.Instant, _ visit: PageRequest) -> String {
         let record = grant.block.record
         let holder =
             record.holder.map { visit.site.carrier($0) + " holds the block." } ?? "The block is in the open pool."
@@ -127,7 +127,7 @@ struct BlockPages: Sendable {
 
     // MARK: - The grid
 
-    private func show(_ visit: Visit, problem: Explanation? = nil) async throws -> Response {
+    private func show(_ visit: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let prefix = try prefix(try visit.parameter("block"))
         let record = blocks.show(prefix) ?? blocks.show(prefix.wholeCode)
         var model: Model = [
@@ -158,7 +158,7 @@ struct BlockPages: Sendable {
     }
 
     /// Twenty rows of fifty numbers. States are public; who holds a number shows on its page.
-    private func grid(_ prefix: BlockPrefix, _ visit: Visit) async throws -> Model {
+    private func grid(_ prefix: BlockPrefix, _ visit: PageRequest) async throws -> Model {
         let states = await numbers.states(in: prefix)
         let own = visit.caller?.ocn
         let holder = (blocks.show(prefix) ?? blocks.show(prefix.wholeCode))?.record.holder
@@ -206,7 +206,7 @@ struct BlockPages: Sendable {
     }
 
     /// Takes the numbers that are ticked.
-    private func take(_ visit: Visit) async throws -> Response {
+    private func take(_ visit: PageRequest) async throws -> Response {
         let prefix = try prefix(try visit.parameter("block"))
         do {
             let numbers = visit.form.all("number").compactMap { TelephoneNumber(e164: $0) }.filter(prefix.contains)

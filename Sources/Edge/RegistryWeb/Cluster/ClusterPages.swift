@@ -30,7 +30,7 @@ struct ClusterPages: Sendable {
         var store: String
     }
 
-    private static func members(_ visit: Visit) -> [Member] {
+    private static func members(_ visit: PageRequest) -> [Member] {
         let status = visit.records.status
         let configuration = visit.site.configuration.api
         let now = configuration.moment?()
@@ -55,7 +55,7 @@ struct ClusterPages: Sendable {
         }
     }
 
-    private func show(_ visit: Visit) async throws -> Response {
+    private func show(_ visit: PageRequest) async throws -> Response {
         let status = visit.records.status
         let members = Self.members(visit)
         let up = members.count(where: \.isReachable)
@@ -84,7 +84,7 @@ struct ClusterPages: Sendable {
         )
     }
 
-    private func latest(_ visit: Visit) async -> [Model] {
+    private func latest(_ visit: PageRequest) async -> [Model] {
         let pulse = await changes.pulse(limit: 10)
         return pulse.latest.map { decision in
             [
@@ -94,7 +94,7 @@ struct ClusterPages: Sendable {
         }
     }
 
-    private func events(_ visit: Visit) async throws -> Response {
+    private func events(_ visit: PageRequest) async throws -> Response {
         EventStream.response { output in
             let status = visit.records.status
             let pulse = await changes.pulse(limit: 10)

@@ -22,13 +22,13 @@ struct ExperimentPages: Sendable {
         ]
     }
 
-    private func experiment(_ visit: Visit) throws -> any Experiment {
+    private func experiment(_ visit: PageRequest) throws -> any Experiment {
         guard let experiment = visit.site.configuration.experiment else { throw Explanation.notFound }
         return experiment
     }
 
     /// What this node tells the page's node: whether it is cut off, and its trace.
-    private func state(_ visit: Visit) async throws -> Response {
+    private func state(_ visit: PageRequest) async throws -> Response {
         let experiment = try experiment(visit)
         var lines = [experiment.isCut ? "cut" : "joined"]
         if let text = visit.query["number"], let number = TelephoneNumber(e164: text) {
@@ -64,12 +64,12 @@ struct ExperimentPages: Sendable {
         var copy: String
     }
 
-    private func members(_ visit: Visit) -> [UInt16] {
+    private func members(_ visit: PageRequest) -> [UInt16] {
         visit.site.configuration.api.members().map(\.id.rawValue).sorted()
     }
 
     /// Asks every node, as the visitor.
-    private func look(_ visit: Visit, at number: TelephoneNumber?) async throws -> ([NodeView], [TracedMessage]) {
+    private func look(_ visit: PageRequest, at number: TelephoneNumber?) async throws -> ([NodeView], [TracedMessage]) {
         let experiment = try experiment(visit)
         let own = visit.records.status.node.rawValue
         let path = "/experiment/state" + (number.map { "?number=" + $0.description.percentEncoded } ?? "")
@@ -95,7 +95,7 @@ struct ExperimentPages: Sendable {
     }
 
     /// The visitor's own session, which holds at every node.
-    private func headers(_ visit: Visit) -> [String: String] {
+    private func headers(_ visit: PageRequest) -> [String: String] {
         let name = Cookies.fullName(Cookies.session, isSecure: visit.site.configuration.isSecure)
         return ["Cookie": name + "=" + (visit.sessionToken ?? "")]
     }
@@ -109,7 +109,7 @@ struct ExperimentPages: Sendable {
     }
 
     private func show(
-        _ visit: Visit,
+        _ visit: PageRequest,
         number: TelephoneNumber? = nil,
         runners: [Runner] = [],
         problem: Explanation? = nil
@@ -167,7 +167,7 @@ struct ExperimentPages: Sendable {
 
     // MARK: - What can be done
 
-    private func race(_ visit: Visit) async throws -> Response {
+    private func race(_ visit: PageRequest) async throws -> Response {
         do {
             let experiment = try experiment(visit)
             guard let one = try visit.ocn("one"), let two = try visit.ocn("two"),
@@ -216,7 +216,7 @@ struct ExperimentPages: Sendable {
     }
 
     /// The number that was typed, or a free one.
-    private func number(_ visit: Visit) async throws -> TelephoneNumber {
+    private func number(_ visit: PageRequest) async throws -> TelephoneNumber {
         if let text = visit.form["number"] {
             do {
                 return try visit.site.configuration.api.number(text)
@@ -234,7 +234,7 @@ struct ExperimentPages: Sendable {
         return number
     }
 
-    private func cut(_ visit: Visit) async throws -> Response {
+    private func cut(_ visit: PageRequest) async throws -> Response {
         let experiment = try experiment(visit)
         let isCut = visit.form["cut"] == "1"
         let own = visit.records.status.node.rawValue

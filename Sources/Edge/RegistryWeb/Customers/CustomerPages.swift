@@ -33,7 +33,7 @@ struct CustomerPages: Sendable {
     }
 
     /// The customer in the path.
-    static func id(_ visit: Visit, _ customers: Customers) async throws -> CustomerID {
+    static func id(_ visit: PageRequest, _ customers: Customers) async throws -> CustomerID {
         let name = CustomerName(try visit.parameter("id"))
         guard let id = await customers.find(name, caller: try visit.person()) else { throw Explanation.notFound }
         return id
@@ -41,7 +41,7 @@ struct CustomerPages: Sendable {
 
     // MARK: - The list
 
-    private func list(_ visit: Visit, problem: Explanation? = nil) async throws -> Response {
+    private func list(_ visit: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let query = visit.query
         let page = try await customers.list(
             containing: query["q"],
@@ -71,7 +71,7 @@ struct CustomerPages: Sendable {
 
     // MARK: - One customer
 
-    private func show(_ visit: Visit, problem: Explanation? = nil) async throws -> Response {
+    private func show(_ visit: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let id = try await Self.id(visit, customers)
         let caller = try visit.person()
         let entry = try await customers.show(id, caller: caller).value(visit.site)
@@ -96,7 +96,7 @@ struct CustomerPages: Sendable {
     }
 
     /// The form's fields as they were sent, or as the record has them.
-    private static func formModel(_ visit: Visit, _ record: CustomerRecord?) -> Model {
+    private static func formModel(_ visit: PageRequest, _ record: CustomerRecord?) -> Model {
         // The page has other forms, with names of people.
         let form = visit.form.raw("reference") == nil ? FormValues() : visit.form
         return [
@@ -109,14 +109,14 @@ struct CustomerPages: Sendable {
 
     // MARK: - Changing
 
-    private func add(_ visit: Visit) async throws -> Response {
+    private func add(_ visit: PageRequest) async throws -> Response {
         try await visit.failing({ try await list(visit, problem: $0) }) {
             let entry = try await customers.add(try Self.draft(visit), visit.command()).value(visit.site)
             return visit.redirect("/customers/\(entry.record.id)", notice: "Added.")
         }
     }
 
-    private func change(_ visit: Visit) async throws -> Response {
+    private func change(_ visit: PageRequest) async throws -> Response {
         let id = try await Self.id(visit, customers)
         return try await visit.failing({ try await show(visit, problem: $0) }) {
             _ = try await customers.change(id, try Self.draft(visit), visit.command()).value(visit.site)
@@ -124,7 +124,7 @@ struct CustomerPages: Sendable {
         }
     }
 
-    private func remove(_ visit: Visit) async throws -> Response {
+    private func remove(_ visit: PageRequest) async throws -> Response {
         let id = try await Self.id(visit, customers)
         return try await visit.failing({ try await show(visit, problem: $0) }) {
             let entry = try await customers.remove(id, visit.command()).value(visit.site)
@@ -133,7 +133,7 @@ struct CustomerPages: Sendable {
     }
 
     /// The form has all fields, so an empty one clears what was there.
-    private static func draft(_ visit: Visit) throws -> CustomerDraft {
+    private static func draft(_ visit: PageRequest) throws -> CustomerDraft {
         let form = visit.form
         var draft = CustomerDraft()
         draft.name = form["name"] ?? ""
@@ -158,7 +158,7 @@ struct CustomerPages: Sendable {
     }
 }
 
-extension Visit {
+extension PageRequest {
     /// Does what a form asks for; what went wrong is shown on the page that the form stands on.
     func failing(
         _ page: (Explanation) async throws -> Response,

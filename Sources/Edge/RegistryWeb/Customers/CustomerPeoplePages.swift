@@ -12,7 +12,7 @@ struct CustomerPeoplePages: Sendable {
     private static let root = "/customers/{id}/people"
 
     /// `page`: The customer's, with what went wrong.
-    func routes(_ page: @escaping @Sendable (Visit, Explanation) async throws -> Response) -> [PageRoute] {
+    func routes(_ page: @escaping @Sendable (PageRequest, Explanation) async throws -> Response) -> [PageRoute] {
         [
             PageRoute(.post, Self.root, .operation(.inviteCustomer)) { visit in
                 let id = try await CustomerPages.id(visit, customers)
@@ -29,7 +29,7 @@ struct CustomerPeoplePages: Sendable {
         ]
     }
 
-    func models(of id: CustomerID, _ visit: Visit) -> [Model] {
+    func models(of id: CustomerID, _ visit: PageRequest) -> [Model] {
         guard let caller = visit.caller, case .done(let all, _) = accounts.list(visibleTo: caller) else { return [] }
         return all.filter { $0.record.customer == id }.map { entry in
             let account = entry.record
@@ -43,7 +43,7 @@ struct CustomerPeoplePages: Sendable {
         }
     }
 
-    private func invite(to id: CustomerID, _ visit: Visit) async throws -> Response {
+    private func invite(to id: CustomerID, _ visit: PageRequest) async throws -> Response {
         guard let mail = MailAddress(visit.form["mail"] ?? "") else {
             throw Explanation.field("mail", MailAddress.rule)
         }
@@ -60,7 +60,7 @@ struct CustomerPeoplePages: Sendable {
         _ verb: String,
         isDisabled: Bool,
         _ notice: String,
-        _ page: @escaping @Sendable (Visit, Explanation) async throws -> Response
+        _ page: @escaping @Sendable (PageRequest, Explanation) async throws -> Response
     ) -> PageRoute {
         PageRoute(.post, Self.root + "/{mail}/" + verb, .operation(.inviteCustomer)) { visit in
             let id = try await CustomerPages.id(visit, customers)
@@ -73,7 +73,7 @@ struct CustomerPeoplePages: Sendable {
         }
     }
 
-    private func mail(_ visit: Visit) throws -> MailAddress {
+    private func mail(_ visit: PageRequest) throws -> MailAddress {
         guard let mail = MailAddress(try visit.parameter("mail")) else { throw Explanation.notFound }
         return mail
     }

@@ -26,7 +26,8 @@ struct OwnNumbersPages: Sendable {
 
     // MARK: - The list
 
-    private func list(_ visit: Visit, problem: Explanation? = nil, results: Model? = nil) async throws -> Response {
+    private func list(_ visit: PageRequest, problem: Explanation? = nil, results: Model? = nil) async throws -> Response
+    {
         let values = visit.query
         let reviewed = values["port"]
         // The live filter replaces only the list, so it need not wait for a scan of all numbers.
@@ -69,7 +70,7 @@ struct OwnNumbersPages: Sendable {
     private static let cursorRule = "leads nowhere: begin at the first page"
 
     /// One page of the numbers that match the filter, and the cursor of the next page.
-    private func filteredPage(_ visit: Visit) async throws -> ([Versioned<NumberRecord>], String?) {
+    private func filteredPage(_ visit: PageRequest) async throws -> ([Versioned<NumberRecord>], String?) {
         let values = visit.query
         var query = HoldingsQuery(limit: Self.pageSize)
         query.text = try values.read("q", "must be at most 100 characters, with a letter or digit") { SearchText($0) }
@@ -79,7 +80,9 @@ struct OwnNumbersPages: Sendable {
     }
 
     /// One page of the numbers of a pending port, and the cursor of the next page.
-    private func page(of all: [TelephoneNumber], _ visit: Visit) async throws -> ([Versioned<NumberRecord>], String?) {
+    private func page(of all: [TelephoneNumber], _ visit: PageRequest) async throws -> (
+        [Versioned<NumberRecord>], String?
+    ) {
         let last = try visit.query.read("cursor", Self.cursorRule) { TelephoneNumber(digits: $0) }
         let rest = all.drop { number in last.map { number.digits <= $0.digits } ?? false }
         let shown = rest.prefix(Self.pageSize)
@@ -91,14 +94,14 @@ struct OwnNumbersPages: Sendable {
         return (entries, rest.count > shown.count ? shown.last?.digits : nil)
     }
 
-    private static func customer(_ visit: Visit) throws -> CustomerID {
+    private static func customer(_ visit: PageRequest) throws -> CustomerID {
         guard let id = visit.caller?.customer else { throw Explanation.notFound }
         return id
     }
 
     // MARK: - All numbers at once
 
-    private func stop(_ visit: Visit) async throws -> Response {
+    private func stop(_ visit: PageRequest) async throws -> Response {
         try await visit.failing({ try await list(visit, problem: $0) }) {
             guard let port = visit.form["port"] else { throw Self.portNotFound }
             let answer = try await ports.stopPorts(of: Self.customer(visit), portID: port, visit.command())
@@ -119,7 +122,7 @@ struct OwnNumbersPages: Sendable {
         advice: "Nothing was changed."
     )
 
-    private func setLocks(_ visit: Visit, to isLocked: Bool) async throws -> Response {
+    private func setLocks(_ visit: PageRequest, to isLocked: Bool) async throws -> Response {
         try await visit.failing({ try await list(visit, problem: $0) }) {
             let answer = try await ports.setLocks(of: Self.customer(visit), isLocked: isLocked, visit.command())
             return try await report(try answer.value(visit.site), visit) { count in
@@ -131,7 +134,7 @@ struct OwnNumbersPages: Sendable {
     /// Returns to the list with a notice if every number is done, and otherwise shows the numbers that are not.
     private func report(
         _ results: [OrderReport.Result],
-        _ visit: Visit,
+        _ visit: PageRequest,
         notice: (_ count: Int) -> String
     ) async throws -> Response {
         let failures = results.filter { !$0.isDone }
@@ -147,14 +150,14 @@ struct OwnNumbersPages: Sendable {
     // MARK: - Selected numbers
 
     /// The numbers that are ticked; `nil` for all of them.
-    private static func picked(_ visit: Visit) throws -> [TelephoneNumber]? {
+    private static func picked(_ visit: PageRequest) throws -> [TelephoneNumber]? {
         if visit.form.flag("all") { return nil }
         let numbers = visit.form.all("number").compactMap { TelephoneNumber(e164: $0) }
         guard !numbers.isEmpty else { throw Explanation.field("number", "is missing: tick one in the list, or all") }
         return numbers
     }
 
-    private func setPIN(_ visit: Visit) async throws -> Response {
+    private func setPIN(_ visit: PageRequest) async throws -> Response {
         let id = try Self.customer(visit)
         return try await visit.failing({ try await list(visit, problem: $0) }) {
             let issued = try await ports.setPIN(ofCustomer: id, try Self.picked(visit), visit.command())
@@ -162,7 +165,7 @@ struct OwnNumbersPages: Sendable {
         }
     }
 
-    private func act(_ visit: Visit) async throws -> Response {
+    private func act(_ visit: PageRequest) async throws -> Response {
         try await visit.failing({ try await list(visit, problem: $0) }) {
             guard let operation = visit.form["operation"].flatMap(Order.Operation.init),
                 Self.operations.contains(operation)
@@ -179,7 +182,7 @@ struct OwnNumbersPages: Sendable {
 
 /// The answer to a form that asked for one PIN for many numbers: the only place where it stands.
 enum CustomerPINPage {
-    static func make(_ issued: IssuedCustomerPIN, _ visit: Visit, back: String) -> Response {
+    static func make(_ issued: IssuedCustomerPIN, _ visit: PageRequest, back: String) -> Response {
         let without = issued.results.filter { !$0.isDone }
         return visit.page(
             "customer-pin",

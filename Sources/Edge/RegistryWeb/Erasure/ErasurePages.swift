@@ -45,7 +45,7 @@ struct ErasurePages: Sendable {
         ]
     }
 
-    private func review(_ visit: Visit) async throws -> Response {
+    private func review(_ visit: PageRequest) async throws -> Response {
         try await visit.failing({ page(visit, problem: $0) }) {
             let (kind, report) = try await Self.erase(visit, with: rehearsal)
             let subjects = ErasureRule.Subject.allCases.filter(report.subjects.contains)
@@ -58,7 +58,7 @@ struct ErasurePages: Sendable {
         }
     }
 
-    private func confirm(_ visit: Visit) async throws -> Response {
+    private func confirm(_ visit: PageRequest) async throws -> Response {
         try await visit.failing({ page(visit, problem: $0) }) {
             let (_, report) = try await Self.erase(visit, with: erasures)
             let notice =
@@ -68,7 +68,7 @@ struct ErasurePages: Sendable {
         }
     }
 
-    private func page(_ visit: Visit, review: Model? = nil, problem: Explanation? = nil) -> Response {
+    private func page(_ visit: PageRequest, review: Model? = nil, problem: Explanation? = nil) -> Response {
         var model: Model = [
             "record": visit.form["record"] ?? "",
             "kinds": Kind.allCases.map { kind -> Model in
@@ -80,7 +80,7 @@ struct ErasurePages: Sendable {
         return visit.page("erase", title: "Erase personal data", model, status: problem?.status ?? .ok)
     }
 
-    private static func erase(_ visit: Visit, with erasures: Erasures) async throws -> (Kind, ErasureReport) {
+    private static func erase(_ visit: PageRequest, with erasures: Erasures) async throws -> (Kind, ErasureReport) {
         guard let kind = visit.form["kind"].flatMap(Kind.init(rawValue:)), let text = visit.form["record"] else {
             throw Explanation.field("record", "is required")
         }

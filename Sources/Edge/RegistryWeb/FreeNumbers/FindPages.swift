@@ -17,7 +17,7 @@ struct FindPages: Sendable {
         ]
     }
 
-    private func find(_ visit: Visit) async throws -> Response {
+    private func find(_ visit: PageRequest) async throws -> Response {
         let query = visit.query
         var model: Model = [
             "areaCode": query["areaCode"] ?? "", "place": query["place"] ?? "", "zip": query["zip"] ?? "",
@@ -64,7 +64,7 @@ struct FindPages: Sendable {
         one.isEmpty ? other : one + "&" + other
     }
 
-    private func search(_ visit: Visit) async throws -> AvailableQuery {
+    private func search(_ visit: PageRequest) async throws -> AvailableQuery {
         let query = visit.query
         var place = SearchPlace(zip: query["zip"], place: query["place"], rateCentre: query["rateCentre"])
         if let text = query["like"], let number = try? visit.site.configuration.api.number(text) {
@@ -128,7 +128,7 @@ struct FindPages: Sendable {
     }
 
     /// Where the area codes are, for the map.
-    private func map(_ visit: Visit) async throws -> Response {
+    private func map(_ visit: PageRequest) async throws -> Response {
         let areas = visit.records.tables.areaCodes
         return visit.json { writer in
             writer.beginObject()

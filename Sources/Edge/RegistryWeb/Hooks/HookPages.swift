@@ -38,7 +38,7 @@ struct HookPages: Sendable {
 
     // MARK: - All of them
 
-    private func list(_ visit: Visit, problem: Explanation? = nil) throws -> Response {
+    private func list(_ visit: PageRequest, problem: Explanation? = nil) throws -> Response {
         let all = try hooks.list(visibleTo: visit.person()).value(visit.site)
         var model: Model = [
             "isAdministrator": visit.caller?.role == .systemAdministrator, "url": visit.form["url"] ?? "",
@@ -50,7 +50,7 @@ struct HookPages: Sendable {
         return visit.page("hooks", title: "Webhooks", model, status: problem?.status ?? .ok)
     }
 
-    private func add(_ visit: Visit) async throws -> Response {
+    private func add(_ visit: PageRequest) async throws -> Response {
         do {
             guard let text = visit.form["url"] else { throw Explanation.field("url", "is missing") }
             guard let address = WebAddress(text) else { throw Explanation.field("url", WebAddress.rule) }
@@ -62,7 +62,7 @@ struct HookPages: Sendable {
         }
     }
 
-    private func secretPage(_ made: NewHook, _ visit: Visit) -> Response {
+    private func secretPage(_ made: NewHook, _ visit: PageRequest) -> Response {
         visit.page(
             "secret",
             title: "The webhook's secret",
@@ -76,7 +76,7 @@ struct HookPages: Sendable {
 
     // MARK: - One of them
 
-    private func show(_ visit: Visit, problem: Explanation? = nil) async throws -> Response {
+    private func show(_ visit: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let id = try visit.parameter("id")
         let hook = try hooks.show(id, visibleTo: visit.person()).value(visit.site).record
         var deliveries: [HookDelivery] = []
@@ -97,18 +97,20 @@ struct HookPages: Sendable {
         return visit.page("hook", title: "Webhook", model, status: problem?.status ?? .ok)
     }
 
-    private func change(_ visit: Visit, _ state: HookState, _ notice: String) async throws -> Response {
+    private func change(_ visit: PageRequest, _ state: HookState, _ notice: String) async throws -> Response {
         let id = try visit.parameter("id")
         _ = try await hooks.change(id, HookEdit(state: state), visit.command()).value(visit.site)
         return visit.redirect(state == .removed ? "/hooks" : "/hooks/" + id.percentEncoded, notice: notice)
     }
 
-    private func renewSecret(_ visit: Visit) async throws -> Response {
+    private func renewSecret(_ visit: PageRequest) async throws -> Response {
         let id = try visit.parameter("id")
         return secretPage(try await hooks.renewSecret(of: id, visit.command()).value(visit.site), visit)
     }
 
-    private func send(_ visit: Visit, _ send: (String) async throws -> Answer<HookDelivery>) async throws -> Response {
+    private func send(_ visit: PageRequest, _ send: (String) async throws -> Answer<HookDelivery>) async throws
+        -> Response
+    {
         let id = try visit.parameter("id")
         let delivery = try await send(id).value(visit.site)
         let answer = delivery.answer.map { ": " + $0.replacing("|", with: " ") } ?? ""

@@ -14,7 +14,7 @@ struct MessagePages: Sendable {
         ]
     }
 
-    private func show(_ visit: Visit, problem: Explanation? = nil) async throws -> Response {
+    private func show(_ visit: PageRequest, problem: Explanation? = nil) async throws -> Response {
         var model: Model = ["to": visit.form["to"] ?? "", "isVoice": visit.form["channel"] == "voice"]
         // Without providers there is nothing to list, and the page says how to get some.
         if case .done(let services, _) = await messages.services(for: try visit.person()) {
@@ -28,7 +28,7 @@ struct MessagePages: Sendable {
         return visit.page("messages", title: "Messages", model, status: problem?.status ?? .ok)
     }
 
-    private func test(_ visit: Visit) async throws -> Response {
+    private func test(_ visit: PageRequest) async throws -> Response {
         do {
             let text = visit.form["to"] ?? ""
             let address =

@@ -11,7 +11,7 @@ struct OutboxPages: Sendable {
         [PageRoute(.get, "/outbox", .operation(.readOutbox), handle: show)]
     }
 
-    private func show(_ visit: Visit) async throws -> Response {
+    private func show(_ visit: PageRequest) async throws -> Response {
         let entries = try messages.outbox(for: visit.person()).value(visit.site)
         return visit.page(
             "outbox",

@@ -26,7 +26,7 @@ struct HoldingsActionPages: Sendable {
         .filter { $0.access != .own || caller?.ocn != nil }
     }
 
-    private func act(_ visit: Visit) async throws -> Response {
+    private func act(_ visit: PageRequest) async throws -> Response {
         let back = "/numbers?" + visit.form.query(without: Self.own)
         do {
             var order = try Self.order(visit)
@@ -51,7 +51,7 @@ struct HoldingsActionPages: Sendable {
     /// Fields of the form that are no filters.
     private static let own: Set<String> = ["token", "request", "number", "all", "operation", "field", "value", "run"]
 
-    private static func order(_ visit: Visit) throws -> Order {
+    private static func order(_ visit: PageRequest) throws -> Order {
         let form = visit.form
         guard let operation = form["operation"].flatMap(Order.Operation.init), operations.contains(operation) else {
             throw Explanation.field("operation", "must be one of the list")
@@ -73,7 +73,7 @@ struct HoldingsActionPages: Sendable {
     }
 
     /// The same form once more, to be carried out.
-    private static func again(_ visit: Visit) -> [Model] {
+    private static func again(_ visit: PageRequest) -> [Model] {
         visit.form.pairs.filter { !["token", "request", "run"].contains($0.name) }.map { pair -> Model in
             ["name": pair.name, "value": pair.value]
         }

@@ -20,7 +20,7 @@ struct HoldingsPages: Sendable {
     }
 
     /// `problem`: what became of a form on the page, whose values stay.
-    func list(_ visit: Visit, problem: Explanation? = nil) async throws -> Response {
+    func list(_ visit: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let query = visit.query
         var model: Model = [
             "areaCode": query["areaCode"] ?? "", "q": query["q"] ?? "", "block": query["block"] ?? "",
@@ -92,7 +92,7 @@ struct HoldingsPages: Sendable {
         return "/numbers?" + parts
     }
 
-    private static func query(_ visit: Visit, limit: Int) throws -> HoldingsQuery {
+    private static func query(_ visit: PageRequest, limit: Int) throws -> HoldingsQuery {
         var holdings = try filters(visit.query, limit: limit)
         holdings.after = try visit.query.read("cursor", "leads nowhere: begin at the first page") { HoldingsCursor($0) }
         return holdings
@@ -118,7 +118,7 @@ struct HoldingsPages: Sendable {
     static let filterNames: Set<String> = ["ocn", "areaCode", "block", "state", "type", "q", "reference", "customer"]
 
     /// The same table as CSV, written while it is read.
-    private func export(_ visit: Visit) async throws -> Response {
+    private func export(_ visit: PageRequest) async throws -> Response {
         let caller = try visit.person()
         let start = try Self.query(visit, limit: visit.records.limits.pageSize)
         let first = try await numbers.list(start, caller: caller).value(visit.site)

@@ -20,14 +20,14 @@ struct LookUpListPages: Sendable {
         [PageRoute(.post, "/lookup", Self.access, formLimit: Self.formLimit, handle: lookUp)]
     }
 
-    func form(_ visit: Visit, problem: Explanation? = nil, results: Model? = nil) -> Response {
+    func form(_ visit: PageRequest, problem: Explanation? = nil, results: Model? = nil) -> Response {
         var model: Model = ["csv": visit.form.raw("csv") ?? "", "since": visit.form["since"] ?? ""]
         if let problem { model["problem"] = AlertModel.make(problem) }
         if let results { model["results"] = results }
         return visit.page("look-up", title: "Look up", model, status: problem?.status ?? .ok)
     }
 
-    private func lookUp(_ visit: Visit) async throws -> Response {
+    private func lookUp(_ visit: PageRequest) async throws -> Response {
         do {
             let limit = visit.records.limits.lookUpSize
             let texts = NumberTexts.read(visit.form.raw("csv") ?? "").map(\.text)

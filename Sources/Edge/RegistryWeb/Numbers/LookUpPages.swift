@@ -12,7 +12,7 @@ struct LookUpPages: Sendable {
         [PageRoute(.get, "/lookup", .anybody, handle: lookUp)] + list.routes
     }
 
-    private func lookUp(_ visit: Visit) async throws -> Response {
+    private func lookUp(_ visit: PageRequest) async throws -> Response {
         guard let text = visit.query["q"] else {
             return PageRoute.admits(visit.caller, LookUpListPages.access) ? list.form(visit) : visit.redirect("/")
         }

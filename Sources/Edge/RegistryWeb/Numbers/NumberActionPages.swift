@@ -11,7 +11,7 @@ struct NumberActionPages: Sendable {
     /// Where what went wrong is shown.
     let page: NumberPages
 
-    private typealias Change = @Sendable (Visit, TelephoneNumber) async throws -> Answer<Versioned<NumberRecord>>
+    private typealias Change = @Sendable (PageRequest, TelephoneNumber) async throws -> Answer<Versioned<NumberRecord>>
 
     var routes: [PageRoute] {
         [
@@ -78,7 +78,9 @@ struct NumberActionPages: Sendable {
         }
     }
 
-    private func allocate(_ visit: Visit, _ number: TelephoneNumber) async throws -> Answer<Versioned<NumberRecord>> {
+    private func allocate(_ visit: PageRequest, _ number: TelephoneNumber) async throws -> Answer<
+        Versioned<NumberRecord>
+    > {
         var values: [String: String] = [:]
         for name in ["cnam", "type", "location_zip"] { values[name] = visit.form[name] }
         let changes = try NumberChanges.reading(values)
@@ -86,7 +88,7 @@ struct NumberActionPages: Sendable {
     }
 
     /// A code for the subscriber, shown here where nobody delivers it.
-    private func invite(_ visit: Visit) async throws -> Response {
+    private func invite(_ visit: PageRequest) async throws -> Response {
         let number = try visit.number()
         do {
             let issued = try await accounts.inviteSubscriber(of: number, visit.command()).value(visit.site)

@@ -4,7 +4,7 @@ import RegistryAPI
 
 /// A number that somebody has, as its page shows it to one visitor.
 struct NumberModel {
-    let visit: Visit
+    let visit: PageRequest
     let entry: Versioned<NumberRecord>
     /// What became of a form on the page.
     let problem: Explanation?

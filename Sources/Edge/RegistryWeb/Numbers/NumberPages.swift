@@ -19,7 +19,7 @@ struct NumberPages: Sendable {
     }
 
     /// The page; `problem` is what became of a form on it, whose values stay.
-    func show(_ visit: Visit, problem: Explanation? = nil) async throws -> Response {
+    func show(_ visit: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let number = try visit.number()
         var model: Model = ["number": visit.site.numberModel(number)]
         model["issued"] = visit.site.configuration.placeName(number) ?? ""
@@ -60,7 +60,7 @@ struct NumberPages: Sendable {
         }
     }
 
-    private static func available(_ available: AvailableNumber, _ visit: Visit) -> Model {
+    private static func available(_ available: AvailableNumber, _ visit: PageRequest) -> Model {
         let holder = available.blockHolder
         let caller = visit.caller
         let ocn = caller?.ocn
@@ -88,7 +88,7 @@ struct NumberPages: Sendable {
 
     // MARK: - Editing
 
-    private func update(_ visit: Visit) async throws -> Response {
+    private func update(_ visit: PageRequest) async throws -> Response {
         let number = try visit.number()
         let start = ContinuousClock.now
         do {
@@ -119,7 +119,7 @@ struct NumberPages: Sendable {
         }
     }
 
-    private func history(_ visit: Visit) async throws -> Response {
+    private func history(_ visit: PageRequest) async throws -> Response {
         let number = try visit.number()
         let history = try await numbers.history(of: number, caller: visit.person()).value(visit.site)
         return visit.page(

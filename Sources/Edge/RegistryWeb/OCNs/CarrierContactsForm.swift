@@ -5,7 +5,7 @@ import RegistryAPI
 
 /// A carrier's contacts on its page: a row of the form for each, and who gets port notices as a result.
 enum CarrierContactsForm {
-    static func model(_ record: OCNRecord, _ visit: Visit) -> Model {
+    static func model(_ record: OCNRecord, _ visit: PageRequest) -> Model {
         let canEdit = visit.may(.manageAccounts, .init(ocn: record.ocn))
         // An empty row adds a contact.
         let contacts = (record.contacts + [OCNRecord.Contact(name: "")]).prefix(PutOCN.maximumContactCount)
@@ -36,7 +36,7 @@ enum CarrierContactsForm {
     }
 
     /// The rows of the form, without those that are empty or marked for removal.
-    static func contacts(_ visit: Visit) throws -> [OCNRecord.Contact] {
+    static func contacts(_ visit: PageRequest) throws -> [OCNRecord.Contact] {
         let form = visit.form
         var contacts: [OCNRecord.Contact] = []
         for index in 0..<PutOCN.maximumContactCount where !form.flag("contactRemove\(index)") {

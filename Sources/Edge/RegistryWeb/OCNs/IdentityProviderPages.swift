@@ -29,7 +29,7 @@ struct IdentityProviderPages: Sendable {
     }
 
     /// What is not on the form stays, as the mail domains of OCN managers, and a secret that nobody typed again.
-    private static func draft(_ visit: Visit) throws -> IdentityProviderDraft {
+    private static func draft(_ visit: PageRequest) throws -> IdentityProviderDraft {
         var draft = IdentityProviderDraft()
         draft.issuer = visit.form["issuer"]
         draft.clientID = visit.form["clientID"]
@@ -45,7 +45,7 @@ struct IdentityProviderPages: Sendable {
     }
 
     private func change(
-        _ visit: Visit,
+        _ visit: PageRequest,
         _ notice: String,
         _ change: (OCN, RegistryRequest) async throws -> Answer<Versioned<IdentityProviderRecord>>
     ) async throws -> Response {
@@ -62,7 +62,7 @@ struct IdentityProviderPages: Sendable {
         }
     }
 
-    private func test(_ visit: Visit) async throws -> Response {
+    private func test(_ visit: PageRequest) async throws -> Response {
         let ocn = try page.ocn(visit)
         let address = visit.seen(ProviderVisit.returnPath)
         let answer = await page.identityProviders.test(ocn, returnAddress: address, caller: try visit.person())
@@ -81,7 +81,7 @@ struct IdentityProviderPages: Sendable {
 
 /// The provider as the carrier's page shows it to those who look after it.
 enum IdentityProviderModel {
-    static func make(_ providers: IdentityProviders, _ ocn: OCN, _ visit: Visit) -> Model {
+    static func make(_ providers: IdentityProviders, _ ocn: OCN, _ visit: PageRequest) -> Model {
         var record: IdentityProviderRecord?
         if let caller = visit.caller, case .done(let entry, _) = providers.show(ocn, visibleTo: caller) {
             record = entry.record

@@ -29,7 +29,7 @@ struct OCNCertificatePages: Sendable {
     }
 
     private func change(
-        _ visit: Visit,
+        _ visit: PageRequest,
         _ notice: String,
         _ change: (OCN, RegistryRequest) async -> Answer<Versioned<CarrierCertificate>>
     ) async throws -> Response {

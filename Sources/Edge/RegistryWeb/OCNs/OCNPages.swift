@@ -24,7 +24,7 @@ struct OCNPages: Sendable {
         ]
     }
 
-    private func list(_ visit: Visit, problem: Explanation? = nil) throws -> Response {
+    private func list(_ visit: PageRequest, problem: Explanation? = nil) throws -> Response {
         let text = (visit.query["q"] ?? "").lowercased()
         let after = visit.query["cursor"].flatMap { OCN($0) }
         let found = visit.records.tables.ocns.filter { entry in
@@ -54,7 +54,7 @@ struct OCNPages: Sendable {
         return visit.page("ocns", title: "Carriers", model, status: problem?.status ?? .ok)
     }
 
-    private func put(_ visit: Visit) async throws -> Response {
+    private func put(_ visit: PageRequest) async throws -> Response {
         do {
             guard let ocn = try visit.ocn("ocn") else { throw Explanation.field("ocn", "is missing") }
             var draft = try draft(visit)
@@ -73,7 +73,7 @@ struct OCNPages: Sendable {
         }
     }
 
-    private func draft(_ visit: Visit) throws -> OCNDraft {
+    private func draft(_ visit: PageRequest) throws -> OCNDraft {
         var draft = OCNDraft()
         draft.company = visit.form["company"] ?? ""
         draft.state = .some(visit.form["state"]?.uppercased())
@@ -86,12 +86,12 @@ struct OCNPages: Sendable {
         return draft
     }
 
-    func ocn(_ visit: Visit) throws -> OCN {
+    func ocn(_ visit: PageRequest) throws -> OCN {
         guard let ocn = OCN(written: try visit.parameter("ocn")) else { throw Explanation.notFound }
         return ocn
     }
 
-    func show(_ visit: Visit, problem: Explanation? = nil) async throws -> Response {
+    func show(_ visit: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let ocn = try ocn(visit)
         guard let entry = await visit.records.ocn(ocn) else { throw Explanation.notFound }
         let record = entry.record
@@ -133,7 +133,7 @@ struct OCNPages: Sendable {
     }
 
     /// Where the carrier's calls go, in place of what was said before.
-    private func route(_ visit: Visit) async throws -> Response {
+    private func route(_ visit: PageRequest) async throws -> Response {
         let ocn = try ocn(visit)
         do {
             let start = ContinuousClock.now
@@ -149,7 +149,7 @@ struct OCNPages: Sendable {
     }
 
     /// Replaces the carrier's contacts with the rows of the form.
-    private func setContacts(_ visit: Visit) async throws -> Response {
+    private func setContacts(_ visit: PageRequest) async throws -> Response {
         let ocn = try ocn(visit)
         return try await visit.failing({ try await show(visit, problem: $0) }) {
             var draft = OCNDraft()
@@ -159,7 +159,7 @@ struct OCNPages: Sendable {
         }
     }
 
-    private func change(_ visit: Visit) async throws -> Response {
+    private func change(_ visit: PageRequest) async throws -> Response {
         let ocn = try ocn(visit)
         do {
             var draft = OCNDraft()

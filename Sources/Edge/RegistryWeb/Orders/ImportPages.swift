@@ -20,14 +20,14 @@ struct ImportPages: Sendable {
         ]
     }
 
-    private func form(_ visit: Visit, problem: Explanation? = nil, results: Model? = nil) -> Response {
+    private func form(_ visit: PageRequest, problem: Explanation? = nil, results: Model? = nil) -> Response {
         var model: Model = ["csv": visit.form.raw("csv") ?? "", "part": "\(TableForm.rowsOfPart)"]
         if let problem { model["problem"] = AlertModel.make(problem) }
         if let results { model["results"] = results }
         return visit.page("import", title: "Import", model, status: problem?.status ?? .ok)
     }
 
-    private func take(_ visit: Visit) async throws -> Response {
+    private func take(_ visit: PageRequest) async throws -> Response {
         do {
             let table: ListTable<NumberList> = try TableForm.table(visit, example: "number,cnam,type")
             let parser = NumberImportParser(table, configuration: visit.site.configuration.api)

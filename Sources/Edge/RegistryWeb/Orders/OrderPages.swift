@@ -26,7 +26,7 @@ struct OrderPages: Sendable {
         ]
     }
 
-    private func form(_ visit: Visit, problem: Explanation? = nil, results: Model? = nil) -> Response {
+    private func form(_ visit: PageRequest, problem: Explanation? = nil, results: Model? = nil) -> Response {
         let form = visit.form
         var model: Model = [
             "isAdministrator": visit.caller?.role == .systemAdministrator, "ocn": form["ocn"] ?? "",
@@ -44,7 +44,7 @@ struct OrderPages: Sendable {
         return visit.page("orders", title: "Orders", model, status: problem?.status ?? .ok)
     }
 
-    private func place(_ visit: Visit) async throws -> Response {
+    private func place(_ visit: PageRequest) async throws -> Response {
         do {
             var unread: [String] = []
             let order = try order(visit, unread: &unread)
@@ -66,7 +66,7 @@ struct OrderPages: Sendable {
         }
     }
 
-    private func order(_ visit: Visit, unread: inout [String]) throws -> Order {
+    private func order(_ visit: PageRequest, unread: inout [String]) throws -> Order {
         let form = visit.form
         let operation = form["operation"].flatMap(Order.Operation.init) ?? .allocate
         var order = Order(operation: operation, selection: try selection(visit, unread: &unread))
@@ -81,7 +81,7 @@ struct OrderPages: Sendable {
         return order
     }
 
-    private func selection(_ visit: Visit, unread: inout [String]) throws -> Order.Selection {
+    private func selection(_ visit: PageRequest, unread: inout [String]) throws -> Order.Selection {
         let form = visit.form
         let api = visit.site.configuration.api
         switch form["how"] {
@@ -122,7 +122,7 @@ struct OrderPages: Sendable {
         }
     }
 
-    private func count(_ visit: Visit) throws -> Int {
+    private func count(_ visit: PageRequest) throws -> Int {
         let limit = visit.records.limits.jobSize
         guard let count = visit.form["count"].flatMap({ Int($0) }), (1...limit).contains(count) else {
             throw Explanation.field("count", "must be 1 to \(limit)")
@@ -133,7 +133,7 @@ struct OrderPages: Sendable {
     // MARK: - Carrying out
 
     /// Carries an order out; what is wrong with it as a whole is thrown.
-    func run(_ order: Order, _ visit: Visit) async throws -> OrderReport {
+    func run(_ order: Order, _ visit: PageRequest) async throws -> OrderReport {
         do {
             return try await orders.place(order, visit.command())
         } catch let error as OrderError {
@@ -151,7 +151,7 @@ struct OrderPages: Sendable {
         }
     }
 
-    func submit(_ order: Order, _ visit: Visit) async throws -> Response {
+    func submit(_ order: Order, _ visit: PageRequest) async throws -> Response {
         do {
             let job = try await orders.submit(order, visit.command())
             return visit.redirect("/orders/" + job.requestID.text.percentEncoded)
@@ -212,12 +212,12 @@ struct OrderPages: Sendable {
 
     // MARK: - Jobs
 
-    private func id(_ visit: Visit) throws -> Numbering.RequestID {
+    private func id(_ visit: PageRequest) throws -> Numbering.RequestID {
         guard let id = Numbering.RequestID(try visit.parameter("id")) else { throw Explanation.notFound }
         return id
     }
 
-    private func show(_ visit: Visit) async throws -> Response {
+    private func show(_ visit: PageRequest) async throws -> Response {
         let job = try await orders.job(try id(visit), caller: visit.person()).value(visit.site)
         let first = visit.query["from"].flatMap { Int($0) }.map { max(0, $0) } ?? 0
         let results = await orders.results(of: job, from: first, limit: 100)
@@ -244,12 +244,12 @@ struct OrderPages: Sendable {
     }
 
     /// An order that was tried is placed once more, to be carried out.
-    private func carryOut(_ visit: Visit) async throws -> Response {
+    private func carryOut(_ visit: PageRequest) async throws -> Response {
         let job = try await orders.job(try id(visit), caller: visit.person()).value(visit.site)
         return try await submit(job.carriedOut, visit)
     }
 
-    private func cancel(_ visit: Visit) async throws -> Response {
+    private func cancel(_ visit: PageRequest) async throws -> Response {
         let id = try id(visit)
         _ = try await orders.cancel(id, caller: visit.person()).value(visit.site)
         return visit.redirect("/orders/" + id.text.percentEncoded, notice: "It stops after the part that is under way.")

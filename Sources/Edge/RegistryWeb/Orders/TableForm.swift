@@ -17,7 +17,8 @@ enum TableForm {
     private static let reason = "reason"
 
     /// What was pasted. `example`: names of columns, for whoever left them out.
-    static func table<List: NumberingList>(_ visit: Visit, example: String) throws(Explanation) -> ListTable<List> {
+    static func table<List: NumberingList>(_ visit: PageRequest, example: String) throws(Explanation) -> ListTable<List>
+    {
         do throws(ListProblem) {
             let text = Array((visit.form.raw("csv") ?? "").utf8)
             return try ListTable<List>(text, limit: visit.records.limits.importRows)
@@ -30,17 +31,17 @@ enum TableForm {
     }
 
     /// Whether it is only to be said what would happen.
-    static func isDryRun(_ visit: Visit) -> Bool { visit.form["run"] == "dry" }
+    static func isDryRun(_ visit: PageRequest) -> Bool { visit.form["run"] == "dry" }
 
     // MARK: - Results
 
     /// `problems`: rows that did not take effect, by the lines of the table.
     static func results<List: NumberingList>(
         _ report: ImportReport,
-        _ problems: [ImportReport.Problem],
+        _ problems: [ImportReport.RowFailure],
         nothing: (name: String, count: Int)? = nil,
         of table: ListTable<List>,
-        _ visit: Visit
+        _ visit: PageRequest
     ) -> Model {
         let isDryRun = isDryRun(visit)
         let problems = (report.problems + problems).sorted { $0.line < $1.line }
@@ -71,7 +72,7 @@ enum TableForm {
         return model
     }
 
-    private static func detail(_ problem: ImportReport.Problem, _ site: Site) -> String {
+    private static func detail(_ problem: ImportReport.RowFailure, _ site: Site) -> String {
         switch problem.reason {
         case .malformed(let text): return "The row " + text + "."
         case .duplicate(let line): return "Line \(line) is about the same number."
@@ -97,7 +98,7 @@ enum TableForm {
     // MARK: - Files
 
     /// What a browser read from a file, as a table with commas: each of its characters stands for a byte.
-    static func read<List: NumberingList>(_ visit: Visit, as list: List.Type) -> Response {
+    static func read<List: NumberingList>(_ visit: PageRequest, as list: List.Type) -> Response {
         let bytes = (visit.form.raw("csv") ?? "").unicodeScalars.map { UInt8(truncatingIfNeeded: $0.value) }
         do throws(UnpackingProblem) {
             let contents = try Unpacker.contents(of: bytes, sizeLimit: sizeLimit)

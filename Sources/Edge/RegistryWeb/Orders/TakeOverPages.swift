@@ -18,7 +18,7 @@ struct TakeOverPages: Sendable {
         ]
     }
 
-    private func form(_ visit: Visit, problem: Explanation? = nil, results: Model? = nil) -> Response {
+    private func form(_ visit: PageRequest, problem: Explanation? = nil, results: Model? = nil) -> Response {
         var model: Model = [
             "csv": visit.form.raw("csv") ?? "", "part": "\(TableForm.rowsOfPart)", "ocn": visit.form["ocn"] ?? "",
             "source": visit.form["source"] ?? "",
@@ -28,7 +28,7 @@ struct TakeOverPages: Sendable {
         return visit.page("take-over", title: "Take over", model, status: problem?.status ?? .ok)
     }
 
-    private func take(_ visit: Visit) async throws -> Response {
+    private func take(_ visit: PageRequest) async throws -> Response {
         do {
             let table: ListTable<InventoryList> = try TableForm.table(visit, example: "number,ocn,state")
             let parser = InventoryParser(table, ocn: try visit.ocn("ocn"), configuration: visit.site.configuration.api)

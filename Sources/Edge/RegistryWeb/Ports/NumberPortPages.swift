@@ -33,7 +33,7 @@ struct NumberPortPages: Sendable {
 
     /// The PIN is in the answer to the form that made it, and nowhere else: not at an address, nor on a page that could be
     /// opened again.
-    private func setPIN(_ visit: Visit) async throws -> Response {
+    private func setPIN(_ visit: PageRequest) async throws -> Response {
         let number = try visit.number()
         do {
             var chosen: PINText?
@@ -60,7 +60,7 @@ struct NumberPortPages: Sendable {
         }
     }
 
-    private func clearPIN(_ visit: Visit) async throws -> Response {
+    private func clearPIN(_ visit: PageRequest) async throws -> Response {
         try await change(visit, done: "The PIN opens nothing any more.") { number in
             await ports.clearPIN(of: number, try visit.command())
         }
@@ -71,7 +71,7 @@ struct NumberPortPages: Sendable {
     private func step(
         _ verb: String,
         _ operation: Numbering.Operation,
-        _ step: @escaping @Sendable (Visit) throws -> MovePort.Step
+        _ step: @escaping @Sendable (PageRequest) throws -> MovePort.Step
     ) -> PageRoute {
         PageRoute(.post, Self.root + "/port/" + verb, .operation(operation)) { visit in
             try await change(visit) { number in
@@ -80,14 +80,14 @@ struct NumberPortPages: Sendable {
         }
     }
 
-    private static func cause(_ visit: Visit) throws -> PortCause {
+    private static func cause(_ visit: PageRequest) throws -> PortCause {
         guard let cause = visit.form["cause"].flatMap({ PortCause(rawValue: $0) }) else {
             throw Explanation.field("cause", "must be one of the list")
         }
         return cause
     }
 
-    private func handOver(_ visit: Visit) async throws -> Response {
+    private func handOver(_ visit: PageRequest) async throws -> Response {
         try await change(visit) { number in
             guard let ocn = try visit.ocn("ocn") else { throw Explanation.field("ocn", "is missing") }
             return await ports.handOver(number, to: ocn, try visit.command())
@@ -96,7 +96,7 @@ struct NumberPortPages: Sendable {
 
     /// Changes the number and goes back to where the form was; the notice says how the port stands then.
     private func change(
-        _ visit: Visit,
+        _ visit: PageRequest,
         done: String? = nil,
         _ change: (TelephoneNumber) async throws -> Answer<Versioned<NumberRecord>>
     ) async throws -> Response {

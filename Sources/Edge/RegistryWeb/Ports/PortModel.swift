@@ -4,7 +4,7 @@ import RegistryAPI
 
 /// A number's port as one visitor sees it: where it stands, how it got there, what comes next, and what can be done.
 struct PortModel {
-    let visit: Visit
+    let visit: PageRequest
     let entry: Versioned<NumberRecord>
     let port: NumberPort
     /// Where a form leads back to.
@@ -14,7 +14,7 @@ struct PortModel {
     private var record: NumberRecord { entry.record }
 
     /// `nil` for whoever is not to see the port.
-    init?(_ visit: Visit, _ entry: Versioned<NumberRecord>, next: String = "") {
+    init?(_ visit: PageRequest, _ entry: Versioned<NumberRecord>, next: String = "") {
         guard let port = entry.record.port, entry.record.showsPort(to: visit.caller) else { return nil }
         self.visit = visit
         self.entry = entry

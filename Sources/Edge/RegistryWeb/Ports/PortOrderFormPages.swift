@@ -26,13 +26,13 @@ struct PortOrderFormPages: Sendable {
     }
 
     /// The order whose rejected numbers are to be ordered again, corrected; `nil` for a new one.
-    private func former(_ visit: Visit) async throws -> PortOrderRecord? {
+    private func former(_ visit: PageRequest) async throws -> PortOrderRecord? {
         guard let id = visit.query["again"].flatMap({ Identifier(uuid: $0) }) else { return nil }
         return try await portOrders.show(id, caller: visit.person()).value(visit.site).record
     }
 
     private func form(
-        _ visit: Visit,
+        _ visit: PageRequest,
         again former: PortOrderRecord? = nil,
         problem: Explanation? = nil,
         report: PortOrderReport? = nil,
@@ -69,7 +69,7 @@ struct PortOrderFormPages: Sendable {
         return visit.page("port-order-new", title: "Order numbers", model, status: problem?.status ?? .ok)
     }
 
-    private func place(_ visit: Visit) async throws -> Response {
+    private func place(_ visit: PageRequest) async throws -> Response {
         do {
             let run = visit.form["run"]
             let (numbers, unread) = Self.rows(visit)
@@ -114,7 +114,7 @@ struct PortOrderFormPages: Sendable {
         }
     }
 
-    private func results(_ report: PortOrderReport, _ unread: [UnreadRow], _ visit: Visit) -> Model {
+    private func results(_ report: PortOrderReport, _ unread: [UnreadRow], _ visit: PageRequest) -> Model {
         var rows = unread.map { row -> Model in
             ["text": row.text, "outcome": "no number", "class": "tag-bad", "detail": row.problem.title]
         }
@@ -141,7 +141,7 @@ struct PortOrderFormPages: Sendable {
         let problem: Explanation
     }
 
-    private static func rows(_ visit: Visit) -> (numbers: [TelephoneNumber], unread: [UnreadRow]) {
+    private static func rows(_ visit: PageRequest) -> (numbers: [TelephoneNumber], unread: [UnreadRow]) {
         var (numbers, unread): ([TelephoneNumber], [UnreadRow]) = ([], [])
         for row in NumberTexts.read(visit.form.raw("csv") ?? "") {
             do throws(Problem) {
@@ -153,7 +153,7 @@ struct PortOrderFormPages: Sendable {
         return (numbers, unread)
     }
 
-    private static func pin(_ visit: Visit) throws -> PINText? {
+    private static func pin(_ visit: PageRequest) throws -> PINText? {
         guard let text = visit.form["pin"], !text.isEmpty else { return nil }
         do throws(Problem) {
             return try PINText(asked: text)

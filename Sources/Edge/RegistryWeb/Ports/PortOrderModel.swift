@@ -3,7 +3,7 @@ import Registry
 
 /// A port order as one visitor sees it: what it is about, who has to do something, and until when.
 struct PortOrderModel {
-    let visit: Visit
+    let visit: PageRequest
     let order: PortOrderRecord
     /// Where its numbers are.
     let zone: CivilZone

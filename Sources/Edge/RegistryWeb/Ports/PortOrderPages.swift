@@ -31,7 +31,7 @@ struct PortOrderPages: Sendable {
 
     // MARK: - One order
 
-    private func show(_ visit: Visit, problem: Explanation? = nil) async throws -> Response {
+    private func show(_ visit: PageRequest, problem: Explanation? = nil) async throws -> Response {
         guard let id = Identifier(uuid: try visit.parameter("id")) else { throw Explanation.notFound }
         let order = try await portOrders.show(id, caller: visit.person()).value(visit.site).record
         let first = try visit.query.read("from", "must be a row's number") { Int($0).flatMap { $0 >= 0 ? $0 : nil } }
@@ -45,7 +45,7 @@ struct PortOrderPages: Sendable {
         _ verb: String,
         _ operation: Numbering.Operation,
         _ done: String,
-        _ read: @escaping @Sendable (Visit, CivilZone) throws -> ChangePortOrder.Step
+        _ read: @escaping @Sendable (PageRequest, CivilZone) throws -> ChangePortOrder.Step
     ) -> PageRoute {
         PageRoute(.post, Self.order + "/" + verb, .operation(operation), formLimit: Self.formLimit) { visit in
             guard let id = Identifier(uuid: try visit.parameter("id")) else { throw Explanation.notFound }
@@ -72,7 +72,7 @@ struct PortOrderPages: Sendable {
     // MARK: - Reading forms
 
     /// Numbers as a list or a table has them.
-    private static func numbers(_ visit: Visit) throws -> [TelephoneNumber] {
+    private static func numbers(_ visit: PageRequest) throws -> [TelephoneNumber] {
         guard let list = visit.form["csv"] else { return [] }
         do {
             let numbers = try NumberTexts.read(list).map { try visit.site.configuration.api.number($0.text) }
@@ -87,7 +87,7 @@ struct PortOrderPages: Sendable {
     /// The numbers of the order that are meant: ticked, or in a list; `nil` for all of them.
     ///
     /// `mayBeAll`: whether it is all of them where none is named. What ends a port has to be asked for.
-    private static func picked(_ visit: Visit, mayBeAll: Bool) throws -> [TelephoneNumber]? {
+    private static func picked(_ visit: PageRequest, mayBeAll: Bool) throws -> [TelephoneNumber]? {
         if visit.form.flag("all") { return nil }
         let numbers = try numbers(visit) + visit.form.all("number").compactMap { TelephoneNumber(e164: $0) }
         guard numbers.isEmpty else { return numbers }
@@ -96,7 +96,7 @@ struct PortOrderPages: Sendable {
     }
 }
 
-extension Visit {
+extension PageRequest {
     /// A time by the clocks where the numbers are, unless it names another zone.
     func dueAt(in zone: CivilZone) throws -> Timestamp {
         guard let dueAt = Timestamp(typed: form["due"] ?? "", in: zone) else {

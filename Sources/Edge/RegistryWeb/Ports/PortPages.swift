@@ -16,7 +16,7 @@ struct PortPages: Sendable {
         [PageRoute(.get, "/ports", .operation(.listPorts), handle: desk)]
     }
 
-    private func desk(_ visit: Visit) async throws -> Response {
+    private func desk(_ visit: PageRequest) async throws -> Response {
         let query = visit.query
         let isEnded = query.flag("ended")
         let only = query["side"].flatMap { PortsQuery.Side(rawValue: $0) }
@@ -56,7 +56,7 @@ struct PortPages: Sendable {
         _ side: PortsQuery.Side,
         isEnded: Bool,
         isWhole: Bool,
-        _ visit: Visit
+        _ visit: PageRequest
     ) async throws -> Model {
         let query = visit.query
         var wanted = PortsQuery(side: side, limit: Self.pageSize)
@@ -91,7 +91,7 @@ struct PortPages: Sendable {
     /// What is late comes first, then what waits for the visitor, then the next to move.
     private func orders(
         like ports: PortsQuery,
-        _ visit: Visit
+        _ visit: PageRequest
     ) async throws -> (orders: [PortOrderModel], next: PortOrdersCursor?) {
         var wanted = PortOrdersQuery(side: ports.side, limit: Self.orderPageSize)
         if visit.query["side"] != nil {
@@ -128,7 +128,7 @@ struct PortPages: Sendable {
     }
 
     /// A warning when this carrier showed many wrong PINs, or may show none for a while.
-    private static func attempts(of ocn: OCN, _ visit: Visit) -> String {
+    private static func attempts(of ocn: OCN, _ visit: PageRequest) -> String {
         guard let attempts = visit.records.tables.ocn(ocn)?.record.portAttempts else { return "" }
         let now = visit.now
         if let end = attempts.lockedUntil, now < end {

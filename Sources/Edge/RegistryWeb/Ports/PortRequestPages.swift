@@ -16,7 +16,7 @@ struct PortRequestPages: Sendable {
         ]
     }
 
-    private func form(_ visit: Visit, problem: Explanation? = nil, results: Model? = nil) -> Response {
+    private func form(_ visit: PageRequest, problem: Explanation? = nil, results: Model? = nil) -> Response {
         let form = visit.form
         // A PIN never comes back, not even to whoever typed it.
         var model: Model = [
@@ -33,11 +33,11 @@ struct PortRequestPages: Sendable {
         return visit.page("port-request", title: "Port numbers", model, status: problem?.status ?? .ok)
     }
 
-    private func request(_ visit: Visit) async throws -> Response {
+    private func request(_ visit: PageRequest) async throws -> Response {
         do {
             let items = try Self.items(visit)
             let ocn = try visit.ocn("ocn")
-            let order = PortOrder(ports: visit.site.ports, configuration: visit.site.configuration.api)
+            let order = PortBatch(ports: visit.site.ports, configuration: visit.site.configuration.api)
             let results = await order.run(
                 items,
                 to: ocn,
@@ -51,11 +51,11 @@ struct PortRequestPages: Sendable {
         }
     }
 
-    private static func items(_ visit: Visit) throws -> [PortOrder.Item] {
-        var items: [PortOrder.Item] = []
+    private static func items(_ visit: PageRequest) throws -> [PortBatch.Item] {
+        var items: [PortBatch.Item] = []
         if let number = visit.form["number"] {
             guard number.unicodeScalars.count <= lineLimit else { throw Explanation.field("number", "is too long") }
-            items.append(PortOrder.Item(number: number, pin: visit.form["pin"]))
+            items.append(PortBatch.Item(number: number, pin: visit.form["pin"]))
         }
         let lines = (visit.form.raw("list") ?? "").split { $0.isNewline }
         for line in lines where line.contains(where: \.isNumber) {
@@ -65,24 +65,24 @@ struct PortRequestPages: Sendable {
             items.append(item(line))
         }
         guard !items.isEmpty else { throw Explanation.field("number", "is missing") }
-        guard items.count <= PortOrder.maximumCount else {
+        guard items.count <= PortBatch.maximumCount else {
             throw Explanation.field("list", "has \(items.count) numbers; at most \(PortOrder.maximumCount) at a time")
         }
         return items
     }
 
     /// A number, and behind a comma, semicolon or tab its PIN.
-    private static func item(_ line: Substring) -> PortOrder.Item {
+    private static func item(_ line: Substring) -> PortBatch.Item {
         let parts = line.split(maxSplits: 1) { ",;\t".contains($0) }.map { part in
             part.filter { $0 != "\"" }.trimmed
         }
         let pin = parts.count > 1 && !parts[1].isEmpty ? parts[1] : nil
-        return PortOrder.Item(number: parts.first ?? "", pin: pin)
+        return PortBatch.Item(number: parts.first ?? "", pin: pin)
     }
 
     // MARK: - What became of it
 
-    private func model(_ results: [PortOrder.Result], _ visit: Visit) -> Model {
+    private func model(_ results: [PortBatch.Result], _ visit: PageRequest) -> Model {
         let rows = results.map { row($0, visit) }
         var counts: [String: Int] = [:]
         for row in rows { counts[row["outcome"] as? String ?? "", default: 0] += 1 }
@@ -92,7 +92,7 @@ struct PortRequestPages: Sendable {
         ]
     }
 
-    private func row(_ result: PortOrder.Result, _ visit: Visit) -> Model {
+    private func row(_ result: PortBatch.Result, _ visit: PageRequest) -> Model {
         var row: Model = [:]
         if let number = TelephoneNumber(e164: result.number) {
             row["number"] = visit.site.numberModel(number)
@@ -116,7 +116,7 @@ struct PortRequestPages: Sendable {
         return row
     }
 
-    private func detail(_ port: NumberPort, _ visit: Visit) -> String {
+    private func detail(_ port: NumberPort, _ visit: PageRequest) -> String {
         let now = visit.now
         switch port.state {
         case .cooling: return "It moves \(TimeWords.ahead(port.dueAt, now: now)), unless it is stopped before."

@@ -3,7 +3,7 @@ import Registry
 
 /// What a number's page says about porting: the port, the PIN, the lock, and the ways to another carrier.
 struct PortingModel {
-    let visit: Visit
+    let visit: PageRequest
     let entry: Versioned<NumberRecord>
     /// What became of a form on the page.
     let problem: Explanation?

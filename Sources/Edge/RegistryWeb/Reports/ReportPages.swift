@@ -14,7 +14,7 @@ struct ReportPages: Sendable {
         [PageRoute(.get, "/reports", .operation(.listHoldings), handle: show)]
     }
 
-    private func show(_ visit: Visit) async throws -> Response {
+    private func show(_ visit: PageRequest) async throws -> Response {
         let query = visit.query
         let grouping =
             query["by"].flatMap { ReportGrouping(rawValue: $0) }
@@ -73,7 +73,7 @@ struct ReportPages: Sendable {
     }
 
     /// The rows in which there is anything, from the cache or counted now.
-    private func utilisation(_ query: ReportQuery, _ visit: Visit) async throws -> ReportCache.Report {
+    private func utilisation(_ query: ReportQuery, _ visit: PageRequest) async throws -> ReportCache.Report {
         let caller = try visit.person()
         // What is kept is for whoever may see it.
         let key = ReportCache.Key(

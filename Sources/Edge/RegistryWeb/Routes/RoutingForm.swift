@@ -10,7 +10,7 @@ enum RoutingForm {
     }
 
     /// What the form says; area codes that it leaves out go where the others go.
-    static func draft(_ visit: Visit, after current: CarrierRouting) throws -> OCNDraft {
+    static func draft(_ visit: PageRequest, after current: CarrierRouting) throws -> OCNDraft {
         var draft = OCNDraft()
         draft.routingNumber = .some(try routingNumber(visit))
         for area in current.areas { draft.areaRouting[area.areaCode] = .some(nil) }
@@ -26,7 +26,7 @@ enum RoutingForm {
     }
 
     /// The form's routing number; `nil` when it is empty.
-    static func routingNumber(_ visit: Visit) throws -> TelephoneNumber? {
+    static func routingNumber(_ visit: PageRequest) throws -> TelephoneNumber? {
         guard let text = visit.form["routingNumber"] else { return nil }
         guard let number = TelephoneNumber(routing: text) else {
             throw Explanation.field("routingNumber", TelephoneNumber.routingRule)

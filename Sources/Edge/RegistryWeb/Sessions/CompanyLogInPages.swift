@@ -18,7 +18,7 @@ struct CompanyLogInPages: Sendable {
         ]
     }
 
-    private static func form(_ visit: Visit, mail: String? = nil, problem: Explanation? = nil) -> Response {
+    private static func form(_ visit: PageRequest, mail: String? = nil, problem: Explanation? = nil) -> Response {
         var model: Model = [
             "mail": mail ?? visit.query["name"] ?? "", "target": visit.form["next"] ?? visit.query["next"] ?? "",
         ]
@@ -30,7 +30,7 @@ struct CompanyLogInPages: Sendable {
 
     // MARK: - There
 
-    private func begin(_ visit: Visit) async throws -> Response {
+    private func begin(_ visit: PageRequest) async throws -> Response {
         let text = visit.form["mail"] ?? ""
         do {
             guard let mail = MailAddress(text) else { throw Explanation.field("mail", MailAddress.rule) }
@@ -41,7 +41,7 @@ struct CompanyLogInPages: Sendable {
     }
 
     /// A page that leads on to where somebody with this mail address logs in.
-    func lead(_ visit: Visit, _ mail: MailAddress) async throws -> Response {
+    func lead(_ visit: PageRequest, _ mail: MailAddress) async throws -> Response {
         let secret = visit.records.identifiers.gusi().uuid
         let way = ProviderVisit(secret: secret, returnAddress: visit.seen(ProviderVisit.returnPath))
         let answer = await sessions.providerAddress(for: mail, way, from: visit.origin)
@@ -72,7 +72,7 @@ struct CompanyLogInPages: Sendable {
 
     // MARK: - And back
 
-    private func finish(_ visit: Visit) async throws -> Response {
+    private func finish(_ visit: PageRequest) async throws -> Response {
         var response: Response
         do {
             let parts = (visit.cookies[Cookies.company] ?? "").split(

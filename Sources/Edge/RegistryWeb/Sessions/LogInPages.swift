@@ -18,7 +18,7 @@ struct LogInPages: Sendable {
         ]
     }
 
-    static func form(_ visit: Visit, name: String? = nil, problem: Explanation? = nil) -> Response {
+    static func form(_ visit: PageRequest, name: String? = nil, problem: Explanation? = nil) -> Response {
         let isSubscriber = (visit.form["as"] ?? visit.query["as"]) == "subscriber"
         let target = visit.form["next"] ?? visit.query["next"] ?? ""
         var model: Model = [
@@ -32,7 +32,7 @@ struct LogInPages: Sendable {
         return visit.page("login", title: "Log in", model, status: problem?.status ?? .ok)
     }
 
-    private func logIn(_ visit: Visit) async throws -> Response {
+    private func logIn(_ visit: PageRequest) async throws -> Response {
         let text = visit.form["name"] ?? ""
         do {
             let name = try Self.name(text, visit, isSubscriber: visit.form["as"] == "subscriber")
@@ -61,8 +61,8 @@ struct LogInPages: Sendable {
     }
 
     /// On to where the visitor wanted to go.
-    static func opened(_ opened: NewSession, _ visit: Visit, target wanted: String? = nil) -> Response {
-        let target = (wanted ?? visit.form["next"]).flatMap { Visit.isOwnPath($0) && $0 != "/" ? $0 : nil }
+    static func opened(_ opened: NewSession, _ visit: PageRequest, target wanted: String? = nil) -> Response {
+        let target = (wanted ?? visit.form["next"]).flatMap { PageRequest.isOwnPath($0) && $0 != "/" ? $0 : nil }
         var response = visit.redirect(target ?? opened.caller.role.home)
         visit.set(&response, Cookies.session, opened.token.text, seconds: nil)
         visit.set(&response, Cookies.visitor, "", seconds: 0)
@@ -70,7 +70,7 @@ struct LogInPages: Sendable {
     }
 
     /// What somebody logs in with, as typed.
-    static func name(_ text: String, _ visit: Visit, isSubscriber: Bool) throws -> LogInName {
+    static func name(_ text: String, _ visit: PageRequest, isSubscriber: Bool) throws -> LogInName {
         guard isSubscriber else {
             guard let mail = MailAddress(text) else { throw Explanation.field("mail", MailAddress.rule) }
             return .account(mail)
@@ -82,19 +82,19 @@ struct LogInPages: Sendable {
         }
     }
 
-    private func logOut(_ visit: Visit) async throws -> Response {
+    private func logOut(_ visit: PageRequest) async throws -> Response {
         if let session = visit.session {
             _ = try await sessions.end(session, visit.command()).value(visit.site)
         }
         return ended(visit, "You are logged out.")
     }
 
-    private func logOutEverywhere(_ visit: Visit) async throws -> Response {
+    private func logOutEverywhere(_ visit: PageRequest) async throws -> Response {
         try await sessions.endAll(visit.command()).value(visit.site)
         return ended(visit, "You are logged out, here and everywhere else.")
     }
 
-    private func ended(_ visit: Visit, _ notice: String) -> Response {
+    private func ended(_ visit: PageRequest, _ notice: String) -> Response {
         var response = visit.redirect("/", notice: notice)
         visit.set(&response, Cookies.session, "", seconds: 0)
         return response

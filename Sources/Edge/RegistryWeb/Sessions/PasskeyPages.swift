@@ -21,7 +21,7 @@ struct PasskeyPages: Sendable {
     // MARK: - Logging in
 
     /// After the password: the passkey, or the first one where there is none yet.
-    private func secondStep(_ visit: Visit, problem: Explanation? = nil) async throws -> Response {
+    private func secondStep(_ visit: PageRequest, problem: Explanation? = nil) async throws -> Response {
         guard let step = visit.cookies[Cookies.step], let passkeys = await sessions.passkeys(afterPassword: step) else {
             return LogInPages.form(visit, problem: Self.tooLate)
         }
@@ -37,7 +37,7 @@ struct PasskeyPages: Sendable {
         return visit.page("login-passkey", title: "Log in", model, status: problem?.status ?? .ok)
     }
 
-    private func logIn(_ visit: Visit) async throws -> Response {
+    private func logIn(_ visit: PageRequest) async throws -> Response {
         let step = visit.cookies[Cookies.step].flatMap { visit.form.flag("step") ? $0 : nil }
         do {
             let answer: Answer<NewSession>
@@ -80,7 +80,7 @@ struct PasskeyPages: Sendable {
 
     // MARK: - One's own
 
-    private func add(_ visit: Visit) async throws -> Response {
+    private func add(_ visit: PageRequest) async throws -> Response {
         do {
             let passkey = try Self.newPasskey(visit)
             let answer = await sessions.add(passkey, challengedBy: visit.formToken, try visit.command())
@@ -92,7 +92,7 @@ struct PasskeyPages: Sendable {
         }
     }
 
-    private func remove(_ visit: Visit) async throws -> Response {
+    private func remove(_ visit: PageRequest) async throws -> Response {
         guard let id = Hexadecimal.decode(try visit.parameter("id")) else { throw Explanation.notFound }
         do {
             _ = try await sessions.removePasskey(id, visit.command()).value(visit.site)
@@ -104,12 +104,12 @@ struct PasskeyPages: Sendable {
 
     // MARK: - What scripts send
 
-    private static func bytes(_ name: String, _ visit: Visit) throws -> [UInt8] {
+    private static func bytes(_ name: String, _ visit: PageRequest) throws -> [UInt8] {
         guard let bytes = visit.form[name].flatMap({ Hexadecimal.decode($0) }) else { throw notGood }
         return bytes
     }
 
-    private static func answer(_ visit: Visit) throws -> PasskeyAnswer {
+    private static func answer(_ visit: PageRequest) throws -> PasskeyAnswer {
         PasskeyAnswer(
             id: try bytes("id", visit),
             clientData: try bytes("client", visit),
@@ -118,7 +118,7 @@ struct PasskeyPages: Sendable {
         )
     }
 
-    private static func newPasskey(_ visit: Visit) throws -> NewPasskey {
+    private static func newPasskey(_ visit: PageRequest) throws -> NewPasskey {
         NewPasskey(
             answer: try answer(visit),
             publicKey: try bytes("key", visit),

@@ -14,7 +14,7 @@ struct ProgramPages: Sendable {
         ]
     }
 
-    private func ask(_ visit: Visit) async throws -> Response {
+    private func ask(_ visit: PageRequest) async throws -> Response {
         let port = try Self.port(visit.query["port"])
         return visit.page(
             "program",
@@ -23,7 +23,7 @@ struct ProgramPages: Sendable {
         )
     }
 
-    private func allow(_ visit: Visit) async throws -> Response {
+    private func allow(_ visit: PageRequest) async throws -> Response {
         let port = try Self.port(visit.form["port"])
         let challenge = visit.form["challenge"] ?? ""
         let code = try await sessions.allowProgram(

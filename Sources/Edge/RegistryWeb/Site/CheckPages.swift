@@ -11,7 +11,7 @@ struct CheckPages: Sendable {
         [PageRoute(.get, "/check", .anybody, handle: check)]
     }
 
-    private func check(_ visit: Visit) async throws -> Response {
+    private func check(_ visit: PageRequest) async throws -> Response {
         let name = visit.query["field"] ?? ""
         let value = visit.query["value"] ?? ""
         let (problem, hint) = await verdict(name, value, visit)
@@ -24,7 +24,9 @@ struct CheckPages: Sendable {
     }
 
     /// What is wrong with a value, or what there is to say about it.
-    private func verdict(_ name: String, _ value: String, _ visit: Visit) async -> (problem: String?, hint: String?) {
+    private func verdict(_ name: String, _ value: String, _ visit: PageRequest) async -> (
+        problem: String?, hint: String?
+    ) {
         guard !value.isEmpty else { return (nil, nil) }
         switch name {
         case "number":

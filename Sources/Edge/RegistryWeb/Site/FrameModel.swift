@@ -10,7 +10,7 @@ typealias Model = [String: Any]
 
 /// What the frame around each page shows.
 enum FrameModel {
-    static func make(_ visit: Visit, title: String) -> Model {
+    static func make(_ visit: PageRequest, title: String) -> Model {
         let site = visit.site
         let status = site.records.status
         var model: Model = [
@@ -27,7 +27,7 @@ enum FrameModel {
             "typed": visit.typed,
             "token": visit.formToken,
             "request": site.records.identifiers.requestID().text,
-            "next": Visit.isOwnPath(visit.ownAddress) ? visit.ownAddress : "/",
+            "next": PageRequest.isOwnPath(visit.ownAddress) ? visit.ownAddress : "/",
             "theme": theme(visit),
             "missing": site.assets.missing.map { ["name": $0.name, "package": $0.package] as Model },
             "hasMissing": !site.assets.missing.isEmpty,
@@ -44,7 +44,7 @@ enum FrameModel {
     }
 
     /// What keeps everybody from changing anything, and what only a system administrator can see to.
-    private static func warnings(_ visit: Visit) -> [Model] {
+    private static func warnings(_ visit: PageRequest) -> [Model] {
         let readiness = visit.records.readiness
         var texts: [String] = []
         if readiness.reads, !readiness.changes, let problem = readiness.problem {
@@ -64,7 +64,7 @@ enum FrameModel {
         return texts.map { ["text": $0] }
     }
 
-    private static func theme(_ visit: Visit) -> Model {
+    private static func theme(_ visit: PageRequest) -> Model {
         let chosen = visit.cookies[Cookies.theme].flatMap { ["light", "dark"].contains($0) ? $0 : nil } ?? "auto"
         return [
             "name": chosen, "is-light": chosen == "light", "is-dark": chosen == "dark", "is-auto": chosen == "auto",
@@ -144,7 +144,7 @@ enum Navigation {
         ),
     ]
 
-    static func groups(for visit: Visit) -> [Model] {
+    static func groups(for visit: PageRequest) -> [Model] {
         groups.compactMap { group in
             let items = group.items.filter { isShown($0, visit) }.map { item -> Model in
                 let path = visit.request.uri.path
@@ -158,15 +158,15 @@ enum Navigation {
         }
     }
 
-    private static func waiting(_ visit: Visit) -> String {
+    private static func waiting(_ visit: PageRequest) -> String {
         switch visit.waitingPorts {
         case 0: ""
-        case Visit.countedPorts...: "\(Visit.countedPorts)+"
+        case PageRequest.countedPorts...: "\(Visit.countedPorts)+"
         default: "\(visit.waitingPorts)"
         }
     }
 
-    private static func isShown(_ item: Item, _ visit: Visit) -> Bool {
+    private static func isShown(_ item: Item, _ visit: PageRequest) -> Bool {
         switch item.path {
         case "/my-number": visit.caller?.role == .subscriber
         case "/outbox": visit.site.configuration.hasOutbox && PageRoute.admits(visit.caller, item.access)

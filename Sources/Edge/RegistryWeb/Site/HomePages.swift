@@ -46,7 +46,7 @@ struct HomePages: Sendable {
     }
 
     /// The pulse as server-sent events, one a second.
-    private func pulse(_ visit: Visit) async throws -> Response {
+    private func pulse(_ visit: PageRequest) async throws -> Response {
         EventStream.response { output in
             var writer = JSONWriter()
             let pulse = await changes.pulse(limit: 8)

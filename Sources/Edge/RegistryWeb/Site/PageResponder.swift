@@ -13,7 +13,7 @@ struct PageResponder: HTTPResponder {
     let site: Site
 
     func respond(to request: Request, context: APIRequestContext) async throws -> Response {
-        var visit = try await Visit(request, context: context, site: site)
+        var visit = try await PageRequest(request, context: context, site: site)
         do {
             guard PageRoute.admits(visit.caller, route.access) else { return try refused(visit) }
             if route.method == .post {
@@ -28,7 +28,7 @@ struct PageResponder: HTTPResponder {
         }
     }
 
-    private func guarding(_ stream: Response, of visit: Visit) throws(Explanation) -> Response {
+    private func guarding(_ stream: Response, of visit: PageRequest) throws(Explanation) -> Response {
         // Checking a session counts as using it, so a public page that is left open would keep it from expiring.
         let caller = route.access == .anybody ? nil : visit.caller
         let token = Substring(visit.sessionToken ?? "")
@@ -40,7 +40,7 @@ struct PageResponder: HTTPResponder {
     }
 
     /// Whoever has not logged in is sent to do so, and comes back.
-    private func refused(_ visit: Visit) throws -> Response {
+    private func refused(_ visit: PageRequest) throws -> Response {
         guard visit.caller == nil else {
             throw Explanation(
                 .forbidden,

@@ -19,7 +19,7 @@ package struct PageRoute: Sendable {
     package let access: Access
     /// The most bytes of a form.
     let formLimit: Int
-    let handle: @Sendable (Visit) async throws -> Response
+    let handle: @Sendable (PageRequest) async throws -> Response
 
     /// The most bytes of an ordinary form.
     static let ordinaryFormLimit = 64 << 10
@@ -29,7 +29,7 @@ package struct PageRoute: Sendable {
         _ path: String,
         _ access: Access,
         formLimit: Int = PageRoute.ordinaryFormLimit,
-        handle: @escaping @Sendable (Visit) async throws -> Response
+        handle: @escaping @Sendable (PageRequest) async throws -> Response
     ) {
         self.method = method
         self.path = path

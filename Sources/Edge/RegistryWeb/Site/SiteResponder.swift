@@ -62,7 +62,7 @@ struct ErrorPages: RouterMiddleware {
         request: Request,
         context: APIRequestContext
     ) async throws -> Response {
-        let visit = try await Visit(request, context: context, site: site)
+        let visit = try await PageRequest(request, context: context, site: site)
         if let error = error as? any HTTPResponseError, error.status == .notFound {
             return visit.errorPage(.notFound)
         }

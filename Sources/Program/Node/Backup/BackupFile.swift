@@ -13,9 +13,9 @@ struct BackupFile: Sendable {
         }
     }
 
-    func write<Answer: Sendable>(
-        _ body: @escaping @Sendable (BackupWriter) throws -> Answer
-    ) async throws -> Answer {
+    func write<Value: Sendable>(
+        _ body: @escaping @Sendable (BackupWriter) throws -> Value
+    ) async throws -> Value {
         try await withCheckedThrowingContinuation { continuation in
             queue.async { continuation.resume(with: Result { try body(writer) }) }
         }

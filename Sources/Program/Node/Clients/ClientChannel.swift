@@ -11,7 +11,7 @@ import NIOHTTPTypesHTTP1
 /// of any size. Nearly all requests here are short, and arrive whole: they are answered at once. From the first long body on, a
 /// connection is Hummingbird's. Handlers must not block for long.
 package struct ClientChannel: ServerChildChannel {
-    package typealias Answer = @Sendable (Request, any Channel) async -> Response
+    package typealias RequestHandler = @Sendable (Request, any Channel) async -> Response
 
     /// A connection as its task sees it.
     package struct Value: ServerChildChannelValue {
@@ -19,7 +19,7 @@ package struct ClientChannel: ServerChildChannel {
         let requests: NIOLoopBound<RequestCollector>
     }
 
-    let answer: Answer
+    let answer: RequestHandler
     private let connections: ConnectionTable
     private let streaming: HTTP1Channel
 
@@ -33,8 +33,8 @@ package struct ClientChannel: ServerChildChannel {
         return limits
     }
 
-    package init(connections: ConnectionTable, answer unlimited: @escaping Answer) {
-        let answer: Answer = { request, channel in
+    package init(connections: ConnectionTable, answer unlimited: @escaping RequestHandler) {
+        let answer: RequestHandler = { request, channel in
             if connections.hasRoomForRequest || Self.healthChecks.contains(request.uri.path) {
                 return await unlimited(request, channel)
             }

@@ -4,8 +4,8 @@ import RegistryAPI
 
 extension NodeService {
     /// What tells the addresses of webhooks.
-    func openHooks(_ registry: Registry) -> HookPost {
-        HookPost(
+    func openHooks(_ registry: Registry) -> WebhookDispatcher {
+        WebhookDispatcher(
             registry: registry,
             members: configuration.members.map { UInt16($0.node) }.sorted(),
             networks: configuration.webhooks.flatMap { AddressNetworks($0.privateNetworks) } ?? .none,

@@ -7,7 +7,7 @@ import RegistryAPI
 import Synchronization
 
 /// What Hummingbird's `Application` does around a responder: a context for each request, a date for each answer.
-final class Answers<Responder: HTTPResponder<APIRequestContext>>: Sendable {
+final class RootResponder<Responder: HTTPResponder<APIRequestContext>>: Sendable {
     let responder: Responder
     let logger: Logger
     private let clock = HeaderClock()

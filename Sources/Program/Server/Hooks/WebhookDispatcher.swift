@@ -7,7 +7,7 @@ import RegistryAPI
 import ServiceLifecycle
 
 /// A node's webhooks: the queue of their events, what fills it, and the way out.
-package struct HookPost: Service, HookDeliveries {
+package struct WebhookDispatcher: Service, HookDeliveries {
     package let sender: MessageSender
     package let feed: HookFeed
     private let clock: any MessageClock
@@ -108,7 +108,7 @@ package struct HookPost: Service, HookDeliveries {
         let expires = clock.now.adding(milliseconds: Self.testPeriod)
         // Ends with the provider's patience: a client that goes away ends no delivery.
         Task { [sender] in await sender.sendNow(message, expires: expires) }
-        return await sender.outcome(of: id, within: MessagePost.testPatience).flatMap { HookDelivery($0) }
+        return await sender.outcome(of: id, within: MessageDispatcher.testPatience).flatMap { HookDelivery($0) }
     }
 }
 

@@ -6,7 +6,7 @@ import Numbering
 import Registry
 
 /// One request on its way through a route: who calls, what is asked, and with what body.
-struct Call: Sendable {
+struct APIRequest: Sendable {
     let request: Request
     let parameters: Parameters
     /// `nil` for the public.

@@ -6,7 +6,7 @@ import Registry
 import ServiceLifecycle
 
 /// A node's messages to people: the queue, its providers, and what fills it.
-struct MessagePost: Service, MessageDeliveries {
+struct MessageDispatcher: Service, MessageDeliveries {
     private let sender: MessageSender
     private let writer: MessageWriter
     private let store: MarkStore
@@ -55,7 +55,7 @@ struct MessagePost: Service, MessageDeliveries {
         registry = nil
     }
 
-    private init(_ post: MessagePost, _ registry: Registry) {
+    private init(_ post: MessageDispatcher, _ registry: Registry) {
         sender = post.sender
         writer = post.writer
         store = post.store
@@ -64,9 +64,9 @@ struct MessagePost: Service, MessageDeliveries {
     }
 
     /// The same, for a registry that uses its messenger.
-    func opened(_ registry: Registry) -> MessagePost {
+    func opened(_ registry: Registry) -> MessageDispatcher {
         store.open(registry)
-        let post = MessagePost(self, registry)
+        let post = MessageDispatcher(self, registry)
         registry.messages.show(post)
         return post
     }

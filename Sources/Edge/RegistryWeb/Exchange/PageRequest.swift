@@ -9,7 +9,7 @@ import Registry
 import RegistryAPI
 
 /// One request for a page: who asks, for what, and how the answer is written.
-package struct Visit: Sendable {
+package struct PageRequest: Sendable {
     let request: Request
     let context: APIRequestContext
     let site: Site
@@ -150,7 +150,7 @@ package struct Visit: Sendable {
     }
 
     /// The visit of the page that a form stands on: the form has these values of its address.
-    func ofPage(with names: Set<String>) -> Visit {
+    func ofPage(with names: Set<String>) -> PageRequest {
         var visit = self
         visit.query = form.keeping(names)
         return visit

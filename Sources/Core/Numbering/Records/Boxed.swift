@@ -9,7 +9,7 @@ extension PortProtection: Emptiable {}
 
 /// Keeps a large part that is seldom there, or seldom looked at, apart from the rest, which is copied at every step of a change.
 @propertyWrapper
-public struct Seldom<Value: Emptiable & Sendable>: Equatable, Sendable {
+public struct Boxed<Value: Emptiable & Sendable>: Equatable, Sendable {
     private indirect enum Storage: Equatable, Sendable {
         case empty
         case value(Value)
@@ -40,7 +40,7 @@ public struct Seldom<Value: Emptiable & Sendable>: Equatable, Sendable {
     }
 }
 
-extension Seldom: Hashable where Value: Hashable {
+extension Boxed: Hashable where Value: Hashable {
     public func hash(into hasher: inout Hasher) {
         hasher.combine(wrappedValue)
     }

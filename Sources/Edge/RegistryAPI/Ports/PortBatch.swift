@@ -3,7 +3,7 @@ import Numbering
 import Registry
 
 /// Ports of several numbers in one request: each has its own answer, and one that fails does not sink the rest.
-package struct PortOrder: Sendable {
+package struct PortBatch: Sendable {
     let ports: Ports
     let configuration: APIConfiguration
 
@@ -111,7 +111,7 @@ package struct PortOrder: Sendable {
 }
 
 extension JSONWriter {
-    mutating func portReport(_ results: [PortOrder.Result]) {
+    mutating func portReport(_ results: [PortBatch.Result]) {
         let words = results.map(\.word)
         beginObject()
         name("counts")
@@ -138,7 +138,7 @@ extension JSONWriter {
     }
 }
 
-extension PortOrder.Result {
+extension PortBatch.Result {
     fileprivate var word: String {
         switch outcome {
         case .port(let port): port.isOpen ? "pending" : port.state == .completed ? "completed" : "rejected"
