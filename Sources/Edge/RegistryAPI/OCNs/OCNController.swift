@@ -183,7 +183,7 @@ extension JSONWriter {
         member("companyType", record.companyType.rawValue)
         member("status", record.isActive ? "active" : record.closing == nil ? "inactive" : "closing")
         waitingFor(record.closing, voters: voters)
-        if let caller, caller.carrier == record.ocn || caller.role == .systemAdministrator,
+        if let caller, record.showsContacts(to: caller),
             caller.hasScope(.readHistory) || caller.hasScope(.manageOCNs)
         {
             name("contacts")

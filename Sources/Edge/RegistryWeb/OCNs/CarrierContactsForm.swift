@@ -26,13 +26,11 @@ enum CarrierContactsForm {
 
     /// Says who gets the carrier's port notices; `nil` if nobody does.
     private static func recipients(_ record: OCNRecord, namingManagers: Bool, _ records: Records) -> String? {
-        let contacts = record.contacts.compactMap { MailAddress($0.mail)?.text }
-        guard contacts.isEmpty else { return "Port notices go to \(contacts.joined(separator: ", "))." }
-        let managers = records.tables.accounts.map(\.record)
-            .filter { $0.role == .ocnManager && $0.ocn == record.ocn && !$0.isDisabled }.map(\.mail.text)
-        guard !managers.isEmpty else { return nil }
+        let addresses = records.desk(of: record.ocn).map(\.mail.text).joined(separator: ", ")
+        guard !addresses.isEmpty else { return nil }
+        if record.contacts.contains(where: { MailAddress($0.mail) != nil }) { return "Port notices go to \(addresses)." }
         return "No contact has an email address, so port notices go to the carrier's OCN managers"
-            + (namingManagers ? ": \(managers.joined(separator: ", "))." : ".")
+            + (namingManagers ? ": \(addresses)." : ".")
     }
 
     /// The rows of the form, without those that are empty or marked for removal.

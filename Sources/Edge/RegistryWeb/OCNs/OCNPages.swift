@@ -119,7 +119,7 @@ struct OCNPages: Sendable {
         if visit.may(.manageIdentityProvider, .init(ocn: ocn)) {
             model["provider"] = IdentityProviderModel.make(identityProviders, ocn, visit)
         }
-        if visit.may(.manageOCNs, .common) || visit.caller?.carrier == ocn {
+        if record.showsContacts(to: visit.caller) {
             model["desk"] = CarrierContactsForm.model(record, visit)
         }
         if let caller = visit.caller, visit.may(.readHistory, .init(ocn: ocn)),
