@@ -17,8 +17,7 @@ public struct NumberChanges: Hashable, Sendable {
         var edits: [FieldEdit] = []
         for (name, text) in values.sorted(by: { $0.key < $1.key }) {
             guard let field = NumberField(rawValue: name) else {
-                // The value of an unknown field might be a misspelt secret.
-                throw FieldError(field: name, value: "", rule: "is not a field of a number")
+                throw FieldError(unknownField: name)
             }
             edits.append(try FieldEdit(field, text: text))
         }

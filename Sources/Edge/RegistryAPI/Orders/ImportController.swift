@@ -88,7 +88,7 @@ struct ImportController: Sendable {
         let table: ListTable<NumberList> = try await table(call, firstLine: firstLine)
         if unknownColumns == .reject {
             if let name = table.list.places.unused.first {
-                throw Problem(FieldError(field: name, value: "", rule: "is not a field of a number"))
+                throw Problem(FieldError(unknownField: name))
             }
             if let name = table.list.secretColumns.first { throw .field(name, "cannot be imported") }
         }

@@ -147,13 +147,14 @@ extension Problem {
 
     /// A value that breaks its field's rule, or a field that there is not.
     package init(_ error: FieldError) {
-        guard error.rule != "is not a field of a number" else {
+        guard !error.isUnknownField else {
             self = .unknownField(error.field, error.rule, among: NumberField.settableNames)
             return
         }
         var members: [JSONValue.Member] = [.init("field", .string(error.field))]
         if !error.value.isEmpty { members.append(.init("value", .string(error.value))) }
         self.init(.field, "\(error.field) \(error.rule)", members)
+        fieldError = error
     }
 
     /// A name that nothing has, with the one that may be meant and all that there are.

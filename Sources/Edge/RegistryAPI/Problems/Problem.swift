@@ -11,6 +11,8 @@ public struct Problem: Error, Sendable {
     public var detail: String?
     /// What else there is to say, for programs.
     public var members: [JSONValue.Member]
+    /// The broken rule, for interfaces that have their own names for fields.
+    package var fieldError: FieldError?
     /// From when on it can work, where that is known.
     var retryAt: Timestamp?
     /// Headers beyond the usual ones.

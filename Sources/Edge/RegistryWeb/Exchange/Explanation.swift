@@ -51,9 +51,7 @@ package struct Explanation: Error, Sendable {
         for member in problem.members where member.name == "field" {
             if case .string(let name) = member.value { field = name }
         }
-        if let name = field, let detail = problem.detail, detail.hasPrefix(name + " ") {
-            self.detail = FieldWords.label(name) + detail.dropFirst(name.count) + "."
-        }
+        if let error = problem.fieldError { detail = "\(FieldWords.label(error.field)) \(error.rule)." }
         switch problem.code {
         case .unknownOutcome:
             isUnknown = true
