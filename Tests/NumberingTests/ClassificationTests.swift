@@ -20,7 +20,7 @@ struct ClassificationTests {
                 } else if line == "}" {
                     type = nil
                 } else if let type, !line.contains("{"), !line.contains("static "),
-                    let property = line.prefixMatch(of: /    (?:[@\w()]+ )*(?:var|let) (\w+)/)
+                    let property = line.prefixMatch(of: /\s{4}(?:[@\w()]+ )*(?:var|let) (\w+)/)
                 {
                     types[type, default: []].insert(String(property.1))
                 }
