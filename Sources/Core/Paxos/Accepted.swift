@@ -1,6 +1,6 @@
-/// What an acceptor holds for a register: the last version it accepted, and under which ballot.
+/// The last version that an acceptor accepted for a register, and the ballot it was accepted under.
 ///
-/// Not proof that the version is chosen: that takes a quorum holding the same ballot.
+/// This is not proof that the version is chosen. That requires a quorum that holds the same ballot.
 public struct Accepted: Hashable, Sendable {
     public let ballot: Ballot
     public let version: Version

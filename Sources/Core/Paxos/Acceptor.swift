@@ -1,39 +1,40 @@
-/// The voting half of one register on one node.
+/// The Paxos acceptor for one register on one node.
 ///
 ///     PREPARE(b):    b >= promised, b > accepted   ->  promised := b           PROMISE(b, accepted)
 ///                    otherwise                     ->                          NACK(max(promised, accepted))
-///     ACCEPT(b, v):  b >= promised, b > accepted   ->  accepted := (b, v)      ACCEPTED(b)   after the write is durable
+///     ACCEPT(b, v):  b >= promised, b > accepted   ->  accepted := (b, v)      ACCEPTED(b)   once the write is durable
 ///                    b == accepted, same value     ->                          ACCEPTED(b)
 ///                    b == accepted, other value    ->                          the node stops
 ///                    otherwise                     ->                          NACK(max(promised, accepted))
 ///
-/// `accepted` is durable. `promised` lives in memory under the node's durable round bound (`RoundBound`): a restarted
-/// node makes its acceptors with `promised` at that bound, so no promise is ever forgotten (safety rule 1).
+/// `accepted` is durable. `promised` is kept only in memory, but it never exceeds the node's durable round bound
+/// (`RoundBound`). A restarted node initializes `promised` to that bound, so it never breaks a promise (safety rule 1).
 ///
 /// Source: Rystsov, "CASPaxos: Replicated State Machines without logs", section 2.2.
 public struct Acceptor: Hashable, Sendable {
-    /// No ballot below this one gets a vote any more.
+    /// The acceptor rejects every ballot below this one.
     public private(set) var promised: Ballot
-    /// `nil` while the register was never touched here.
+    /// The latest acceptance, or `nil` if this node has never accepted a version of the register.
     public private(set) var accepted: Accepted?
 
+    /// Restores an acceptor from its stored state.
+    ///
     /// - Parameters:
-    ///   - accepted: What the store holds.
-    ///   - promised: The highest promise remembered, at least the node's floor.
+    ///   - accepted: The acceptance found in the store, if any.
+    ///   - promised: The highest promise that the node remembers. Must be at least the node's floor.
     public init(accepted: Accepted?, promised: Ballot) {
         self.accepted = accepted
         self.promised = max(promised, accepted?.ballot ?? .zero)
     }
 
-    /// The answer to a PREPARE.
     public enum PrepareReply: Hashable, Sendable {
-        /// Every lower ballot is refused from now on.
+        /// The acceptor will reject every lower ballot from now on. Carries its latest acceptance.
         case promise(Accepted?)
-        /// A higher ballot is promised or accepted here: this one.
+        /// The acceptor has already promised or accepted this ballot, which supersedes the request.
         case refused(Ballot)
     }
 
-    /// Phase 1b. A repeated PREPARE of the promised ballot is answered again.
+    /// Handles a PREPARE (phase 1b). A duplicate PREPARE for the promised ballot gets the same reply.
     public mutating func prepare(_ ballot: Ballot) -> PrepareReply {
         precondition(ballot > .zero && ballot.node != .max, "only a node's own ballots are proposed")
         guard ballot >= promised, ballot > acceptedBallot else { return .refused(promised) }
@@ -41,26 +42,26 @@ public struct Acceptor: Hashable, Sendable {
         return .promise(accepted)
     }
 
-    /// Promises more than was asked, which is always allowed.
+    /// Raises the promise to at least `floor`. Promising more than a proposer asked for is always safe.
     public mutating func raise(to floor: Ballot) {
         promised = max(promised, floor)
     }
 
-    /// The answer to an ACCEPT.
     public enum AcceptReply: Hashable, Sendable {
-        /// Write `accepted` and sync it *before* ACCEPTED leaves the process. `settledBase` is the version before,
-        /// when this node holds it: being the base of a proposal proves that it was chosen, so it belongs into the
-        /// history, in the same write.
+        /// The caller must write and sync `accepted` *before* it sends ACCEPTED.
+        ///
+        /// `settledBase` is the preceding version, if this node holds it. Proposals are only built on chosen versions,
+        /// so the base is now known to be chosen and must be added to the history in the same write.
         case write(settledBase: Version?)
-        /// The very same vote was given before; nothing to write.
+        /// The acceptor has already cast this exact vote, so there is nothing to write.
         case repeated
-        /// A higher ballot is promised or accepted here: this one.
+        /// The acceptor has already promised or accepted this higher ballot.
         case refused(Ballot)
-        /// Two values under one ballot: a safety rule was broken somewhere. The node must stop.
+        /// The ballot carries two different values, so a safety rule has been violated. The node must stop.
         case conflict
     }
 
-    /// Phase 2b.
+    /// Handles an ACCEPT (phase 2b).
     public mutating func accept(_ ballot: Ballot, _ version: Version) -> AcceptReply {
         precondition(ballot > .zero && ballot.node != .max, "only a node's own ballots are proposed")
         if let accepted, accepted.ballot == ballot {
@@ -70,12 +71,13 @@ public struct Acceptor: Hashable, Sendable {
         return .write(settledBase: hold(ballot, version))
     }
 
-    /// Takes over a version that is known to be chosen from a node that has it.
+    /// Adopts a version that another node knows to be chosen.
     ///
-    /// Allowed below the promise: whoever was promised a higher ballot has met the chosen version in its own quorum.
-    /// Not a vote: nobody is told.
+    /// This is safe even below the promised ballot, because any proposer with a higher ballot finds the chosen version
+    /// in its own phase 1 quorum. Adoption is not a vote, and no ACCEPTED is sent.
     ///
-    /// - Returns: `nil` when this node holds that ballot or a later one; otherwise what `accept` says.
+    /// - Returns: `.write` if the version is new here, `.conflict` if this node holds a different version under the
+    ///   same ballot, or `nil` if it already holds this acceptance or a later one.
     public mutating func adopt(chosen: Accepted) -> AcceptReply? {
         if let accepted, accepted.ballot == chosen.ballot {
             return accepted.version == chosen.version ? nil : .conflict
@@ -84,12 +86,12 @@ public struct Acceptor: Hashable, Sendable {
         return .write(settledBase: hold(chosen.ballot, chosen.version))
     }
 
-    /// Takes over, chosen or not, what a voter of an earlier epoch held when it had stopped voting there.
+    /// Adopts an acceptance, chosen or not, from a voter that has sealed an earlier epoch.
     ///
-    /// Only for a node that has stopped voting there too, and has promised nothing in the epoch to come: to it this is
-    /// as if the ACCEPT had come late. Not a vote: nobody is told.
+    /// Call this only on a node that has also sealed that epoch and has made no promise in the next one. For such a
+    /// node, the merge is equivalent to a delayed ACCEPT. It is not a vote, and no ACCEPTED is sent.
     ///
-    /// - Returns: What `adopt` says.
+    /// - Returns: The same results as `adopt(chosen:)`.
     public mutating func merge(_ found: Accepted) -> AcceptReply? { adopt(chosen: found) }
 
     private var acceptedBallot: Ballot { accepted?.ballot ?? .zero }

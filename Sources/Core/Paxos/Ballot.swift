@@ -1,24 +1,24 @@
-/// Names one attempt to have one value accepted: (epoch, round, node, step), compared in this order.
+/// Identifies one attempt to get a value accepted. Ballots are ordered by (epoch, round, node, step).
 ///
-/// A ballot belongs to one attempt of one proposer and carries at most one value (safety rule 4). The epoch is the
-/// number of the membership configuration, so a later configuration outranks every ballot of an earlier one.
+/// A ballot belongs to one attempt by one proposer and carries at most one value (safety rule 4). The epoch numbers the
+/// membership configuration, so any ballot of a later configuration outranks all ballots of an earlier one.
 ///
 /// Source: Lamport, "Paxos Made Simple", section 2.2; Rystsov, "CASPaxos", section 2.2.
 public struct Ballot: Hashable, Comparable, Sendable, CustomStringConvertible {
-    /// Counts attempts of a node; shared by all its registers, never set back, not even by a restart.
+    /// The node's attempt counter, shared by all of its registers. It never decreases, even across restarts.
     public let round: UInt64
-    /// Behind the round, so that a ballot fits two words.
+    /// Declared after `round` so that a ballot packs into two machine words.
     public let epoch: UInt32
-    /// The proposing node's number; 0 only in `.zero`, `UInt16.max` only in a floor.
+    /// The proposer's node ID. It is 0 only in `.zero`, and `UInt16.max` only in a floor.
     public let node: UInt16
-    /// Counts what the node had chosen on its own version before, without a phase 1 in between; 0 after a phase 1.
+    /// The number of consecutive proposals by this node that skipped phase 1. It is 0 after a phase 1.
     public let step: UInt16
 
     public init(epoch: UInt32, round: UInt64, node: NodeID, step: UInt16 = 0) {
         self.init(epoch: epoch, round: round, rawNode: node.rawValue, step: step)
     }
 
-    /// For decoding what `init(epoch:round:node:step:)` and the two special ballots made.
+    /// Creates a ballot from decoded fields. Unlike `init(epoch:round:node:step:)`, it can restore `.zero` and floors.
     public init(epoch: UInt32, round: UInt64, rawNode: UInt16, step: UInt16 = 0) {
         self.epoch = epoch
         self.round = round
@@ -26,17 +26,18 @@ public struct Ballot: Hashable, Comparable, Sendable, CustomStringConvertible {
         self.step = step
     }
 
-    /// The next ballot of all, so that nobody can use one in between: whoever accepted this ballot, and so refuses every
-    /// lower one, refuses whatever is lower than the next one as well. `nil` after 65,535 steps.
+    /// The immediate successor of this ballot, or `nil` after 65,535 steps.
+    ///
+    /// No ballot lies between the two, so an acceptor that accepted this ballot has implicitly promised the next one.
     public var next: Ballot? {
         guard step < .max else { return nil }
         return Ballot(epoch: epoch, round: round, rawNode: node, step: step + 1)
     }
 
-    /// Below every ballot that is proposed: "nothing promised" and "nothing accepted".
+    /// A ballot lower than any that is proposed. It means "nothing promised" or "nothing accepted".
     public static let zero = Ballot(epoch: 0, round: 0, rawNode: 0)
 
-    /// Above every ballot of this epoch with this round or a lower one. Nobody proposes it.
+    /// Returns a ballot higher than every proposal in `epoch` up to and including `round`. It is never proposed.
     public static func floor(epoch: UInt32, round: UInt64) -> Ballot {
         Ballot(epoch: epoch, round: round, rawNode: .max)
     }

@@ -1,4 +1,4 @@
-/// A set of nodes as one word. Counting votes in a set makes a repeated vote harmless (rule 12).
+/// A set of nodes stored as a bitmap. Counting votes in a set makes duplicate votes harmless (rule 12).
 public struct NodeSet: Hashable, Sendable {
     private var bits: UInt64 = 0
 

@@ -1,20 +1,21 @@
-/// The proposing half: one change of one register, driven through phase 1 and phase 2.
+/// The Paxos proposer, which drives one change to one register through phases 1 and 2.
 ///
-///     start(b)  ->  PREPARE(b) to all
-///       quorum of PROMISE(b), all naming the same accepted ballot:  that version is chosen, it is the base
-///           the change leaves the base as it is                 ->  unchanged(base)
-///           the change makes a successor v                      ->  ACCEPT(b, v) to all
-///       quorum of PROMISE(b) that disagree                      ->  ACCEPT(b, the highest one's version): settle it
-///       quorum of ACCEPTED(b): the change is chosen             ->  chosen
-///                              a found version is settled       ->  settled; the change needs another ballot
-///       NACKs that leave no quorum to wait for, or a long wait  ->  lost; another ballot above what was seen
+///     start(b)  ->  send PREPARE(b) to all voters
+///       a quorum of PROMISE(b) report the same accepted ballot: that version is chosen and becomes the base
+///           the change is a no-op on the base      ->  unchanged(base)
+///           the change produces a successor v      ->  send ACCEPT(b, v) to all voters
+///       a quorum of PROMISE(b) disagree            ->  settle the highest version: send ACCEPT(b, that version)
+///       a quorum of ACCEPTED(b)
+///           for the change                         ->  chosen
+///           for a version found in phase 1         ->  settled; the change needs a new ballot
+///       NACKs rule out a quorum, or a timeout      ->  lost; retry above the highest ballot seen
 ///
 /// A change is computed only on a base that is known to be chosen, so every version in the chain was chosen by a
-/// quorum. "Unchanged" is an answer that needs the same evidence (safety rule 9).
+/// quorum. An "unchanged" result requires the same evidence (safety rule 9).
 ///
-/// Source: Rystsov, "CASPaxos", sections 2.2 and 2.3; the settling step is ours, `docs/PROTOCOL.md`.
+/// Source: Rystsov, "CASPaxos", sections 2.2 and 2.3. The settling step is our addition; see `docs/PROTOCOL.md`.
 public struct Proposer: Hashable, Sendable {
-    /// Where the present attempt is.
+    /// The state of the current attempt.
     public enum Phase: Hashable, Sendable {
         case idle
         case preparing(Preparing)
@@ -25,37 +26,38 @@ public struct Proposer: Hashable, Sendable {
         public let ballot: Ballot
         public fileprivate(set) var promises = NodeSet()
         public fileprivate(set) var refusals = NodeSet()
-        /// The promise with the highest accepted ballot so far.
+        /// The acceptance with the highest ballot that any promise has reported so far.
         public fileprivate(set) var highest: Accepted?
-        /// Whether all promises so far name the same accepted ballot.
+        /// Whether all promises so far report the same accepted ballot.
         public fileprivate(set) var isUnanimous = true
     }
 
     public struct Accepting: Hashable, Sendable {
         public let ballot: Ballot
         public let version: Version
-        /// `version` was found, not made: it is being settled.
+        /// Whether `version` was found in phase 1 and is being settled, rather than produced by the change.
         public let isSettling: Bool
         public fileprivate(set) var votes = NodeSet()
         public fileprivate(set) var refusals = NodeSet()
     }
 
-    /// What has to happen next.
+    /// What the caller must do next.
     public enum Action: Hashable, Sendable {
-        /// Wait for more answers.
+        /// Wait for more replies.
         case wait
         /// Send ACCEPT to every voter.
         case accept(Ballot, Version)
-        /// The change is version `version` of the register, for ever.
+        /// The change is chosen. This is final.
         case chosen(Accepted)
-        /// The register's version is known to be chosen, and the change leaves it as it is. `nil`: never touched.
+        /// The change is a no-op on this version, which is known to be chosen. `nil` means the register is empty.
         case unchanged(Accepted?)
-        /// A version found on the way is chosen now; start again to compute the change on it.
+        /// A version found in phase 1 is now chosen. Start a new attempt to apply the change to it.
         case settled(Accepted)
-        /// Too many voters went on to higher ballots to wait for a quorum. Start again, above `seen` and after a pause.
-        /// No proof that the change was not chosen: a voter may have accepted it before it went on.
+        /// Too many voters have moved on to higher ballots to form a quorum. Back off, then retry above `seen`.
+        ///
+        /// The change may still be chosen, because a voter may have accepted it before moving on.
         case lost(seen: Ballot)
-        /// The protocol was broken somewhere; the node must stop.
+        /// A safety rule has been violated. The node must stop.
         case violated(SafetyViolation)
     }
 
@@ -66,7 +68,7 @@ public struct Proposer: Hashable, Sendable {
         self.quorum = quorum
     }
 
-    /// The ballot of the present attempt.
+    /// The ballot of the current attempt, or `nil` while idle.
     public var ballot: Ballot? {
         switch phase {
         case .idle: nil
@@ -75,21 +77,21 @@ public struct Proposer: Hashable, Sendable {
         }
     }
 
-    /// Who has accepted the present attempt so far.
+    /// The voters that have accepted the current attempt so far.
     public var votes: NodeSet {
         guard case .accepting(let state) = phase else { return NodeSet() }
         return state.votes
     }
 
-    /// The highest version that the present attempt has met so far.
+    /// The highest acceptance reported so far in phase 1, or `nil` in any other phase.
     public var found: Accepted? {
         guard case .preparing(let state) = phase else { return nil }
         return state.highest
     }
 
-    /// Begins an attempt: PREPARE(ballot) goes to every voter.
+    /// Starts phase 1. The caller must send PREPARE to every voter.
     ///
-    /// - Parameter ballot: Never used before, by anybody.
+    /// - Parameter ballot: A ballot that no proposer has used before.
     public mutating func start(_ ballot: Ballot) {
         if let previous = self.ballot {
             precondition(ballot > previous, "each attempt has a higher ballot than the one before")
@@ -97,25 +99,27 @@ public struct Proposer: Hashable, Sendable {
         phase = .preparing(Preparing(ballot: ballot))
     }
 
-    /// Begins an attempt whose phase 1 is done: a quorum promised this ballot and named nothing for this register.
+    /// Starts at phase 2, because a quorum has already promised `ballot` and reported the register as empty.
     ///
     /// - Parameters:
-    ///   - ballot: Never used for this register before.
-    ///   - version: The first version of the register.
-    /// - Returns: What to do next: to send ACCEPT.
+    ///   - ballot: A ballot that has never been used for this register.
+    ///   - version: The register's first version.
+    /// - Returns: The `.accept` action to carry out.
     public mutating func start(prepared ballot: Ballot, first version: Version) -> Action {
         precondition(phase == .idle, "a prepared ballot serves for a first attempt")
         precondition(version.follows(nil), "nothing else can be proposed on an untouched register")
         return send(ballot, version, isSettling: false)
     }
 
-    /// Begins an attempt whose phase 1 was a phase 2: a quorum accepted this proposer's own version under a ballot, and so
-    /// has promised the next one (`Ballot.next`) and names that version in it.
+    /// Starts at phase 2, building on a version that this node got chosen.
+    ///
+    /// The quorum that accepted `own` has implicitly promised the next ballot (`Ballot.next`), and would report `own`
+    /// in that promise, so phase 1 is unnecessary.
     ///
     /// - Parameters:
-    ///   - own: Chosen, proposed by this node, and no attempt was begun on it before.
-    ///   - version: Its successor.
-    /// - Returns: What to do next: to send ACCEPT.
+    ///   - own: A chosen acceptance that this node proposed. No earlier attempt may have been started on it.
+    ///   - version: The successor of `own.version`.
+    /// - Returns: The `.accept` action to carry out.
     public mutating func start(on own: Accepted, _ version: Version) -> Action {
         precondition(phase == .idle, "the steps of a ballot are taken one after the other")
         precondition(version.follows(own.version), "a change makes the next version of its base")
@@ -123,16 +127,16 @@ public struct Proposer: Hashable, Sendable {
         return send(ballot, version, isSettling: false)
     }
 
-    /// A PROMISE came in. Answers to an earlier attempt, and repeated ones, are ignored.
+    /// Handles a PROMISE. Duplicates and replies to earlier attempts are ignored.
     ///
     /// - Parameters:
-    ///   - node: Who promises.
-    ///   - ballot: What it answers to.
-    ///   - accepted: What it holds.
+    ///   - node: The voter that sent the promise.
+    ///   - ballot: The ballot it promised.
+    ///   - accepted: The voter's latest acceptance, if any.
     ///   - known: A ballot of this register that this node knows to be chosen.
-    ///   - change: Computes the successor of a version (`nil`: of the untouched register), or `nil` to leave it.
-    ///     Depends on nothing but its argument; called at most once per attempt.
-    /// - Returns: What to do next.
+    ///   - change: A pure function that takes the base version (`nil` for an empty register) and returns its successor,
+    ///     or `nil` to leave the register unchanged. It is called at most once per attempt.
+    /// - Returns: The next action for the caller.
     public mutating func promised(
         by node: NodeID,
         _ ballot: Ballot,
@@ -156,7 +160,7 @@ public struct Proposer: Hashable, Sendable {
         return propose(on: state, known: known, change: change)
     }
 
-    /// An ACCEPTED came in.
+    /// Handles an ACCEPTED. Duplicates and replies to earlier attempts are ignored.
     public mutating func accepted(by node: NodeID, _ ballot: Ballot) -> Action {
         guard case .accepting(var state) = phase, state.ballot == ballot, quorum.isVoter(node) else { return .wait }
         state.votes.insert(node)
@@ -167,15 +171,16 @@ public struct Proposer: Hashable, Sendable {
         return state.isSettling ? .settled(accepted) : .chosen(accepted)
     }
 
-    /// A NACK came in.
+    /// Handles a NACK.
     ///
     /// - Parameters:
-    ///   - node: Who refuses.
-    ///   - ballot: What it answers to.
-    ///   - seen: The higher ballot that stands in the way.
-    /// - Returns: What to do next.
+    ///   - node: The voter that sent the NACK.
+    ///   - ballot: The ballot it rejected.
+    ///   - seen: The higher ballot that the voter has promised or accepted.
+    /// - Returns: The next action for the caller.
     public mutating func refused(by node: NodeID, _ ballot: Ballot, seen: Ballot) -> Action {
-        // A late copy of PREPARE is refused by those who voted for this very ballot: `seen` is the ballot itself then.
+        // A voter that already accepted this ballot rejects a delayed duplicate of its PREPARE with `seen == ballot`.
+        // That is not a lost vote.
         guard ballot == self.ballot, seen > ballot, quorum.isVoter(node) else { return .wait }
         switch phase {
         case .idle:
@@ -192,10 +197,10 @@ public struct Proposer: Hashable, Sendable {
         return .lost(seen: seen)
     }
 
-    /// Whether the highest version that was found is known to be chosen.
+    /// Whether the highest version found in phase 1 is known to be chosen.
     ///
-    /// Agreement on a ballot of an earlier epoch proves nothing: nodes took it over without a vote, and others may have
-    /// taken over a higher one.
+    /// Agreement on a ballot from an earlier epoch proves nothing. The voters may have merged it without voting, and
+    /// other voters may have merged a higher one.
     private func isProven(_ state: Preparing, known: Ballot?) -> Bool {
         guard let found = state.highest?.ballot, found.epoch < state.ballot.epoch else { return state.isUnanimous }
         return found == known

@@ -1,18 +1,20 @@
-/// A read that writes nothing: asks all voters what they accepted, and answers when a quorum holds the same ballot.
+/// A linearizable read that writes nothing. It asks all voters for their latest acceptance and completes when a quorum
+/// reports the same ballot.
 ///
-/// Safe, because that ballot was accepted by a quorum and so is chosen; any change that was acknowledged before the
-/// read began is held by a quorum, which meets the one that answered, and accepted ballots only grow. That all of a
-/// quorum hold *nothing* is agreement too. The highest ballot of a quorum that disagrees proves nothing.
+/// A ballot that a quorum accepted is chosen. The result is also current: any change acknowledged before the read began
+/// is held by a quorum, that quorum intersects the one that replied, and accepted ballots never decrease. A quorum that
+/// reports *no* acceptance also counts as agreement. If the replies disagree, the highest ballot among them proves
+/// nothing.
 ///
-/// Source: `docs/PROTOCOL.md`, "Reads".
+/// See `docs/PROTOCOL.md`, "Reads".
 public struct QuorumRead: Hashable, Sendable {
     public enum Action: Hashable, Sendable {
         case wait
-        /// A quorum agrees: the chosen version, `nil` for a register that nobody touched.
+        /// A quorum agrees on this chosen version. `nil` means the register is empty.
         case agreed(Accepted?)
-        /// No quorum can agree any more; a full round has to settle the register.
+        /// The read cannot prove a version chosen. A full Paxos round must settle the register.
         case disagreed
-        /// The protocol was broken somewhere; the node must stop.
+        /// A safety rule has been violated. The node must stop.
         case violated(SafetyViolation)
     }
 
@@ -24,17 +26,17 @@ public struct QuorumRead: Hashable, Sendable {
         self.quorum = quorum
     }
 
-    /// Whether enough voters answered to go on with a full round, should the others stay silent.
+    /// Whether a quorum has replied, so that a full round could succeed even if the other voters stay silent.
     public var hasQuorum: Bool { quorum.isReached(by: answered) }
 
-    /// A reply came in. A voter's second one is ignored.
+    /// Handles a voter's reply. Duplicates are ignored.
     ///
     /// - Parameters:
-    ///   - node: Who replies.
-    ///   - accepted: What it holds.
-    ///   - isTakenOver: It may have been taken over from an earlier epoch, without a vote: then agreement on it proves
-    ///     nothing.
-    /// - Returns: What is known now.
+    ///   - node: The voter that replied.
+    ///   - accepted: The voter's latest acceptance, if any.
+    ///   - isTakenOver: Whether the acceptance may have been merged from an earlier epoch without a vote, in which case
+    ///     agreement on it proves nothing.
+    /// - Returns: The next action for the caller.
     public mutating func reply(from node: NodeID, _ accepted: Accepted?, isTakenOver: Bool = false) -> Action {
         guard quorum.isVoter(node), !answered.contains(node) else { return .wait }
         answered.insert(node)

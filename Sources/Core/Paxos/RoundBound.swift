@@ -1,22 +1,21 @@
-/// The rounds of one node: which one comes next, and the durable bound that no promised or used round exceeds.
+/// A node's round counter, and the durable upper bound on every round that the node has used or promised.
 ///
-/// One durable number serves two rules. Rounds that this node *uses* stay at or below it, so a restart, which goes on
-/// above it, never reuses one (safety rule 5). Rounds that it *promises* stay at or below it too, so a restart, which
-/// counts every register as promised at it, forgets no promise (safety rule 1). It is raised in large steps, so that
-/// phase 1 writes nothing.
+/// One durable number enforces two rules. A restarted node resumes counting above the bound, so it never reuses a round
+/// (safety rule 5). It also treats every register as promised at the bound, so it never breaks a promise (safety rule
+/// 1). The bound is raised in large steps, so phase 1 almost never writes to disk.
 public struct RoundBound: Hashable, Sendable {
-    /// How far ahead of need the bound is raised, in rounds.
+    /// The number of rounds reserved each time the bound is raised.
     public let step: UInt64
-    /// At least the last round used or seen anywhere. Only rises.
+    /// The highest round that this node has used or observed. It never decreases.
     public private(set) var current: UInt64
-    /// The bound as written, perhaps not yet durable.
+    /// The latest bound, which may not be durable yet.
     public private(set) var bound: UInt64
 
-    /// A node that starts, for the first time or again.
+    /// Creates the counter when a node starts or restarts.
     ///
     /// - Parameters:
-    ///   - durable: The bound read from the store, 0 for a new one.
-    ///   - step: 1 or more.
+    ///   - durable: The bound read from the store, or 0 for a new store.
+    ///   - step: The number of rounds to reserve at a time. Must be at least 1.
     public init(durable: UInt64, step: UInt64 = 1 << 20) {
         precondition(step > 0, "a bound that is never raised stops the node")
         self.step = step
@@ -24,29 +23,29 @@ public struct RoundBound: Hashable, Sendable {
         self.bound = durable
     }
 
-    /// Takes the next round for an attempt of this node.
+    /// Returns a fresh round for an attempt by this node.
     public mutating func next() -> UInt64 {
         current += 1
         return current
     }
 
-    /// Learns of a round that somebody else uses, so that the next one of this node lies above it.
+    /// Records a round that another node uses, so that this node's next round is higher.
     public mutating func observe(_ round: UInt64) {
         current = max(current, round)
     }
 
-    /// Raises the bound without need.
+    /// Raises the bound by one step, even if no round requires it.
     ///
-    /// - Returns: The bound to write.
+    /// - Returns: The new bound, which the caller must write.
     public mutating func raise() -> UInt64 {
         bound += step
         return bound
     }
 
-    /// Makes room for a round that is about to be promised or used.
+    /// Raises the bound, if necessary, to cover a round that is about to be promised or used.
     ///
-    /// - Returns: The bound to write; nothing that names `round` may leave the node before that write is durable.
-    ///   `nil` when the bound covers the round already.
+    /// - Returns: The new bound, or `nil` if `round` is already covered. The caller must make the new bound durable
+    ///   before it sends any message that contains `round`.
     public mutating func cover(_ round: UInt64) -> UInt64? {
         guard round > bound else { return nil }
         bound = round + step

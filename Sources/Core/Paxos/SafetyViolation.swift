@@ -1,10 +1,10 @@
-/// Something that the protocol excludes was seen: a bug, a corrupted store, or a store that voted after losing data.
+/// A state that the protocol rules out. It indicates a bug, a corrupted store, or a store that voted after data loss.
 ///
-/// The node that sees it stops, because availability is given up before uniqueness is.
+/// A node that detects a violation stops, because uniqueness takes priority over availability.
 public enum SafetyViolation: Error, Hashable, Sendable, CustomStringConvertible {
     /// Two different versions carry this ballot (safety rule 4).
     case twoValues(Ballot)
-    /// A promise for a ballot names an accepted ballot that is not below it.
+    /// A promise reports an accepted ballot that is not lower than the promised one.
     case promiseOutOfOrder(Ballot, accepted: Ballot)
     /// A chosen version was replaced by one that does not descend from it.
     case forkedChain(Ballot)

@@ -1,7 +1,7 @@
-/// 128 bits that stand for a version's number, base and content.
+/// A 128-bit hash of a version's number, base and content.
 ///
-/// The core compares hashes and never computes one; whoever builds a replica says how (production: SHA-256 cut to
-/// 128 bits; the simulator: a fast mixing function).
+/// The core only compares hashes; the hash function is injected when a replica is created. Production uses SHA-256
+/// truncated to 128 bits, and the simulator uses a fast mixing function.
 public struct ValueHash: Hashable, Sendable, CustomStringConvertible {
     public let high: UInt64
     public let low: UInt64
@@ -11,7 +11,7 @@ public struct ValueHash: Hashable, Sendable, CustomStringConvertible {
         self.low = low
     }
 
-    /// The base of a register's first version.
+    /// The base hash of a register's first version.
     public static let none = ValueHash(high: 0, low: 0)
 
     public var description: String {

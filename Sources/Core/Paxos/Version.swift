@@ -1,10 +1,10 @@
-/// One version of a register: what a ballot carries and a quorum chooses.
+/// One version of a register: the value that a ballot carries and a quorum chooses.
 ///
-/// Versions form a chain: each names the hash of the version that it was computed from. Two versions are the same
-/// when their hashes are.
+/// Versions form a hash chain, in which each one contains the hash of the version it was computed from. Two versions
+/// are equal if their hashes are equal.
 public struct Version: Hashable, Sendable {
-    /// Behind one reference: messages, writes and registers hold up to two versions, and are moved dozens of times on the way to a
-    /// decision.
+    /// Boxed to keep `Version` one word wide. Messages, writes and registers hold up to two versions each and are moved
+    /// dozens of times per decision.
     @usableFromInline
     final class Parts: Sendable {
         @usableFromInline let number: UInt64
@@ -27,16 +27,16 @@ public struct Version: Hashable, Sendable {
         parts = Parts(number: number, base: base, content: content, hash: hash)
     }
 
-    /// 1 for a register's first version, then one more for each change.
+    /// The position in the chain, starting at 1.
     @inlinable public var number: UInt64 { parts.number }
-    /// The hash of version `number - 1`, `.none` for the first.
+    /// The hash of version `number - 1`, or `.none` for the first version.
     @inlinable public var base: ValueHash { parts.base }
-    /// Opaque to consensus.
+    /// The encoded record, which is opaque to the consensus layer.
     @inlinable public var content: [UInt8] { parts.content }
-    /// Over number, base and content.
+    /// The hash of `number`, `base` and `content`.
     @inlinable public var hash: ValueHash { parts.hash }
 
-    /// Whether this version was computed from that one, `nil` being the untouched register.
+    /// Whether this version is the direct successor of `other`. Pass `nil` for an empty register.
     public func follows(_ other: Version?) -> Bool {
         guard let other else { return number == 1 && base == .none }
         return number == other.number + 1 && base == other.hash
