@@ -1,15 +1,21 @@
 import Paxos
 
-/// Whom a node compares its registers with in the background.
+/// Selects the peers that a node compares its registers with during anti-entropy.
 ///
-/// Invariant: two in each pass, where there are two, and all in turn. Were it all at once, each node would read its whole store
-/// once more for every node of the cluster.
+/// Each pass uses two peers (fewer if fewer are reachable), and successive passes rotate through all of them. Comparing
+/// with every peer in each pass would make a node scan its whole store once per cluster member.
 package enum AuditPartners {
     private static let count = 2
 
-    /// `neighbours`: Those that can be reached. `pass`: Rises by one each time.
+    /// Returns the peers to compare with in one pass.
+    ///
+    /// - Parameters:
+    ///   - node: This node.
+    ///   - neighbours: The reachable peers.
+    ///   - pass: A counter that increases by one with each pass.
+    /// - Returns: Up to two peers.
     package static func of(_ node: NodeID, among neighbours: [NodeID], pass: Int) -> [NodeID] {
-        // Each begins behind itself, so that not all ask the same two.
+        // Each node starts at its own successor in the ring, so that the load is spread across the peers.
         let ring = neighbours.filter { $0 > node }.sorted() + neighbours.filter { $0 < node }.sorted()
         return (0..<min(count, ring.count)).map { ring[(pass * count + $0) % ring.count] }
     }

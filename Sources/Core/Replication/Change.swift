@@ -1,14 +1,16 @@
 import Paxos
 
-/// A change of a register: a pure function from the present content to the next.
+/// A change to a register, expressed as a pure function from the current version to the new content.
 ///
-/// It may run more than once and at different bases, so it depends on nothing but its base and what it captured.
+/// The function may run several times and on different base versions, so it must depend only on its argument and on the
+/// values it captured.
 public struct Change: Sendable {
-    /// How many later versions still remember this request (rule 27): the ring of request ids in a record. A request
-    /// whose first attempt may be older than that has an unknown outcome. `nil` where the change can't be repeated
-    /// by accident, such as a read.
+    /// The number of versions for which a record's ring of request IDs retains this request (rule 27).
+    ///
+    /// If the register has advanced that far since the request's first ACCEPT, the outcome is unknown. Use `nil` for a
+    /// change that is safe to repeat, such as a read.
     public let remembered: UInt64?
-    /// The content that follows this version (`nil`: the untouched register), or `nil` to leave it as it is.
+    /// Takes the base version (`nil` for an empty register) and returns the new content, or `nil` to change nothing.
     public let next: @Sendable (Version?) -> [UInt8]?
 
     public init(remembered: UInt64?, next: @escaping @Sendable (Version?) -> [UInt8]?) {
@@ -16,6 +18,6 @@ public struct Change: Sendable {
         self.next = next
     }
 
-    /// Leaves every register as it is; finds out what is chosen, and settles it if that is open.
+    /// A no-op. Proposing it finds the chosen version, settling the register first if necessary.
     public static let identity = Change(remembered: nil) { _ in nil }
 }

@@ -1,24 +1,24 @@
 import Paxos
 
-/// The nodes' wall clocks as one of them knows them, and by what it takes the time.
+/// Tracks the wall clocks of all nodes, detects skew, and determines which time this node uses.
 ///
-///     heartbeat                  ->  how far the sender's clock leads the own monotonic one: two bounds, a round trip apart
-///     a clock is off             ->  those of a majority all differ from it by more than `bound`, to the same side
-///     the node's time            ->  its own clock's; a majority's, when its own is off
-///     the time is certain        ->  its own clock is not off, and a majority's are at most `bound` behind it
+///     heartbeat            ->  bounds the sender's offset from the local monotonic clock to within one round trip
+///     a clock is skewed    ->  a majority of clocks differ from it by more than `bound`, in the same direction
+///     the node's time      ->  its own clock, or the majority's time if its own clock is skewed
+///     the time is certain  ->  its own clock is not skewed, and a majority of clocks are at most `bound` behind it
 ///
-/// Only a certain time ends anything. Two majorities share a clock, so one that is right stands behind whatever ends, as long
-/// as a majority's clocks are right. Who has a number never depends on any of this.
+/// A node processes expirations only while its time is certain. Any two majorities intersect, so as long as a majority
+/// of clocks are correct, at least one correct clock backs every expiration. Uniqueness never depends on clocks.
 public struct ClockComparison: Hashable, Sendable {
-    /// How far clocks may be from each other, in microseconds: 10 seconds.
+    /// The maximum tolerated clock skew in microseconds (10 seconds).
     public static let bound: Int64 = 10_000_000
-    /// How long a clock that is not heard any more counts, in microseconds: a day, in which a monotonic clock that nobody sets
-    /// stays well within `bound`.
+    /// How long a peer's last clock reading stays valid, in microseconds (one day). An unadjusted monotonic clock
+    /// drifts far less than `bound` in that time.
     static let memory: UInt64 = 86_400_000_000
-    /// A step of the own clock that is worth a comparison, in microseconds.
+    /// The smallest jump of the local wall clock that triggers a new comparison, in microseconds.
     private static let step: Int64 = 1_000
 
-    /// How far a clock leads this node's monotonic one, in microseconds: between these.
+    /// Lower and upper bounds on a wall clock's offset from the local monotonic clock, in microseconds.
     private struct Lead: Hashable {
         let least: Int64
         let most: Int64
@@ -30,30 +30,30 @@ public struct ClockComparison: Hashable, Sendable {
     private let node: NodeID
     private var own: Int64?
     private var others: [NodeID: Lead] = [:]
-    /// Neighbours of releases that say nothing of their clocks; they count as agreeing where they are needed for a majority.
+    /// Peers running a release that does not report its clock. They count as agreeing when a majority needs them.
     private var silent = NodeSet()
     private var hasNews = false
-    /// Nodes whose clocks are off.
+    /// The nodes whose clocks are skewed.
     package private(set) var off = NodeSet()
-    /// By what the node takes the time; `nil` before it read its clock.
+    /// The time that this node uses, or `nil` until it has read its clock.
     package private(set) var time: NodeTime?
 
     package init(node: NodeID) {
         self.node = node
     }
 
-    /// What the own clock shows at a moment, in microseconds since 1970; `nil` before it was read.
+    /// Returns the local wall clock at `now` in microseconds since 1970, or `nil` if it has never been read.
     package func reading(at now: Moment) -> UInt64? {
         own.map { UInt64(max(0, $0 + ClockComparison.signed(now.microseconds))) }
     }
 
-    /// A neighbour said what its clock shows.
+    /// Records a clock reading from a peer's heartbeat.
     ///
     /// - Parameters:
-    ///   - reading: In microseconds since 1970; `nil` if it is of a release that does not say.
-    ///   - node: Who said it.
-    ///   - roundTrip: How old the reading is at most, in microseconds.
-    ///   - now: When it came.
+    ///   - reading: Microseconds since 1970, or `nil` if the peer's release does not report its clock.
+    ///   - node: The peer that sent the heartbeat.
+    ///   - roundTrip: The maximum age of the reading, in microseconds.
+    ///   - now: When the heartbeat arrived.
     package mutating func heard(_ reading: UInt64?, from node: NodeID, roundTrip: UInt64, at now: Moment) {
         hasNews = true
         guard let reading else {
@@ -67,9 +67,9 @@ public struct ClockComparison: Hashable, Sendable {
         others[node] = Lead(least: least, most: least + ClockComparison.signed(roundTrip), heard: now)
     }
 
-    /// Takes what the own clock shows, and compares.
+    /// Records a reading of the local wall clock and reevaluates all clocks.
     ///
-    /// - Returns: Nodes whose clocks went off or came right, ascending.
+    /// - Returns: The nodes whose clocks became skewed or recovered, in ascending order.
     package mutating func read(_ reading: UInt64, against quorum: Quorum, at now: Moment) -> [NodeID] {
         let lead = ClockComparison.lead(of: reading, at: now)
         if let own, abs(lead - own) < ClockComparison.step, !hasNews { return [] }
@@ -88,7 +88,7 @@ public struct ClockComparison: Hashable, Sendable {
         return known.filter { off.contains($0) != before.contains($0) }
     }
 
-    /// How each known clock compares with those of a majority.
+    /// Returns each known clock's offset from the majority's time.
     package func standings(against quorum: Quorum, at now: Moment) -> [NodeID: ClockStanding] {
         guard own != nil, let common = majority(of: quorum, at: now, \.middle) else { return [:] }
         var standings: [NodeID: ClockStanding] = [:]
@@ -107,7 +107,7 @@ public struct ClockComparison: Hashable, Sendable {
         return now < lead.heard.advanced(byMicroseconds: ClockComparison.memory) ? lead : nil
     }
 
-    /// So much or more has a majority of the voters' clocks; `nil` while too few are known.
+    /// Returns the largest offset that a majority of the voters' clocks reach, or `nil` if too few clocks are known.
     private func majority(of quorum: Quorum, at now: Moment, _ value: (Lead) -> Int64) -> Int64? {
         var leads = quorum.voters.compactMap { lead(of: $0, at: now).map(value) }
         if leads.count < quorum.size, let own = lead(of: node, at: now) {
@@ -116,7 +116,7 @@ public struct ClockComparison: Hashable, Sendable {
         return leads.count < quorum.size ? nil : leads.sorted(by: >)[quorum.size - 1]
     }
 
-    /// A clock that is off is right again only well within the bound, so that nobody hears of it time and again.
+    /// Applies hysteresis to avoid flapping alerts: a skewed clock recovers only once it is within half the bound.
     private func isOff(_ node: NodeID, _ quorum: Quorum, at now: Moment) -> Bool {
         guard let clock = lead(of: node, at: now) else { return false }
         let bound = off.contains(node) ? ClockComparison.bound / 2 : ClockComparison.bound
@@ -127,25 +127,25 @@ public struct ClockComparison: Hashable, Sendable {
 
     private static func lead(of reading: UInt64, at now: Moment) -> Int64 { signed(reading) - signed(now.microseconds) }
 
-    /// Far from the ends, for it may come from a neighbour, and is added and subtracted.
+    /// Clamps a value that may come from a peer, so that later additions and subtractions cannot overflow.
     private static func signed(_ microseconds: UInt64) -> Int64 { Int64(min(microseconds, 1 << 60)) }
 }
 
-/// By what a node takes the time.
+/// The wall-clock time that a node uses, expressed as an offset from its monotonic clock.
 public struct NodeTime: Hashable, Sendable {
-    /// How far it leads the node's monotonic clock, in microseconds.
+    /// The offset from the node's monotonic clock, in microseconds.
     public let lead: Int64
-    /// Whether it may end what is due by it; else that is left to other nodes.
+    /// Whether the node may process expirations by this time. If not, it leaves them to other nodes.
     public let isCertain: Bool
 
-    /// In microseconds since 1970.
+    /// Returns the time at `now`, in microseconds since 1970.
     public func reading(at now: Moment) -> UInt64 { UInt64(max(0, lead + Int64(now.microseconds))) }
 }
 
-/// How a node's wall clock compares with those of a majority.
+/// How a node's wall clock compares with the majority's time.
 public struct ClockStanding: Hashable, Sendable {
-    /// How far it is ahead; negative when it is behind.
+    /// Positive if the clock is ahead, negative if it is behind.
     public let offsetMicroseconds: Int64
-    /// Whether it is certain that it is wrong, and not the others.
+    /// Whether the clock is skewed, meaning that a majority disagrees with it in the same direction.
     public let isOff: Bool
 }

@@ -1,31 +1,32 @@
 import Paxos
 
-/// The requests of this node's clients for one register: one is being tried, the others wait, so that a node never
-/// duels with itself.
+/// This node's pending requests for one register.
+///
+/// Only one request is proposed at a time and the rest are queued, so a node never competes with itself.
 struct Contest {
     struct Request {
         let id: UInt64
         let change: Change
         let deadline: Moment
         var attempts = 0
-        /// The number of the first version that was sent out for this request: from then on it may take effect.
+        /// The number of the first version sent in an ACCEPT for this request. Once set, the request may take effect.
         var firstSent: UInt64?
-        /// A read could not answer it; it takes ballots now.
+        /// Whether a quorum read has already failed to answer the request, so that it needs a full round.
         var wasRead = false
 
-        /// What its client hears when nothing more is done for it: once a version has left, it may still take effect.
+        /// The outcome to report if the request is abandoned. It is unknown once an ACCEPT has been sent.
         func givenUp(_ refusal: Outcome.Refusal) -> Outcome { firstSent == nil ? .refused(refusal) : .unknown }
     }
 
     var proposer: Proposer
     var current: Request
     var waiting = FIFO<Request>()
-    /// The lost attempt after which the next one is planned already; further refusals of it change nothing.
+    /// The ballot of a lost attempt whose retry is already scheduled. Further NACKs for it are ignored.
     var lost: Ballot?
-    /// Whose turn it is before this node's.
+    /// The fair-queue position of the node that this one is yielding to, if any.
     var passing: Ballot?
 
-    /// Nothing was tried for the present request yet.
+    /// Whether no attempt has been made for the current request yet.
     var isUntried: Bool { current.attempts == 0 && proposer.ballot == nil }
 
     init(quorum: Quorum, request: Request) {

@@ -1,12 +1,15 @@
 import Paxos
 
-/// What has to happen after one or more steps. Everything in `sends` and `endings` may leave at once: what had to wait
-/// for the disk is not in it before the disk is done.
+/// The work that the driver must carry out after one or more steps.
+///
+/// Everything in `sends` and `endings` can be delivered immediately. The replica withholds any reply that depends on a
+/// write until that write is durable.
 public struct Effects: Sendable {
     public struct Send: Hashable, Sendable {
         public let to: NodeID
         public let message: PeerMessage
-        /// No request is likely to wait for it, so it may stay for some milliseconds, to leave with others.
+        /// Whether the message may be delayed by a few milliseconds for batching, because no request is likely to be
+        /// blocked on it.
         public let canWait: Bool
 
         public init(to: NodeID, message: PeerMessage, canWait: Bool) {
@@ -23,56 +26,57 @@ public struct Effects: Sendable {
 
     public struct FeedRequest: Hashable, Sendable {
         public let from: NodeID
-        /// Bounded by what is settled here.
+        /// The positions to read. Except for a merge, the range is limited to this node's settled prefix.
         public let range: FeedRange
-        /// Answer with everything in the range instead, settled or not, by `PeerMessage.mergePage`.
+        /// If set, reply with a `PeerMessage.mergePage` that contains every entry in the range, settled or not.
         public let merge: Merge?
     }
 
-    /// What an answer to a merge says besides what is read.
+    /// The fields of a `MergePage` that do not come from the store.
     public struct Merge: Hashable, Sendable {
         public let epoch: UInt32
         public let isActive: Bool
     }
 
     public var sends: [Send] = []
-    /// To be written in this order, before those of any later step.
+    /// Writes to apply in this order, before the writes of any later step.
     public var writes: [StoreWrite] = []
-    /// The commit sequence of the last of `writes`; report it by `.durable` when all of them are.
+    /// The commit sequence of the last write. Report it with `.durable` once all of `writes` are durable.
     public var commit: UInt64 = 0
     public var endings: [Ending] = []
-    /// Read this part of the own feed and answer with `PeerMessage.feed`, `head` being the range's end.
+    /// Ranges of the local replication log to read. Reply with `PeerMessage.feed`, using the range's end as `head`.
     public var feedRequests: [FeedRequest] = []
     public var events: [ReplicaEvent] = []
-    /// The node must stop before it sends or writes anything of this or a later step.
+    /// If set, the node must stop without sending or writing anything from this step or any later one.
     public var violation: SafetyViolation?
 
     public init() {}
 }
 
-/// What an operator may want to know. Decides nothing.
+/// An event of interest to operators. Events do not affect consensus.
 public enum ReplicaEvent: Hashable, Sendable {
     case quorumReachable
     case quorumLost
-    /// Too few of the voters that can be reached can store changes.
+    /// Too few of the reachable voters can store changes.
     case storageLost
     case storageFound
-    /// A pull from this peer's feed began far behind its head.
+    /// This node has started catching up from a peer's replication log and is `behind` positions from its head.
     case catchingUp(from: NodeID, behind: UInt64)
-    /// This node has everything that peer had when it answered.
+    /// This node now has everything that the peer had when it replied.
     case caughtUp(from: NodeID, adopted: UInt64)
-    /// This store lacks what others saw of it: it was restored from a copy, or lost writes. The node never votes again.
+    /// This store is behind the state that peers saw earlier, because it was restored from a copy or lost writes. The
+    /// node will never vote again.
     case quarantined(has: StoreWitness, had: StoreWitness)
-    /// Two processes speak for this node with one store, at the same time: its directory was copied to another machine.
+    /// Two processes are running as this node with the same store. Its data directory was copied to another machine.
     case runsTwice(NodeID, store: StoreID)
-    /// The membership of a later epoch is chosen; it tells whom to connect to.
+    /// The membership of a later epoch is chosen. It lists the nodes to connect to.
     case membershipChosen(Membership)
-    /// This node votes in this epoch from now on, if it is a voter.
+    /// This node has activated the epoch and now votes in it, if it is a voter.
     case epochEntered(Membership)
-    /// The wall clock of this node or another one is off by more than `ClockComparison.bound`.
+    /// The wall clock of this node or a peer is skewed by more than `ClockComparison.bound`.
     case clockOff(NodeID, ClockStanding)
-    /// A wall clock that was off is right again.
+    /// A skewed wall clock has recovered.
     case clockRight(NodeID)
-    /// Acceptances left open by others are being settled.
+    /// This node is settling acceptances that their proposers left open.
     case settling(count: Int)
 }

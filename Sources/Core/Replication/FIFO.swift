@@ -1,11 +1,11 @@
-/// A queue on a ring: append at the end, take from the front, both in constant time on average.
+/// A queue backed by a ring buffer, with amortized constant-time `append` and `popFirst`.
 package struct FIFO<Element> {
-    /// Its size is a power of two.
+    /// The capacity is zero or a power of two.
     private var ring: [Element?] = []
     private var head = 0
     package private(set) var count = 0
 
-    /// A larger ring is given back when it runs empty.
+    /// A buffer larger than this is freed when the queue becomes empty.
     private static var keptSize: Int { 1 << 13 }
 
     package init() {}
@@ -13,7 +13,7 @@ package struct FIFO<Element> {
     package var isEmpty: Bool { count == 0 }
     package var first: Element? { isEmpty ? nil : ring[head] }
 
-    /// - Parameter index: Counted from the front.
+    /// Accesses the element at `index`, counted from the front of the queue.
     package subscript(index: Int) -> Element {
         get {
             guard index < count, let element = ring[place(index)] else { preconditionFailure("behind the queue's end") }
@@ -35,7 +35,7 @@ package struct FIFO<Element> {
         guard count > 0 else { return nil }
         let element = ring[head].take()
         count -= 1
-        // From the start again where it can: that part is in the processor's cache.
+        // Rewind when the queue is empty, because the start of the buffer is likely to be in the CPU cache.
         head = count == 0 ? 0 : place(1)
         if count == 0, ring.count > Self.keptSize { ring = [] }
         return element

@@ -1,11 +1,13 @@
 import Paxos
 
-/// One row of a node's feed: the latest chosen change of one register, at its position.
+/// An entry in a node's replication log: the latest acceptance of one register.
+///
+/// Entries in a `PeerMessage.feed` are always chosen. Entries in a `MergePage` may not be.
 public struct FeedEntry: Hashable, Sendable {
     public let sequence: UInt64
     public let key: RegisterKey
     public let ballot: Ballot
-    /// The chosen version, where the reader asked for values.
+    /// The version, or `nil` if the reader did not ask for versions.
     public let version: Version?
 
     public init(sequence: UInt64, key: RegisterKey, ballot: Ballot, version: Version?) {
@@ -16,13 +18,13 @@ public struct FeedEntry: Hashable, Sendable {
     }
 }
 
-/// A part of a feed that somebody asked for.
+/// A range of positions in a replication log.
 public struct FeedRange: Hashable, Sendable {
-    /// Positions above this one.
+    /// The exclusive lower bound.
     public let after: UInt64
-    /// Up to this one. Everything up to it is settled.
+    /// The inclusive upper bound. The serving node limits it to its settled prefix, except for a merge.
     public let through: UInt64
-    /// Whether the entries carry their versions.
+    /// Whether the entries should include their versions.
     public let withVersions: Bool
 
     public init(after: UInt64, through: UInt64, withVersions: Bool) {

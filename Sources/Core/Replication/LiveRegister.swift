@@ -1,15 +1,16 @@
 import Paxos
 
-/// A register that is more than its row in the store: promised, written but not yet durable, or not yet settled.
+/// The in-memory state of a register that its stored row does not fully describe, because the register has an open
+/// promise or an acceptance that is not yet durable or not yet settled.
 struct LiveRegister {
     var acceptor: Acceptor
-    /// The feed position of the present acceptance, 0 if there is none.
+    /// The replication log position of the current acceptance, or 0 if there is none.
     var feedSequence: UInt64
-    /// The commit sequence of the last acceptance; nothing about the register leaves the node before it is durable.
+    /// The commit sequence of the latest acceptance. No reply may reveal the register's state until it is durable.
     var commit: UInt64 = 0
-    /// The present acceptance is not known to be chosen.
+    /// Whether the current acceptance is not yet known to be chosen.
     var isUnsettled = false
-    /// The last version before the present acceptance that is known to be chosen.
+    /// The latest version before the current acceptance that is known to be chosen.
     var chosenBefore: Version?
 
     init(stored: StoredRegister?, floor: Ballot) {
@@ -17,14 +18,15 @@ struct LiveRegister {
         feedSequence = stored?.feedSequence ?? 0
     }
 
-    /// What it holds, and what it has promised beyond that, once its row in the store says all the rest.
+    /// Returns the accepted and promised ballots if the acceptance is settled and durable, and `nil` otherwise.
     func ballotsAtRest(durableThrough: UInt64) -> (accepted: Ballot?, promised: Ballot)? {
         isUnsettled || commit > durableThrough ? nil : (acceptor.accepted?.ballot, acceptor.promised)
     }
 
-    /// The present acceptance is known to be chosen, if it has this ballot.
+    /// Marks the current acceptance as chosen if it has this ballot.
     ///
-    /// - Returns: Its row and the chosen version before; `nil` if that is no news.
+    /// - Returns: The register's row and the previous chosen version, or `nil` if the ballot does not match or the
+    ///   acceptance was already settled.
     mutating func settle(_ ballot: Ballot) -> (row: StoredRegister, previous: Version?)? {
         guard isUnsettled, let accepted = acceptor.accepted, accepted.ballot == ballot else { return nil }
         isUnsettled = false

@@ -1,17 +1,17 @@
 import Paxos
 
-/// Who belongs to the cluster in one epoch: the voters, and the learners that get everything but have no vote.
+/// The members of the cluster in one epoch: voters, and learners that replicate all data but do not vote.
 ///
-/// The membership of epoch e+1 is the value of an ordinary register, decided by the voters of epoch e
-/// (`docs/PROTOCOL.md`, "Membership"). A node's number and its store belong together for ever.
+/// The membership of epoch e+1 is the value of an ordinary register, chosen by the voters of epoch e
+/// (`docs/PROTOCOL.md`, "Membership"). A node ID is permanently bound to one store.
 public struct Membership: Hashable, Sendable {
     public struct Member: Hashable, Sendable {
         public let node: NodeID
         public let store: StoreID
         public var isVoter: Bool
-        /// Where the other nodes reach it, `host:port`. Opaque here, without spaces.
+        /// The `host:port` address that peers connect to. Opaque to this module, but must not contain spaces.
         public let peer: String
-        /// The URL that clients use. Opaque here, without spaces.
+        /// The URL that clients use. Opaque to this module, but must not contain spaces.
         public let api: String
 
         public init(node: NodeID, store: StoreID, isVoter: Bool = true, peer: String = "-", api: String = "-") {
@@ -24,19 +24,21 @@ public struct Membership: Hashable, Sendable {
     }
 
     public let epoch: UInt32
-    /// Ascending by node.
+    /// Sorted by node ID.
     public let members: [Member]
-    /// The voters of the epoch before, ascending: what they accepted has to be merged. Empty in the first epoch.
+    /// The previous epoch's voters, whose acceptances must be merged. Sorted by node ID, and empty in the first epoch.
     public let previous: [Member]
-    /// The largest number that a node ever had; a new one gets a larger one.
+    /// The largest node ID ever assigned. A new node must use a larger one.
     public let largestNode: NodeID
     public let quorum: Quorum
 
+    /// Creates the membership of one epoch.
+    ///
     /// - Parameters:
-    ///   - epoch: 1 or more.
-    ///   - members: At least one of them votes; no node and no store twice.
-    ///   - previous: The voters of the epoch before.
-    ///   - largestNode: Of all epochs before; `nil` in the first.
+    ///   - epoch: The epoch number, starting at 1.
+    ///   - members: The nodes, including at least one voter. No node or store may appear twice.
+    ///   - previous: The previous epoch's voters.
+    ///   - largestNode: The largest node ID in any earlier epoch, or `nil` in the first epoch.
     public init(epoch: UInt32, members: [Member], previous: [Member] = [], largestNode: NodeID? = nil) {
         precondition(epoch > 0, "epochs count from 1")
         self.epoch = epoch
@@ -49,27 +51,27 @@ public struct Membership: Hashable, Sendable {
 
     public func member(_ node: NodeID) -> Member? { members.first { $0.node == node } }
 
-    /// Everybody who may have to be spoken to: the members, and the voters of the epoch before.
+    /// Every node that a member may need to contact: the current members and the previous epoch's voters.
     public var everybody: [Member] {
         members + previous.filter { member($0.node) == nil }
     }
 
-    // MARK: - As a register
+    // MARK: - Register encoding
 
     private static let keyPrefix = "e"
 
-    /// The register that holds the membership of an epoch.
+    /// Returns the key of the register that holds the membership of `epoch`.
     public static func key(_ epoch: UInt32) -> RegisterKey { RegisterKey(keyPrefix + String(epoch)) }
 
     static func isKey(_ key: RegisterKey) -> Bool { key.kindByte == UInt8(ascii: "e") }
 
-    /// Proposes this membership in the register of its epoch, unless there is one already.
+    /// A change that writes this membership to its epoch's register, unless that register already has a value.
     public var change: Change {
         let content = content
         return Change(remembered: nil) { base in base == nil ? content : nil }
     }
 
-    /// The register's content: lines of words.
+    /// The encoded register content: lines of space-separated fields.
     public var content: [UInt8] {
         var lines = ["epoch \(epoch)", "largest \(largestNode.rawValue)"]
         for member in members { lines.append("\(member.isVoter ? "voter" : "learner") \(member.words)") }
@@ -77,7 +79,7 @@ public struct Membership: Hashable, Sendable {
         return Array((lines.joined(separator: "\n") + "\n").utf8)
     }
 
-    /// `nil` unless `content` made these bytes.
+    /// Decodes the output of `content`. Returns `nil` if the bytes are not a valid membership.
     public init?(content: [UInt8]) {
         var epoch: UInt32?
         var largest: NodeID?

@@ -1,16 +1,16 @@
 import Paxos
 
-/// What an operator may do to the membership.
+/// A reconfiguration that an operator can request.
 public enum MembershipChange: Hashable, Sendable {
-    /// A node with an empty store comes in as a learner.
+    /// Adds a node with an empty store as a learner.
     case add(Membership.Member)
-    /// A learner gets a vote, and perhaps another node leaves in the same step.
+    /// Promotes a learner to voter, optionally removing another node in the same step.
     case promote(NodeID, replacing: NodeID?)
-    /// A node leaves, for good.
+    /// Removes a node permanently.
     case remove(NodeID)
 }
 
-/// Why a membership can't be changed so.
+/// The reason a membership change is invalid.
 public enum MembershipError: Error, Hashable, Sendable, CustomStringConvertible {
     case nodeInUse(NodeID, largest: NodeID)
     case storeInUse(StoreID)
@@ -31,7 +31,7 @@ public enum MembershipError: Error, Hashable, Sendable, CustomStringConvertible 
 }
 
 extension Membership {
-    /// The membership of the next epoch.
+    /// Returns the membership of the next epoch, with `change` applied.
     public func applying(_ change: MembershipChange) throws(MembershipError) -> Membership {
         var members = members
         switch change {

@@ -1,27 +1,27 @@
 import Paxos
 
-/// How a proposal or a read ended.
+/// The result of a proposal or a read.
 public enum Outcome: Hashable, Sendable {
-    /// The change is this version, for ever.
+    /// The change was chosen as this version. This is final.
     case chosen(Accepted)
-    /// This version is chosen (`nil`: nobody ever touched the register) and the change leaves it as it is.
+    /// The change is a no-op on this chosen version. `nil` means the register is empty.
     case unchanged(Accepted?)
-    /// Nothing was written, and nothing will be.
+    /// The request did not take effect and never will.
     case refused(Refusal)
-    /// It may take effect, now or later. Asking again with the same request id tells.
+    /// The request may have taken effect, or may do so later. Retry with the same request ID to find out.
     case unknown
 
-    /// Why a node did not try, or gave up before anything could take effect.
+    /// The reason a node refused a request, or abandoned it before it could take effect.
     public enum Refusal: Hashable, Sendable {
-        /// Too few nodes answered.
+        /// Too few voters replied.
         case noQuorum
-        /// Too many requests wait for this register or this node.
+        /// Too many requests are pending for this register or on this node.
         case overloaded
-        /// The disk is nearly full.
+        /// This node's disk is nearly full.
         case diskFull
-        /// Enough nodes are there, and too few of them can store changes.
+        /// A quorum is reachable, but too few of the voters can store changes.
         case noStorage
-        /// The node's store has forgotten votes; only other nodes may decide.
+        /// This node's store has lost votes, so the request must go to another node.
         case quarantined
         /// The node is shutting down.
         case stopping

@@ -2,35 +2,35 @@ import Paxos
 
 /// What a replica knows about another node.
 public struct Peer: Hashable, Sendable {
-    /// Messages to it can leave.
+    /// Whether the outgoing connection to the peer is up.
     public internal(set) var isLinked = false
-    /// Its store, once it has said so.
+    /// The peer's store ID, or `nil` until its first heartbeat.
     public internal(set) var store: StoreID?
     public internal(set) var lastHeard: Moment?
-    /// Whether it can store changes, as of its last word.
+    /// Whether the peer can store changes, according to its latest heartbeat.
     public internal(set) var canStore = true
-    /// How far its feed is settled, as of its last word.
+    /// The end of the settled prefix of the peer's replication log, as last reported.
     public internal(set) var head: UInt64 = 0
-    /// How far its feed is known here.
+    /// The position up to which this node has applied the peer's replication log.
     public internal(set) var cursor: UInt64 = 0
-    /// The last measured round trip, heartbeat to heartbeat, in microseconds.
+    /// The latest round-trip time measured with heartbeats.
     public internal(set) var roundTripMicroseconds: UInt64?
-    /// `sentAt` of its latest heartbeat, by its clock.
+    /// The `sentAt` of the peer's latest heartbeat, on the peer's clock.
     var lastSentAt: Moment?
-    /// `run` of its latest heartbeat.
+    /// The run ID in the peer's latest heartbeat.
     var run: UInt64?
-    /// Its runs, as far as two at once would show.
+    /// Detects two processes running as this peer at the same time.
     var runs = RunWatch()
-    /// When the pull under way was asked for.
+    /// When the outstanding pull was sent, or `nil` if there is none.
     var pullSince: Moment?
     var lastPull: Moment?
-    /// The commit that the last page of its feed was written by.
+    /// The commit sequence that covers the last page applied from the peer's log.
     var pageCommit: UInt64 = 0
-    /// The next page is asked for when this commit is durable; `nil` if none is due.
+    /// The commit that must be durable before the next page is requested, or `nil` if no page is due.
     var pullsAfter: UInt64?
-    /// Registers that this node lacked, in the pages since it began to catch up from this one.
+    /// The number of missing registers adopted from this peer during the current catch-up.
     var adopted: UInt64 = 0
 
-    /// How many changes of its feed have not been looked at.
+    /// The number of positions in the peer's log that this node has not processed yet.
     public var lag: UInt64 { head > cursor ? head - cursor : 0 }
 }

@@ -1,10 +1,11 @@
 import Paxos
 
-/// Sorts what the replica sends into one batch for each peer.
+/// Groups the replica's outgoing messages into one batch per peer.
 ///
-/// While clients follow each other closely, what can wait does, until something else goes that way or the next tick comes. So the
-/// word that one number is chosen leaves with the ACCEPT of the next, and a voter that no quorum waits for flushes once for several.
-/// After a pause everything leaves at once.
+/// While requests arrive in quick succession, deferrable messages are held until an urgent message goes to the same
+/// peer or the next tick fires. The notification that one number is chosen then travels with the ACCEPT for the next,
+/// and a voter outside the fastest quorum syncs several acceptances at once. After an idle period, everything is sent
+/// immediately.
 package struct PeerBatches {
     package typealias Sender = (_ messages: [PeerMessage], _ node: NodeID) -> Void
 
@@ -14,13 +15,13 @@ package struct PeerBatches {
         var isDue = false
     }
 
-    /// What counts as closely, in microseconds.
+    /// The node counts as busy while requests are less than this many microseconds apart.
     private static let closely: UInt64 = 3_000
-    /// So many are worth a frame.
+    /// A batch with this many messages is sent even if all of them are deferrable.
     private static let plenty = 256
 
     private var batches: [Batch] = []
-    /// When the last ACCEPT left, or the last read: a client that reads and then writes is not two.
+    /// ACCEPTs and reads are timed separately, so that one client that reads and then writes does not look like load.
     private var lastAccept: Moment?
     private var lastRead: Moment?
     private var isBusy = false
@@ -46,7 +47,7 @@ package struct PeerBatches {
         }
     }
 
-    /// Sends what has waited.
+    /// Sends all deferred messages.
     package mutating func flush(by sender: Sender) {
         for place in batches.indices where !batches[place].messages.isEmpty { send(at: place, by: sender) }
     }

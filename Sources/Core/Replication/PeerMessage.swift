@@ -1,91 +1,95 @@
 import Paxos
 
-/// What nodes say to each other. Any message may be lost, doubled, late or out of order.
+/// A message between nodes. Any message may be lost, duplicated, delayed or reordered.
 ///
-/// Each takes the room of the largest, so those that are larger than an ACCEPT lie elsewhere.
+/// An enum is as large as its largest case, so cases that are larger than an ACCEPT are `indirect`.
 public enum PeerMessage: Hashable, Sendable {
-    // Phase 1 and 2
+    // Phases 1 and 2
     case prepare(RegisterKey, Ballot)
     indirect case promise(RegisterKey, Ballot, Accepted?)
     case accept(RegisterKey, Accepted)
     case accepted(RegisterKey, Ballot)
-    /// The first ballot is refused because of the second, higher one.
+    /// A NACK: the ballot is rejected because the acceptor has promised or accepted `seen`.
     case refused(RegisterKey, Ballot, seen: Ballot)
 
-    // Phase 1 for the registers of a range, all at once
+    // Phase 1 for all registers in a range
     case prepareRange(RegisterRange, Ballot)
-    /// - Parameter touched: The registers that the promise does not cover.
+    /// A promise for every register in the range except those in `touched`.
     case promiseRange(RegisterRange, Ballot, touched: RangeMap)
-    /// The first ballot is refused because of the second, higher one.
+    /// A NACK: the ballot is rejected because the acceptor has promised `seen`, which is higher.
     case refusedRange(RegisterRange, Ballot, seen: Ballot)
 
-    // Quorum reads; the number tells the reader's rounds apart
+    // Quorum reads. The integer is the reader's round, which matches replies to requests.
     case read(RegisterKey, UInt64, epoch: UInt32)
     indirect case readReply(RegisterKey, UInt64, epoch: UInt32, Accepted?)
 
     // Gossip
-    /// The acceptance of this ballot is chosen.
+    /// Announces that the version accepted under this ballot is chosen.
     case chosen(RegisterKey, Ballot)
-    /// Send me the chosen version of this register, which you said is chosen.
+    /// Requests a register's chosen version from the node that announced it.
     case fetch(RegisterKey)
-    /// The sender waits for its turn at a register that several nodes want, since this ballot; `nil`: no longer.
+    /// The sender has joined the register's fair queue at this ballot, or has left the queue if the ballot is `nil`.
     case waiting(RegisterKey, Ballot?)
-    /// The register's chosen version.
+    /// The register's chosen version, in reply to `fetch`.
     case value(RegisterKey, Accepted)
 
-    // Recovery: the receiver's feed, from a position on
+    // Recovery: reading the receiver's replication log
     case feedPull(FeedRange)
+    /// A page of the sender's replication log, in reply to `feedPull`.
+    ///
     /// - Parameters:
-    ///   - store: Whose positions these are.
-    ///   - after: What was asked for: positions above this one.
-    ///   - next: Everything up to here is in this page or was not asked for.
-    ///   - head: The receiver's own settled position when it answered.
+    ///   - store: The store that the positions belong to.
+    ///   - after: The exclusive lower bound that was requested.
+    ///   - next: The position that this page extends to, which is the reader's next cursor.
+    ///   - head: The end of the sender's settled prefix when it replied.
     case feed(store: StoreID, after: UInt64, entries: [FeedEntry], next: UInt64, head: UInt64)
 
     // Membership
-    /// This membership is chosen.
+    /// Announces that this membership is chosen.
     indirect case membership(Membership)
-    /// Send me all that you accepted after this position, chosen or not, so that I can enter this epoch.
+    /// Requests all acceptances after this position, chosen or not, so that the sender can activate `epoch`.
     case mergePull(epoch: UInt32, after: UInt64)
     indirect case mergePage(MergePage)
 
-    // Comparisons
+    // Anti-entropy
     indirect case summaryPull(SummaryPull)
     indirect case summaryPage(SummaryPage)
 
-    // History: versions that the asking node missed
+    // History: versions that the requesting node missed
     case historyPull(RegisterKey, from: UInt64, through: UInt64)
     case history(RegisterKey, [Version])
 
     indirect case heartbeat(Heartbeat)
 }
 
-/// Says that a node lives and how far it is. Informs routing, recovery and the status page;
-/// its witnesses keep a store that has forgotten something from voting.
+/// Reports that a node is alive and how far it has progressed.
+///
+/// Heartbeats inform routing, recovery and the status page. Their witnesses also keep a store that has lost data from
+/// voting.
 public struct Heartbeat: Hashable, Sendable {
     public let store: StoreID
-    /// The highest round that the node has used or seen; keeps the nodes' rounds close together.
+    /// The highest round that the sender has used or observed. This keeps the nodes' round counters close together.
     public let round: UInt64
-    /// Its feed is settled up to here.
+    /// The end of the settled prefix of the sender's replication log.
     public let settledThrough: UInt64
-    /// The sender's monotonic clock when it sent this, for the round-trip time.
+    /// The sender's monotonic clock at the time of sending, used to measure the round-trip time.
     public let sentAt: Moment
-    /// `sentAt` of the receiver's latest heartbeat, moved on by the time it was held here, so that the receiver's clock
-    /// less this is the round-trip time; `nil` before the first.
+    /// The `sentAt` of the receiver's latest heartbeat plus the time since it arrived, or `nil` if none has arrived.
+    /// The receiver subtracts this from its own clock to get the round-trip time.
     public let echo: Moment?
-    /// Drawn at random by this run of the sender.
+    /// A random ID that the sender picks each time it starts.
     public let run: UInt64
-    /// `run` of the receiver's latest heartbeat; `nil` before the first.
+    /// The run ID in the receiver's latest heartbeat, or `nil` if none has arrived.
     public let answeredRun: UInt64?
-    /// What is durable at the sender; `nil` if it is in quarantine.
+    /// The sender's durable progress, or `nil` if it is quarantined.
     public let witness: StoreWitness?
-    /// The most that the sender knows of every other store, the receiver's included.
+    /// The highest witness that the sender has seen for every other store, including the receiver's.
     public let seen: [StoreID: StoreWitness]
     /// The latest epoch whose membership the sender knows to be chosen.
     public let epoch: UInt32
-    /// What the sender's wall clock showed when it sent this, in microseconds since 1970; earlier releases don't say.
+    /// The sender's wall clock at the time of sending, in microseconds since 1970. Earlier releases omit it.
     public var clock: UInt64?
-    /// Whether the sender's disk takes what is decided.
+    /// Whether the sender can write changes to its disk.
     public let canStore: Bool
 
     public init(

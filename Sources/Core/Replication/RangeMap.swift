@@ -1,26 +1,26 @@
-/// Some of the registers of a range.
+/// A set of registers within one range, stored as a bitmap.
 public struct RangeMap: Hashable, Sendable {
     private static let places = 0..<RegisterRange.wholeCodes.upperBound
-    /// As many as the registers of the largest range need.
+    /// The number of words needed for the largest range.
     public static let wordLimit = (places.count + 63) / 64
 
-    /// One bit for each register, the lowest first; words of zeros at the end are left out.
+    /// One bit per register, least significant bit first. Trailing zero words are omitted.
     public private(set) var words: [UInt64] = []
 
     public init() {}
 
-    /// - Parameter words: At most `wordLimit`.
+    /// Creates a set from its bitmap. Traps if there are more than `wordLimit` words.
     public init(words: [UInt64]) {
         precondition(words.count <= RangeMap.wordLimit, "a range has no such registers")
         self.words = words
     }
 
-    /// The registers at these places.
+    /// Creates a set of the registers at these indexes.
     public init(places: [Int]) {
         for place in places { insert(place) }
     }
 
-    /// Those of `keys` that lie in a range.
+    /// Creates a set of the `keys` that belong to `range`, ignoring the others.
     public init(of keys: some Sequence<RegisterKey>, in range: RegisterRange) {
         for key in keys {
             if let place = key.place, place.range == range { insert(place.index) }
@@ -32,7 +32,7 @@ public struct RangeMap: Hashable, Sendable {
         return word < words.count && words[word] & (1 << UInt64(index % 64)) != 0
     }
 
-    /// - Returns: Whether it was not there yet.
+    /// Adds the register at `index`, and returns `true` if it was not already in the set.
     @discardableResult
     public mutating func insert(_ index: Int) -> Bool {
         precondition(Self.places.contains(index), "a range has no such register")

@@ -1,8 +1,8 @@
 import Paxos
 
-/// What an acceptor promised for all registers of a range at once.
+/// An acceptor's promise for all registers in a range.
 struct RangePromise {
     let ballot: Ballot
-    /// The registers of the range that have a row in the store, or soon will have.
+    /// The registers in the range that have a row in the store, or a pending write that creates one.
     var rows: RangeMap
 }

@@ -1,21 +1,21 @@
 import Paxos
 
-/// The proposer's side of prefix promises: for which ranges a quorum has promised this node a ballot, and which of their
-/// registers it may not use it for.
+/// The proposer's state for range promises: the ranges in which a quorum has promised this node a ballot, and the
+/// registers that each promise does not cover.
 ///
-///     nothing -> asking -> held -> nothing, at the first refusal
+///     none -> asking -> held -> none (on the first NACK)
 ///
-/// Lives in memory only: whoever restarts asks again, under a new ballot.
+/// This state is kept only in memory. After a restart, the node requests each range again under a new ballot.
 struct RangeRights {
-    /// What a request for a register of a range has to do.
+    /// How a request for a register in a range should proceed.
     enum Way: Equatable {
-        /// Its own two phases.
+        /// Run both phases for this register alone.
         case alone
-        /// Ask for the range first.
+        /// Request a promise for the range first.
         case ask
-        /// The range has been asked for; wait for the answer.
+        /// Wait for the outstanding range request to complete.
         case wait
-        /// Phase 1 is done: propose under this ballot, once, on the untouched register.
+        /// Skip phase 1 and propose the register's first version under this ballot, at most once.
         case use(Ballot)
     }
 
@@ -25,25 +25,27 @@ struct RangeRights {
         case held(Ballot)
     }
 
-    /// Maps and lists lie beside the state, not in it: so they grow where they are, without a copy for each request.
+    /// The collections are stored next to `right`, not as its associated values, so that they can be mutated in place
+    /// without a copy per request.
     private struct Entry {
         var right = Right.none(until: nil)
-        /// First requests since the right was lost; asking for a range pays only for several.
+        /// The number of requests for a first version since the range was last lost. A range promise pays off only
+        /// after several.
         var wishes = 0
-        /// Who promised.
+        /// The voters that have promised the range.
         var promises = NodeSet()
-        /// Which registers the right does not cover, or was used for.
+        /// The registers that the promise does not cover, or that it has already been used for.
         var touched = RangeMap()
-        /// Who waits for the answer.
+        /// The registers whose requests are waiting for the promise.
         var waiting: [RegisterKey] = []
     }
 
     private let quorum: Quorum
     private let threshold: Int
     private let limit: Int
-    /// By the ranges' prefixes.
+    /// Keyed by range prefix.
     private var entries: RegisterTable<Entry>
-    /// In the order of their first wish.
+    /// The ranges in order of first use, for eviction.
     private var order = FIFO<RegisterRange>()
 
     init(_ configuration: ReplicaConfiguration) {
@@ -53,9 +55,10 @@ struct RangeRights {
         entries = RegisterTable(seed: configuration.seed)
     }
 
-    /// Which way a register's first attempt goes. `use` is said once for each register and ballot (R4).
+    /// Decides how a register's first attempt proceeds. Returns `.use` at most once per register and ballot (R4).
     ///
-    /// Only a change that makes a first version, `isFirst`, may rest on a right that may have passed to somebody else.
+    /// Another node may have taken the range in the meantime, so only a change that writes a first version (`isFirst`)
+    /// may rely on the promise. Its ACCEPT is rejected if the promise is stale.
     mutating func way(of key: RegisterKey, at place: RegisterPlace, now: Moment, isFirst: () -> Bool) -> Way {
         let prefix = place.range.prefix
         let right = entries.with(prefix) { $0.right }
@@ -75,7 +78,7 @@ struct RangeRights {
         }
     }
 
-    /// The range is being asked for under this ballot; the first to wait is `key`.
+    /// Records that the range was requested under `ballot`, with `key` as the first waiter.
     mutating func asked(_ range: RegisterRange, _ ballot: Ballot, first key: RegisterKey) {
         guard let wishes = entries[range.prefix]?.wishes else { return }
         entries[range.prefix] = Entry(right: .asking(ballot), wishes: wishes, waiting: [key])
@@ -83,9 +86,9 @@ struct RangeRights {
 
     func isAsking(_ range: RegisterRange, _ ballot: Ballot) -> Bool { entries[range.prefix]?.right == .asking(ballot) }
 
-    /// A voter promised the range.
+    /// Records a voter's promise for the range.
     ///
-    /// - Returns: Who waited for it, once a quorum has.
+    /// - Returns: The waiting registers if this promise completes a quorum, and an empty array otherwise.
     mutating func promised(
         _ range: RegisterRange,
         _ ballot: Ballot,
@@ -102,9 +105,9 @@ struct RangeRights {
         return entry.waiting
     }
 
-    /// This ballot is of no more use for the range: refused, or never answered.
+    /// Gives up `ballot` for the range after a NACK or a timeout.
     ///
-    /// - Returns: Who waited for it; they go their own way.
+    /// - Returns: The waiting registers, which must now run both phases individually.
     mutating func lost(_ range: RegisterRange, _ ballot: Ballot, until: Moment) -> [RegisterKey] {
         guard let entry = entries[range.prefix], [.asking(ballot), .held(ballot)].contains(entry.right) else {
             return []
@@ -116,7 +119,7 @@ struct RangeRights {
     private mutating func add(_ range: RegisterRange) {
         entries[range.prefix] = Entry()
         order.append(range)
-        // To forget a right is always safe. One that somebody waits for stays, at the end of the queue.
+        // Evicting a range is always safe. A range with waiters is moved to the back of the queue instead.
         while order.count > limit, let oldest = order.popFirst() {
             if case .asking? = entries[oldest.prefix]?.right {
                 order.append(oldest)

@@ -1,19 +1,21 @@
 import Paxos
 
-/// The accepted ballots of registers that came to rest lately: spares a look into the store for each row of a neighbour's
-/// feed.
+/// A cache of the accepted ballots of registers recently evicted from memory. It saves a store lookup for each entry in
+/// a peer's replication log.
 ///
-/// A ballot in here is never above the one in the store, and a row of the store never changes without the register coming
-/// to life first; so what stands here is right until it is noted anew. One place for each hash: a later register takes the
-/// place of an earlier one.
+/// A cached ballot is never higher than the stored one. A row changes only while its register is live, and evicting the
+/// register again refreshes the cache, so the entry of a register that is not live is current. The cache is
+/// direct-mapped: a new entry replaces the one in its slot.
 struct RecentBallots {
     private let seed: UInt64
     private let mask: Int
     private var places: [(key: RegisterKey, ballot: Ballot)?] = []
 
+    /// Creates an empty cache.
+    ///
     /// - Parameters:
-    ///   - limit: How many are kept, at most; rounded up to a power of two.
-    ///   - seed: As for `RegisterTable`.
+    ///   - limit: The capacity, which is rounded up to a power of two.
+    ///   - seed: The hash seed; see `RegisterTable`.
     init(limit: Int, seed: UInt64) {
         self.seed = seed
         var size = 1
@@ -31,8 +33,8 @@ struct RecentBallots {
         places[place(of: key)] = (key, ballot)
     }
 
-    /// Registers of a range lie side by side, as feeds name them: the table is larger than the processor's cache, and they
-    /// never take each other's places.
+    /// Maps the registers of a range to adjacent slots, in the order that logs tend to list them. This improves
+    /// locality, since the table is larger than the CPU cache, and keeps them from evicting each other.
     private func place(of key: RegisterKey) -> Int {
         guard let place = key.place else { return Int(truncatingIfNeeded: key.hash(seed: seed)) & mask }
         return (Int(truncatingIfNeeded: place.range.prefix.hash(seed: seed)) &+ place.index) & mask

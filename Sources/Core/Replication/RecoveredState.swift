@@ -1,6 +1,6 @@
 import Paxos
 
-/// What a node knows about itself when it opens its store.
+/// The state that a node reads from its store at startup.
 public struct RecoveredState: Hashable, Sendable {
     /// An acceptance that is not known to be chosen.
     public struct Unsettled: Hashable, Sendable {
@@ -15,21 +15,21 @@ public struct RecoveredState: Hashable, Sendable {
         }
     }
 
-    /// See `RoundBound`.
+    /// The durable round bound; see `RoundBound`.
     public var roundBound: UInt64
-    /// The last feed position given out.
+    /// The last position assigned in the replication log.
     public var feedSequence: UInt64
-    /// Ascending by feed position.
+    /// Sorted by log position.
     public var unsettled: [Unsettled]
-    /// How far each other store's feed is known.
+    /// The position up to which this node has applied each other store's replication log.
     public var cursors: [StoreID: UInt64]
-    /// The most that is known of other nodes' stores.
+    /// The highest witness seen for each other store.
     public var witnesses: [StoreID: StoreWitness]
-    /// This store has forgotten promises or votes: it was marked so, or it found so when it was opened.
+    /// Whether this store has lost promises or votes. Either it was marked earlier, or opening it revealed the loss.
     public var isQuarantined: Bool
-    /// What this store has entered; `nil` before its first change of membership.
+    /// The membership that this store last activated, or `nil` before its first membership change.
     public var membership: Membership?
-    /// What it has sealed its earlier epochs for.
+    /// The latest membership for which this store has sealed the earlier epochs.
     public var sealed: Membership?
 
     public init(

@@ -1,21 +1,22 @@
-/// Names one register: a letter for the kind of record, then its own key, for example `n12125550123`.
+/// Identifies a register: one letter for the kind of record, followed by the record's key, as in `n12125550123`.
 ///
-/// Printable ASCII, 1 to 255 bytes. Up to 15 bytes, which is nearly every number, lie in two machine words: a node
-/// compares, hashes and copies each key dozens of times on the way to a decision.
+/// A key is 1 to 255 bytes of printable ASCII. Keys of up to 15 bytes, which includes almost every telephone number,
+/// are stored inline in two machine words, because a node compares, hashes and copies each key dozens of times per
+/// decision.
 public struct RegisterKey: Hashable, Comparable, Sendable, CustomStringConvertible {
     public static let longest = 255
 
-    /// The first eight bytes, the first one highest; zero after the end.
+    /// The first eight bytes, big-endian and zero-padded.
     @usableFromInline let high: UInt64
-    /// The next seven bytes, then how many there are in all, or `isLonger`.
+    /// The next seven bytes, followed by one byte that holds the key's length or `isLonger`.
     @usableFromInline let low: UInt64
-    /// All bytes of a key that is longer than `inlineCount`.
+    /// The complete key if it is longer than `inlineCount`, and `nil` otherwise.
     @usableFromInline let longer: [UInt8]?
 
     private static let inlineCount = 15
     @inlinable static var isLonger: UInt64 { 0xff }
 
-    /// - Parameter text: Trusted, made by this program.
+    /// Creates a key from text that this program generated. Traps if the text is not a valid key.
     public init(_ text: String) {
         guard let key = RegisterKey(checking: text) else {
             preconditionFailure("a register's key is 1 to 255 printable ASCII characters")
@@ -23,14 +24,14 @@ public struct RegisterKey: Hashable, Comparable, Sendable, CustomStringConvertib
         self = key
     }
 
-    /// For keys that come from outside; `nil` unless it is 1 to 255 printable ASCII characters.
+    /// Creates a key from untrusted text. Returns `nil` unless it is 1 to 255 printable ASCII characters.
     public init?(checking text: String) {
         var text = text
         guard let key = text.withUTF8({ RegisterKey(checking: UnsafeRawBufferPointer($0)) }) else { return nil }
         self = key
     }
 
-    /// The same, from a row or a message.
+    /// Creates a key from the bytes of a row or message. Returns `nil` unless they are a valid key.
     public init?(checking bytes: UnsafeRawBufferPointer) {
         guard (1...RegisterKey.longest).contains(bytes.count) else { return nil }
         guard bytes.allSatisfy({ $0 &- 0x21 <= 0x7e - 0x21 }) else { return nil }
@@ -42,7 +43,7 @@ public struct RegisterKey: Hashable, Comparable, Sendable, CustomStringConvertib
         longer = isInline ? nil : [UInt8](bytes)
     }
 
-    /// Eight bytes, the first one highest; zero after the end.
+    /// Loads eight bytes from `start` as a big-endian word, zero-padded past the end of the key.
     private static func word(of bytes: UnsafeRawBufferPointer, from start: Int) -> UInt64 {
         guard bytes.count >= 8 else {
             return start > 0 ? 0 : bytes.reduce(0) { $0 << 8 | UInt64($1) } << (64 - 8 * bytes.count)
@@ -57,19 +58,19 @@ public struct RegisterKey: Hashable, Comparable, Sendable, CustomStringConvertib
         longer = nil
     }
 
-    /// How many bytes it has.
+    /// The length in bytes.
     @inlinable public var count: Int { isInline ? Int(low & 0xff) : longer?.count ?? 0 }
 
-    /// Whether its two words are all of it.
+    /// Whether the key fits entirely in `high` and `low`.
     @inlinable var isInline: Bool { low & 0xff != RegisterKey.isLonger }
 
-    /// The letter of its kind.
+    /// The first character, which identifies the kind of record.
     public var kind: Character { Character(Unicode.Scalar(kindByte)) }
 
-    /// The same as a byte, where characters would take time.
+    /// `kind` as a byte, for hot paths where `Character` is too slow.
     @inlinable package var kindByte: UInt8 { UInt8(truncatingIfNeeded: high >> 56) }
 
-    /// Lends its bytes.
+    /// Calls `body` with the key's bytes, without allocating.
     @inlinable
     public func withBytes<Result>(_ body: (UnsafeRawBufferPointer) throws -> Result) rethrows -> Result {
         if let longer { return try longer.withUnsafeBytes(body) }
@@ -79,7 +80,6 @@ public struct RegisterKey: Hashable, Comparable, Sendable, CustomStringConvertib
         }
     }
 
-    /// Its bytes.
     public var bytes: [UInt8] { withBytes { [UInt8]($0) } }
 
     public var text: String { withBytes { String(decoding: $0, as: UTF8.self) } }
@@ -99,37 +99,37 @@ public struct RegisterKey: Hashable, Comparable, Sendable, CustomStringConvertib
         if let longer { hasher.combine(longer) }
     }
 
-    /// A number that differs between keys, for tables of our own: quicker than `hash(into:)`, and as even with a seed that
-    /// is not known outside.
+    /// A hash for this module's own tables. It is faster than `hash(into:)`, and distributes keys just as evenly as
+    /// long as the seed is secret.
     func hash(seed: UInt64) -> UInt64 {
-        // The middle of a full product depends on all bits of both factors. Multipliers: the golden ratio and the square
-        // root of three, to 64 bits.
+        // The middle bits of a full-width product depend on all bits of both factors. The multipliers are the
+        // fractional parts of the golden ratio and the square root of three, to 64 bits.
         let product = (high ^ seed).multipliedFullWidth(by: (low ^ seed.byteSwapped) &* 0x9e37_79b9_7f4a_7c15 | 1)
         let mixed = (product.high ^ product.low).multipliedFullWidth(by: 0xbb67_ae85_84ca_a73b)
         guard let longer else { return mixed.high ^ mixed.low }
         return longer.reduce(mixed.high ^ mixed.low) { ($0 ^ UInt64($1)) &* 0x0000_0100_0000_01b3 }
     }
 
-    /// The same, but up to eight keys that differ in their last character alone get numbers in a row: an order's numbers then
-    /// share a line of the processor's cache.
+    /// Like `hash(seed:)`, but gives consecutive hashes to up to eight keys that differ only in their last character,
+    /// so that the numbers of a bulk order share a cache line.
     func neighbourlyHash(seed: UInt64) -> UInt64 {
         guard isInline, count > 8 else { return hash(seed: seed) }
         let shift = UInt64(128 - 8 * count)
         return RegisterKey(high: high, low: low & ~(7 << shift)).hash(seed: seed) &+ (low >> shift & 7)
     }
 
-    /// The order of the bytes, which is the order of the store.
+    /// Orders keys lexicographically by byte, which matches the store's order.
     @inlinable
     public static func < (left: RegisterKey, right: RegisterKey) -> Bool {
         if left.high != right.high { return left.high < right.high }
-        // Bytes are never zero, so a key sorts after its own beginning, as the count behind it says once more.
+        // Key bytes are never zero, so zero padding sorts a prefix before its extensions. The length byte agrees.
         if left.isInline, right.isInline { return left.low < right.low }
         return left.bytes.lexicographicallyPrecedes(right.bytes)
     }
 
-    // MARK: - Its end
+    // MARK: - Suffixes
 
-    /// The key that goes on with these bytes, at most eight, given as one number.
+    /// Returns this key extended by the low `length` bytes of `tail` (at most eight, big-endian).
     func appending(_ tail: UInt64, length: Int) -> RegisterKey {
         let count = count + length
         guard longer == nil, count <= RegisterKey.inlineCount else {
@@ -141,7 +141,7 @@ public struct RegisterKey: Hashable, Comparable, Sendable, CustomStringConvertib
         return RegisterKey(high: UInt64(word >> 64), low: UInt64(truncatingIfNeeded: word))
     }
 
-    /// Its last bytes, at most eight, as one number, and the key without them; `nil` if nothing would be left.
+    /// Splits off the last `length` bytes (at most eight) as a big-endian integer. Returns `nil` if no prefix remains.
     func split(last length: Int) -> (rest: RegisterKey, tail: UInt64)? {
         guard count > length else { return nil }
         let mask = UInt64.max >> UInt64(64 - 8 * length)

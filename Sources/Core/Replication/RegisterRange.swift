@@ -1,21 +1,21 @@
-/// The 10,000 registers whose keys differ in their last four digits only: the numbers of one office code, or the
-/// thousands-blocks of one area code. Behind those come the area code's 1,000 whole codes.
+/// The 10,000 registers whose keys differ only in their last four digits: the numbers of one CO code, or the
+/// thousands-blocks of one area code. An area code's range also contains its 1,000 whole CO codes, after the blocks.
 ///
-/// One promise can stand for all of them (`docs/PROTOCOL.md`, prefix promises).
+/// A single promise can cover a whole range (`docs/PROTOCOL.md`, "Ranges").
 public struct RegisterRange: Hashable, Sendable, CustomStringConvertible {
-    /// How many registers have four digits as their place.
+    /// The number of registers that are indexed by four digits.
     public static let size = 10_000
-    /// The places of whole codes, in the order of their three digits.
+    /// The indexes of whole CO codes, in NXX order.
     public static let wholeCodes = size..<size + 1_000
 
-    /// What their keys begin with.
+    /// The prefix shared by all keys in the range.
     public let prefix: RegisterKey
 
     fileprivate init(prefix: RegisterKey) {
         self.prefix = prefix
     }
 
-    /// For ranges that come from outside; `nil` unless keys can begin with it.
+    /// Creates a range from untrusted input. Returns `nil` unless `prefix` is a valid prefix for number or block keys.
     public init?(checking prefix: RegisterKey) {
         guard let kind = RangedKind(rawValue: prefix.kindByte), prefix.count >= kind.shortestPrefix else { return nil }
         self.prefix = prefix
@@ -23,13 +23,13 @@ public struct RegisterRange: Hashable, Sendable, CustomStringConvertible {
 
     public var description: String { "\(prefix)****" }
 
-    /// Whether it is an area code's.
+    /// Whether this is an area code's range, which includes whole CO codes.
     public var hasWholeCodes: Bool { kind == .block && prefix.count == RangedKind.wholeCodeLength - 3 }
 
-    /// The places of all its registers.
+    /// The indexes of all registers in the range.
     public var places: Range<Int> { 0..<(hasWholeCodes ? Self.wholeCodes.upperBound : Self.size) }
 
-    /// The register at one of its places.
+    /// Returns the key of the register at `index`. Traps if the index is not in `places`.
     public func key(at index: Int) -> RegisterKey {
         precondition(places.contains(index), "a range has no such register")
         let isWholeCode = Self.wholeCodes.contains(index)
@@ -43,36 +43,36 @@ public struct RegisterRange: Hashable, Sendable, CustomStringConvertible {
     private var kind: RangedKind { prefix.isNumber ? .number : .block }
 }
 
-/// Where in a range a register stands.
+/// A register's position within its range.
 public struct RegisterPlace: Hashable, Sendable {
     public let range: RegisterRange
-    /// Its last four digits, or one of `RegisterRange.wholeCodes`.
+    /// The key's last four digits, or an index in `RegisterRange.wholeCodes`.
     public let index: Int
 
     public var isWholeCode: Bool { index >= RegisterRange.size }
 
-    /// Where it stands in the order of the keys, in which a whole code comes just before its thousands-blocks.
+    /// The position in key order, in which a whole CO code sorts immediately before its thousands-blocks.
     public var rank: Int { isWholeCode ? (index - RegisterRange.size) * 10 : index }
 }
 
-/// The kinds of registers that lie in ranges, because they come by the thousand.
+/// The kinds of registers that are grouped into ranges, because they are created by the thousand.
 private enum RangedKind: UInt8 {
-    /// Telephone numbers: `n1212555` and four digits.
+    /// Telephone numbers, such as `n1212555` followed by four digits.
     case number = 0x6e
-    /// Thousands-blocks: `b1212`, three digits, a hyphen and a digit. Whole codes end before the hyphen.
+    /// Thousands-blocks, such as `b1212` followed by `NXX-X`. The key of a whole CO code ends before the hyphen.
     case block = 0x62
 
     static let hyphen: UInt64 = 0x2d
     static let wholeCodeLength = 8
 
-    /// How many bytes of a key tell its place.
+    /// The number of trailing key bytes that determine the index.
     var suffix: Int { self == .number ? 4 : 5 }
 
     var shortestPrefix: Int { 8 - suffix }
 }
 
 extension RegisterKey {
-    /// Its place in its range; `nil` if it lies in none.
+    /// The key's position in its range, or `nil` if it does not belong to a range.
     public var place: RegisterPlace? {
         guard let kind = RangedKind(rawValue: kindByte), count >= kind.shortestPrefix + kind.suffix,
             let (prefix, tail) = split(last: kind.suffix)
@@ -92,12 +92,12 @@ extension RegisterKey {
         return RegisterPlace(range: RegisterRange(prefix: prefix), index: RegisterRange.size + code)
     }
 
-    /// Whether it is a telephone number's.
+    /// Whether the key identifies a telephone number.
     var isNumber: Bool { kindByte == RangedKind.number.rawValue }
 
-    /// The number that four characters stand for; `nil` where these are no digits.
+    /// Parses four ASCII digits packed into a word. Returns `nil` if any byte is not a digit.
     private static func decimal(_ text: UInt32) -> Int? {
-        // 0x30 to 0x39 in each byte.
+        // Every byte must be between 0x30 and 0x39.
         let digits = text &- 0x3030_3030
         guard text & 0xf0f0_f0f0 == 0x3030_3030, (digits &+ 0x0606_0606) & 0xf0f0_f0f0 == 0 else { return nil }
         let (thousands, hundreds) = (Int(digits >> 24), Int(digits >> 16 & 0xff))

@@ -1,10 +1,10 @@
 import Paxos
 
-/// What a node holds of one register, short enough to compare many of them with a neighbour.
+/// A compact description of a node's copy of one register, used for anti-entropy.
 public struct RegisterSummary: Hashable, Sendable {
     public let key: RegisterKey
     public let ballot: Ballot
-    /// Computed anew from the version's number, base and content as they lie in the store, so that a damaged row shows.
+    /// Recomputed from the stored number, base and content, so that a corrupted row is detected.
     public let hash: ValueHash
 
     public init(key: RegisterKey, ballot: Ballot, hash: ValueHash) {
@@ -13,7 +13,7 @@ public struct RegisterSummary: Hashable, Sendable {
         self.hash = hash
     }
 
-    /// Of all three, in two halves. For finding mistakes, not for keeping out enemies.
+    /// A 128-bit digest of the key, ballot and hash. It detects accidental differences and is not cryptographic.
     public var digest: ValueHash {
         // FNV-1a over the key, then one round of mixing for each word.
         var state: UInt64 = 0xcbf2_9ce4_8422_2325
@@ -29,15 +29,15 @@ public struct RegisterSummary: Hashable, Sendable {
     }
 }
 
-/// A question to a neighbour: what do you hold of these registers?
+/// An anti-entropy request for a peer's summaries of a key range.
 public struct SummaryPull: Hashable, Sendable {
-    /// Tells the answers apart.
+    /// Matches the reply to this request.
     public let number: UInt64
-    /// Registers above this key; `nil`: from the first one.
+    /// The exclusive lower bound, or `nil` to start at the first register.
     public let after: RegisterKey?
-    /// Up to this key; `nil`: to the last one.
+    /// The inclusive upper bound, or `nil` to continue to the last register.
     public let through: RegisterKey?
-    /// Each of them, or only their digest.
+    /// Whether to return the individual summaries, rather than only their combined digest.
     public let isInFull: Bool
 
     public init(number: UInt64, after: RegisterKey?, through: RegisterKey?, isInFull: Bool) {
@@ -48,13 +48,13 @@ public struct SummaryPull: Hashable, Sendable {
     }
 }
 
-/// The answer: summaries of a stretch of registers, or what they fold to.
+/// The reply to a `SummaryPull`.
 public struct SummaryPage: Hashable, Sendable {
     public let number: UInt64
     public let count: UInt64
-    /// XOR of the summaries' digests: the order makes no difference.
+    /// The XOR of the summaries' digests, which is independent of their order.
     public let digest: ValueHash
-    /// Ascending by key; empty if only the digest was asked for.
+    /// Sorted by key. Empty if only the digest was requested.
     public let summaries: [RegisterSummary]
 
     public init(number: UInt64, count: UInt64, digest: ValueHash, summaries: [RegisterSummary]) {
@@ -80,14 +80,14 @@ public struct SummaryPage: Hashable, Sendable {
     }
 }
 
-/// How two nodes differ about one register.
+/// A difference between this node's copy of a register and a peer's.
 public struct RegisterDifference: Hashable, Sendable {
     public enum Kind: String, Hashable, Sendable {
-        /// The neighbour holds a later acceptance.
+        /// The peer holds a later acceptance.
         case behindHere
         /// This node holds a later acceptance.
         case behindThere
-        /// Two values under one ballot: what must never happen.
+        /// The nodes hold different values under the same ballot, which is a safety violation.
         case conflict
     }
 
@@ -96,10 +96,12 @@ public struct RegisterDifference: Hashable, Sendable {
     public let here: RegisterSummary?
     public let there: RegisterSummary?
 
+    /// Compares two nodes' summaries of the same key range.
+    ///
     /// - Parameters:
-    ///   - here: Ascending by key.
-    ///   - there: Of the same stretch, likewise.
-    /// - Returns: Where they differ, ascending by key.
+    ///   - here: This node's summaries, sorted by key.
+    ///   - there: The peer's summaries, sorted by key.
+    /// - Returns: The differences, sorted by key.
     public static func between(_ here: [RegisterSummary], _ there: [RegisterSummary]) -> [RegisterDifference] {
         var found: [RegisterDifference] = []
         var (left, right) = (here[...], there[...])

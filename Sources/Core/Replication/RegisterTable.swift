@@ -1,31 +1,31 @@
-/// Values by register key, for the replica's two busiest tables.
+/// A hash table keyed by `RegisterKey`, for the replica's hot paths.
 ///
-/// Three things make it several times cheaper than a dictionary here: a value is changed where it lies instead of being
-/// moved out and back in; a key's hash is one multiplication; and the order of the elements, that of their places, does not
-/// depend on hashing. Linear probing, with gaps closed at each removal.
+/// It is several times cheaper than `Dictionary` here, because values are mutated in place instead of being moved out
+/// and back, and hashing a key takes only a few multiplications. Iteration follows slot order, which does not depend on
+/// hashing. The table uses linear probing with backward-shift deletion.
 package struct RegisterTable<Value> {
     private struct Bucket {
-        /// Of the element's key: spares a look at the keys of others.
+        /// The hash of the element's key, which avoids most key comparisons while probing.
         let hash: UInt32
-        /// Where in `keys` and `values` the element lies.
+        /// The element's slot in `keys` and `values`.
         let place: Int32
 
         static var empty: Bucket { Bucket(hash: 0, place: -1) }
         var isEmpty: Bool { place < 0 }
     }
 
-    /// Mixed into each hash, so that nobody outside can choose numbers that collide.
+    /// Mixed into every hash, so that clients cannot choose keys that collide.
     private let seed: UInt64
-    /// Their number is a power of two.
+    /// The bucket count is zero or a power of two.
     private var buckets: [Bucket] = []
-    /// Where there is no value, the key means nothing.
+    /// A key is meaningful only if the value in the same slot is not `nil`.
     private var keys: [RegisterKey] = []
     private var values: [Value?] = []
-    /// Places of removed elements, taken again first.
+    /// The slots of removed elements, which are reused first.
     private var free: [Int32] = []
     package private(set) var count = 0
 
-    /// - Parameter seed: Best drawn at random by each run of a node.
+    /// Creates an empty table. `seed` should be chosen at random each time the node starts.
     package init(seed: UInt64) {
         self.seed = seed
     }
@@ -58,14 +58,15 @@ package struct RegisterTable<Value> {
         }
     }
 
-    /// Lends a value where it lies. The subscript copies all of it, even for a look at one part.
+    /// Calls `body` with in-place access to a value. The subscript's getter copies the whole value, even to read a
+    /// single field.
     ///
-    /// - Returns: `nil` if there is none.
+    /// - Returns: The result of `body`, or `nil` if the key is not in the table.
     @inline(__always)
     @discardableResult
     package mutating func with<Result>(_ key: RegisterKey, _ body: (inout Value) -> Result) -> Result? {
         guard let bucket = bucket(of: key) else { return nil }
-        // A bucket always has a value, and any other way to unwrap it would copy it.
+        // An occupied bucket always has a value, and any other way of unwrapping it would make a copy.
         // swift-format-ignore: NeverForceUnwrap
         return body(&values[Int(buckets[bucket].place)]!)
     }
@@ -78,12 +79,13 @@ package struct RegisterTable<Value> {
 
     package func contains(_ key: RegisterKey) -> Bool { bucket(of: key) != nil }
 
-    /// The elements, in the order of their places.
+    /// The elements in slot order.
     package var elements: [(key: RegisterKey, value: Value)] {
         zip(keys, values).compactMap { key, value in value.map { (key, $0) } }
     }
 
-    /// The elements of a range, each with its place there. Looks at no more of the table than the range has registers.
+    /// Calls `body` with each element in `range` and its index in that range. Scans the table or probes each key in the
+    /// range, whichever is smaller.
     package func forEach(in range: RegisterRange, _ body: (_ place: Int, _ value: Value) -> Void) {
         if count > range.places.count {
             for place in range.places {
@@ -115,7 +117,7 @@ package struct RegisterTable<Value> {
     }
 
     private mutating func insert(_ key: RegisterKey, _ value: consuming Value) {
-        // Sparse, for neighbours come in rows.
+        // Keep the load factor low, because adjacent keys hash to runs of adjacent buckets.
         if count * 4 >= buckets.count { grow() }
         let place = free.popLast() ?? Int32(keys.count)
         if place == keys.count {
@@ -145,7 +147,7 @@ package struct RegisterTable<Value> {
         values[Int(place)] = nil
         free.append(place)
         count -= 1
-        // Whoever was pushed on by the removed one, or by somebody that it had pushed on, moves back into the gap.
+        // Backward-shift deletion: move each displaced entry into the gap so that its probe sequence stays unbroken.
         var gap = removed
         var index = (gap + 1) & mask
         while !buckets[index].isEmpty {

@@ -1,27 +1,27 @@
 import Paxos
 
-/// Shutting out what is still on its way: after a fence at every voter, no proposal of a round up to the fence's can be
-/// chosen any more, wherever its messages are.
+/// Fencing off in-flight proposals. Once every voter has raised a fence, no proposal at or below the fence's round can
+/// be chosen, no matter how late its messages arrive.
 ///
-/// docs/decisions/0006-closing.md has the argument.
+/// See docs/decisions/0006-closing.md for the safety argument.
 extension Replica {
-    /// A fence that is not up yet.
+    /// A fence request that has not completed yet.
     struct Fence {
         let request: UInt64
-        /// Registers that were open when it began, and have not been seen settled since.
+        /// The registers that were unsettled when the fence was requested and have not been settled since.
         var open: Set<RegisterKey>
-        /// The commit that must be durable.
+        /// The commit that must be durable before the fence completes.
         let commit: UInt64
     }
 
-    /// Promises the end of a round for all registers, and waits until everything accepted before is settled and
-    /// everything written before is durable.
+    /// Rejects all ballots up to and including `round`, for every register. The request completes once all earlier
+    /// acceptances are settled and all earlier writes are durable.
     ///
-    /// Round 0 shuts nothing out: then only the writing is waited for.
+    /// Round 0 fences nothing and only waits for the writes.
     mutating func raiseFence(_ request: UInt64, round: UInt64, deadline: Moment) {
         requestCount += 1
         if let refusing { return end(request, .refused(refusing)) }
-        // A store that may have forgotten a vote can't say that all of its votes are settled.
+        // A store that may have lost a vote cannot confirm that all of its votes are settled.
         guard votes else { return end(request, .refused(whyNoQuorum)) }
         rounds.observe(round)
         cover(round)
@@ -34,14 +34,14 @@ extension Replica {
             }
             open = settled.openKeys
         }
-        // That something is chosen is written without a sync of its own; this brings one.
+        // `.chosen` writes are not synced on their own. Rewriting the round bound forces a sync.
         write(.roundBound(rounds.bound))
         fences.append(Fence(request: request, open: open, commit: commit))
         timers.set(.fenceDeadline(request: request), at: deadline)
         endFences()
     }
 
-    /// Ends the fences that wait for nothing any more.
+    /// Completes the fences that have nothing left to wait for.
     mutating func endFences() {
         guard !fences.isEmpty else { return }
         let isUp = { [durableThrough] (fence: Fence) in fence.open.isEmpty && fence.commit <= durableThrough }
@@ -49,7 +49,7 @@ extension Replica {
         fences.removeAll(where: isUp)
     }
 
-    /// A register's acceptance is known to be chosen now.
+    /// Records that a register's acceptance is now known to be chosen.
     mutating func noteSettled(_ key: RegisterKey) {
         if !openAtEntry.isEmpty { openAtEntry.remove(key) }
         guard !fences.isEmpty else { return }

@@ -1,8 +1,8 @@
 import Paxos
 
-/// How chosen versions get around, and how those left open are closed.
+/// Propagation of chosen versions, and settling of acceptances that were left open.
 extension Replica {
-    /// This ballot's acceptance is known to be chosen.
+    /// Records that `ballot` is chosen, and settles the register if this node holds that ballot.
     mutating func markChosen(_ key: RegisterKey, _ ballot: Ballot) {
         if Membership.isKey(key), let accepted = register(key).acceptor.accepted, accepted.ballot == ballot {
             noteMembership(key, accepted)
@@ -19,7 +19,7 @@ extension Replica {
         winnerIsKnown(key)
     }
 
-    /// A peer says that a ballot is chosen. It may be one that this node holds, has passed, or has missed.
+    /// Handles a peer's announcement that `ballot` is chosen, and fetches the version if this node missed it.
     mutating func learnChosen(_ key: RegisterKey, _ ballot: Ballot, from node: NodeID) {
         let held = acceptedBallot(key)
         if held == ballot {
@@ -33,7 +33,7 @@ extension Replica {
         rememberedBallot(key) ?? reader.register(key)?.accepted.ballot ?? .zero
     }
 
-    /// The ballot that this node holds; `nil` if only the store knows.
+    /// Returns the register's accepted ballot from memory, or `nil` if finding it requires a store lookup.
     mutating func rememberedBallot(_ key: RegisterKey) -> Ballot? {
         live.with(key) { $0.acceptor.accepted?.ballot ?? .zero } ?? recent[key]
     }
@@ -44,13 +44,13 @@ extension Replica {
         send(.value(key, accepted), to: node, after: register.commit)
     }
 
-    /// Takes over a chosen version that this node missed.
+    /// Adopts a chosen version that this node may have missed.
     ///
-    /// - Returns: Whether it was new here.
+    /// - Returns: Whether the version was new to this node.
     @discardableResult
     mutating func adopt(_ key: RegisterKey, _ chosen: Accepted) -> Bool { adopt(key, chosen, over: register(key)) }
 
-    /// The same, where the register as this node knows it is at hand.
+    /// Like `adopt(_:_:)`, for callers that have already loaded the register.
     @discardableResult
     mutating func adopt(_ key: RegisterKey, _ chosen: Accepted, over before: LiveRegister) -> Bool {
         guard standing != .waiting else { return false }
@@ -70,13 +70,13 @@ extension Replica {
         }
     }
 
-    /// Runs a round on registers whose acceptance stayed open: their coordinator is away or its word was lost.
+    /// Runs a round on registers that have stayed unsettled because the proposer failed or its announcement was lost.
     mutating func settleOverdue() {
         guard isQuorumReachable, refusing == nil else { return }
         let keys = settled.overdue(
             now,
             pause: configuration.timing.settle * UInt64(configuration.quorum.voters.count),
-            // More rounds at a time than promises are remembered would shut each other out.
+            // With more concurrent rounds than remembered promises, evictions raise the floor and abort other rounds.
             limit: min(configuration.limits.settlingPerTick, configuration.limits.promises)
         )
         for key in keys where !contests.contains(key) {
@@ -87,10 +87,10 @@ extension Replica {
         if !keys.isEmpty { effects.events.append(.settling(count: keys.count)) }
     }
 
-    /// The request number of rounds that this node starts by itself.
+    /// The request ID for rounds that this node starts on its own behalf.
     static var ownRequest: UInt64 { 0 }
 
-    /// Keeps the durable mark of what is settled near the truth, so that a restart looks at few feed rows.
+    /// Persists the end of the settled prefix, so that a restart has few log entries to scan.
     mutating func writeSettledThrough() {
         guard settled.through > writtenSettledThrough else { return }
         writtenSettledThrough = settled.through

@@ -1,12 +1,12 @@
 import Paxos
 
-/// Where several nodes want one register, they take turns: who lost an attempt tells the others, and each lets those go first
-/// that have waited longer.
+/// Fair queuing for contended registers. A node that loses an attempt announces that it is waiting, and every node
+/// yields to those that have waited longer.
 ///
-/// A line says who is polite to whom for a while, and decides nothing: two nodes may see different ones, and one may wait for a
-/// node that has died.
+/// The queue is advisory and has no effect on safety. Nodes may see different queues, and a node may wait briefly for a
+/// peer that has crashed.
 extension Replica {
-    /// A node waits for its turn. `place`: `nil` when it does no longer.
+    /// Records that `node` joined the register's queue at `place`, or left it if `place` is `nil`.
     mutating func heardWaiting(_ key: RegisterKey, _ place: Ballot?, of node: NodeID) {
         guard configuration.limits.lines > 0 else { return }
         guard let place else {
@@ -17,21 +17,21 @@ extension Replica {
         guard place.node == node.rawValue else { return }
         rounds.observe(place.round)
         if lines[key] == nil {
-            // Whoever is forgotten bids as if nobody had waited.
+            // Dropping the queues is safe. Their requests compete as if no node were waiting.
             if lines.count >= configuration.limits.lines { lines.removeAll() }
             lines[key] = WaitingLine()
         }
         lines[key]?.enter(place)
     }
 
-    /// Takes a place for the present request, and tells the others.
+    /// Joins the register's queue for the current request and notifies the peers.
     mutating func takePlace(_ key: RegisterKey, _ place: Ballot) {
         guard configuration.limits.lines > 0, !(lines[key]?.has(place.node) ?? false) else { return }
         heardWaiting(key, place, of: configuration.node)
         for node in others { send(.waiting(key, place), to: node) }
     }
 
-    /// The present request ends. Those behind it need not wait for it.
+    /// Leaves the queue when the current request ends, so that the nodes behind it can proceed.
     mutating func givePlaceUp(_ key: RegisterKey) {
         let own = configuration.node.rawValue
         guard !lines.isEmpty, lines[key]?.has(own) ?? false else { return }
@@ -44,26 +44,26 @@ extension Replica {
         if lines[key]?.places.isEmpty ?? false { lines[key] = nil }
     }
 
-    /// A node's turn has ended with this ballot.
+    /// Removes a node from the queue after its ballot is chosen.
     mutating func served(_ key: RegisterKey, _ chosen: Ballot) {
         guard !lines.isEmpty else { return }
         lines[key]?.served(chosen)
         if lines[key]?.places.isEmpty ?? false { lines[key] = nil }
     }
 
-    /// Has the present request wait while another node comes before this one.
+    /// Defers the current request if another reachable node is ahead of this one in the queue.
     ///
-    /// - Returns: Whether it waits.
+    /// - Returns: Whether the request was deferred.
     mutating func letsPass(_ key: RegisterKey) -> Bool {
         guard !lines.isEmpty, lines[key] != nil, let current = contests[key]?.current, current.id != Replica.ownRequest
         else { return false }
-        // Behind all that this node has heard of.
+        // Join behind every waiter that this node knows of.
         takePlace(key, Ballot(epoch: configuration.epoch, round: rounds.current + 1, node: configuration.node))
         let first = lines[key]?.places.first { isPresent($0.node) }
         guard let first, first.node != configuration.node.rawValue else { return false }
         contests[key]?.passing = first
         if current.attempts == 0 {
-            // Late answers to the request before are not for this one.
+            // Reset the proposer, so that late replies to the previous request are not applied to this one.
             contests[key]?.proposer = Proposer(quorum: configuration.quorum)
             contests[key]?.lost = nil
         }
@@ -71,23 +71,25 @@ extension Replica {
         return true
     }
 
-    /// Late answers were enough while the present request let others go first. What is learned by them must not start it again,
-    /// for then the request after it would get its answer.
+    /// Stops yielding to another node.
+    ///
+    /// Late replies can complete an attempt while its request is deferred. Learning the result must not restart that
+    /// request, or the next request in line would receive its outcome.
     mutating func comeToTurn(_ key: RegisterKey) { contests.with(key) { $0.passing = nil } }
 
     private func isPresent(_ node: UInt16) -> Bool {
         node == configuration.node.rawValue || NodeID(checking: UInt64(node)).map { isReachable($0) } ?? false
     }
 
-    /// Who was let go first has not come in time.
+    /// Skips a node that did not take its turn in time.
     mutating func turnPassed(_ key: RegisterKey, _ first: Ballot) {
         guard contests[key]?.passing == first else { return }
         leaveLine(key, first.node)
         startAttempt(key)
     }
 
-    /// How long another node's turn takes until this one hears how it ended, roughly: the word of the turn before, two phases,
-    /// and the way here.
+    /// The estimated time until this node learns the result of another node's turn, in microseconds. It covers the
+    /// announcement of the previous turn, two phases, and the announcement of the result.
     var patience: UInt64 {
         let longest = peers.values.lazy.compactMap(\.roundTripMicroseconds).max() ?? 0
         return longest * 3 + configuration.timing.backoff * 4

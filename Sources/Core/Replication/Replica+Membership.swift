@@ -1,26 +1,26 @@
 import Paxos
 
-/// From one epoch to the next: seal, merge, activate (`docs/PROTOCOL.md`, "Membership").
+/// Reconfiguration from one epoch to the next (`docs/PROTOCOL.md`, "Membership").
 ///
-///     learn    the register of a later epoch is chosen: stop voting in the present one, durably
-///     merge    take over what a sealed majority of the voters before accepted, or what a node that is there already holds
-///     activate write the new membership; once that is durable, vote in it
+///     seal      on learning that a later membership is chosen, durably stop voting in the current epoch
+///     merge     adopt the acceptances of a sealed majority of the previous voters, or of one node in the new epoch
+///     activate  write the new membership, and start voting in it once the write is durable
 extension Replica {
-    /// An epoch that is chosen and not entered yet.
+    /// The transition to an epoch that is chosen but not yet activated.
     struct Succession {
         let membership: Membership
-        /// How far the merge with each node has got.
+        /// The progress of the merge from each peer.
         var merges: [NodeID: Merge] = [:]
-        /// The commit that activates it, once it is written.
+        /// The commit sequence of the activation, once it has been written.
         var activation: UInt64?
     }
 
     struct Merge {
-        /// Everything that this node accepted up to here is here too.
+        /// This node has merged all of the peer's acceptances up to this log position.
         var cursor: UInt64
         var isComplete = false
-        /// It had entered the epoch when it answered so. Until then it is asked again and again: it may enter later, and who
-        /// can't find a sealed majority any more needs one that did.
+        /// Whether the peer had already activated the epoch when it replied. Until it has, the peer is polled
+        /// repeatedly, because a node that can no longer reach a sealed majority needs a peer that has activated.
         var isActive = false
         var askedAt: Moment?
     }
@@ -30,24 +30,24 @@ extension Replica {
 
     var isMember: Bool { latestMembership.member(configuration.node) != nil }
 
-    /// Whether this node votes in its epoch now.
+    /// Whether this node can currently vote in its epoch.
     var votes: Bool {
         standing == .voting && succession == nil && configuration.quorum.isVoter(configuration.node)
     }
 
     // MARK: - Seal
 
-    /// A register's version is chosen that may be a membership.
+    /// Learns the membership in a chosen version, if it is a valid membership for this register.
     mutating func noteMembership(_ key: RegisterKey, _ accepted: Accepted) {
         guard let membership = Membership(content: accepted.version.content), Membership.key(membership.epoch) == key
         else { return }
         learn(membership)
     }
 
-    /// Somebody knows that this membership is chosen. From now on this node has no vote in any earlier epoch.
+    /// Seals all earlier epochs after learning that `membership` is chosen. This node never votes in them again.
     mutating func learn(_ membership: Membership) {
         guard membership.epoch > latestMembership.epoch else { return }
-        // One that waits has no vote to give up, and does it when it gets one.
+        // A node that is still waiting for witnesses must not change its bound. It raises it when it may vote.
         if standing != .waiting { raiseBound() }
         write(.seal(membership))
         succession = Succession(membership: membership)
@@ -61,19 +61,19 @@ extension Replica {
         tryToActivate()
     }
 
-    /// With the bound, the witness rises: a store restored from a copy that has no seal is told by its neighbours.
+    /// Raises the round bound and therefore the witness, so that peers detect a restored copy that lacks the seal.
     mutating func raiseBound() {
         write(.roundBound(rounds.raise()))
         roundBoundCommit = commit
     }
 
-    /// A node that knows less is told.
+    /// Sends the latest membership to a peer that only knows an earlier epoch.
     mutating func tellMembership(to node: NodeID, knowing epoch: UInt32) {
         guard epoch < latestMembership.epoch else { return }
         send(.membership(latestMembership), to: node)
     }
 
-    /// The nodes to speak to follow from what is known.
+    /// Updates the set of peers from the active and the latest membership.
     mutating func notePeers() {
         var everybody = latestMembership.everybody
         for member in configuration.membership.everybody where !everybody.contains(where: { $0.node == member.node }) {
@@ -90,7 +90,7 @@ extension Replica {
 
     // MARK: - Merge
 
-    /// Asks everybody whose answer would count and who has not given it.
+    /// Requests a merge page from each connected voter that has not yet replied from within the new epoch.
     mutating func askForMerges() {
         guard let succession, succession.activation == nil, standing == .voting, isMember else { return }
         for member in succession.membership.everybody where member.node != configuration.node && member.isVoter {
@@ -116,16 +116,16 @@ extension Replica {
         return recoveredCursors[member.store] ?? 0
     }
 
-    /// Somebody wants all that this node accepted, to enter an epoch.
+    /// Serves this node's acceptances to a peer that is merging into `epoch`.
     mutating func serveMerge(_ epoch: UInt32, after cursor: UInt64, to node: NodeID) {
-        // A store that may have forgotten a vote is no part of a sealed majority.
+        // A store that may have lost a vote cannot count toward a sealed majority.
         guard standing == .voting, latestMembership.epoch == epoch else { return }
         let request = Effects.FeedRequest(
             from: node,
             range: FeedRange(after: cursor, through: .max, withVersions: true),
             merge: Effects.Merge(epoch: epoch, isActive: configuration.epoch == epoch)
         )
-        // The seal, and everything accepted before it, has to be durable.
+        // The seal and all earlier acceptances must be durable before the page is read.
         if commit <= durableThrough { effects.feedRequests.append(request) } else { hold(back: .feed(request)) }
     }
 
@@ -145,7 +145,7 @@ extension Replica {
         tryToActivate()
     }
 
-    /// Takes over what a sealed voter accepted, chosen or not: in the epoch to come it counts as found.
+    /// Adopts a sealed voter's acceptance, chosen or not, so that proposers in the new epoch find it in phase 1.
     private mutating func merge(_ key: RegisterKey, _ accepted: Accepted) {
         var register = register(key)
         let before = register
@@ -167,7 +167,7 @@ extension Replica {
         let membership = succession.membership
         var merged = NodeSet(succession.merges.filter(\.value.isComplete).keys)
         merged.insert(configuration.node)
-        // One that is active has merged a majority itself.
+        // A peer that has activated the epoch has already merged from a majority.
         let isActiveSomewhere = succession.merges.values.contains { $0.isComplete && $0.isActive }
         let sealed = membership.previous.count { merged.contains($0.node) }
         guard isActiveSomewhere || sealed >= membership.previous.count / 2 + 1 else { return }
@@ -175,14 +175,14 @@ extension Replica {
         self.succession?.activation = commit
     }
 
-    /// The new membership is durable: everything that belongs to the old epoch is void.
+    /// Switches to the new epoch once its activation is durable, and discards the state of the old one.
     mutating func enterEpoch(_ membership: Membership) {
         let wasVoter = configuration.quorum.isVoter(configuration.node)
         configuration.membership = membership
         succession = nil
         quickest = nil
-        // Should this store have been here before and forgotten it, its promises of then lie below the round bound that it
-        // started with.
+        // If this store was in this epoch before and lost that state, its earlier promises are still covered by the
+        // round bound that it started with.
         floor = .floor(epoch: membership.epoch, round: floor.round)
         rangePromises.removeAll()
         rangeOrder = FIFO()
@@ -192,8 +192,8 @@ extension Replica {
             live[key]?.acceptor.raise(to: floor)
             rest(key)
         }
-        // What a newcomer took over and does not know to be chosen, it does not show: until it does, it must not decide by
-        // what it shows, or a closing that ended before could be missed.
+        // Local reads do not show merged versions until they are settled. A new voter must not serve requests before
+        // then, or it could miss a completed two-phase deactivation.
         if !wasVoter { openAtEntry = settled.openKeys }
         for fence in fences { end(fence.request, .unknown) }
         fences = []
@@ -211,8 +211,8 @@ extension Replica {
         for (message, node) in waiting { receive(message, from: node) }
     }
 
-    /// Keeps what somebody who is there already asks of the epoch that this node is about to enter: a message may be late,
-    /// and to answer it then spares a second attempt.
+    /// Buffers a request for the epoch that this node is about to activate, and returns whether it did. Delaying a
+    /// message is always safe, and replying after activation saves the sender a retry.
     mutating func keepsEarly(_ message: PeerMessage, from node: NodeID) -> Bool {
         guard let succession, message.voterEpoch == succession.membership.epoch,
             early.count < configuration.limits.requests
@@ -223,7 +223,7 @@ extension Replica {
 }
 
 extension PeerMessage {
-    /// The epoch whose voters are asked; `nil` for what is no question to a voter.
+    /// The epoch whose voters this request addresses, or `nil` if the message is not a request to a voter.
     fileprivate var voterEpoch: UInt32? {
         switch self {
         case .prepare(_, let ballot), .prepareRange(_, let ballot): ballot.epoch
@@ -234,21 +234,21 @@ extension PeerMessage {
     }
 }
 
-/// A part of what a node accepted, for another one that is to enter an epoch.
+/// A page of a node's acceptances, sent to a peer that is merging into a new epoch.
 public struct MergePage: Hashable, Sendable {
-    /// The epoch to enter.
+    /// The epoch that the receiver wants to activate.
     public let epoch: UInt32
-    /// Whose positions these are.
+    /// The store that the positions belong to.
     public let store: StoreID
-    /// What was asked for: positions above this one.
+    /// The exclusive lower bound that was requested.
     public let after: UInt64
-    /// With versions; chosen or not.
+    /// The acceptances, chosen or not, including their versions.
     public let entries: [FeedEntry]
-    /// Everything up to here is in this page or the pages before.
+    /// This page and the earlier ones cover every position up to this one.
     public let next: UInt64
-    /// There was nothing after `next` when this was read.
+    /// Whether the log had no entries after `next` when the page was read.
     public let isComplete: Bool
-    /// The sender has entered the epoch; else it has sealed the one before.
+    /// Whether the sender has activated the epoch. If not, it has only sealed the previous one.
     public let isActive: Bool
 
     public init(

@@ -1,6 +1,6 @@
 import Paxos
 
-/// The proposer's side: clients' requests, one at a time for each register.
+/// The proposer role, which runs client requests one at a time per register.
 extension Replica {
     mutating func propose(_ request: Contest.Request, _ key: RegisterKey) {
         requestCount += 1
@@ -10,7 +10,7 @@ extension Replica {
         enter(request, key)
     }
 
-    /// Starts a request, or lets it wait for the one before it.
+    /// Starts a request, or queues it behind the register's current request.
     mutating func enter(_ request: Contest.Request, _ key: RegisterKey) {
         guard requestCount <= configuration.limits.requests else {
             return end(request.id, request.givenUp(.overloaded))
@@ -31,8 +31,8 @@ extension Replica {
         guard standing != .quarantined, isMember, now < deadline else { return giveUp(key) }
         comeToTurn(key)
         guard succession == nil else {
-            // Nobody votes in this epoch any more; the attempt comes in the next one, unless that takes too long. Late
-            // answers to the attempt before, which may have been another request's, count for nothing.
+            // The current epoch is sealed, so wait for the next one or for the deadline. Reset the proposer to ignore
+            // late replies to the previous attempt, which may have belonged to another request.
             contests[key]?.proposer = Proposer(quorum: configuration.quorum)
             contests[key]?.lost = nil
             return timers.set(.deadline(key, request: request), at: deadline)
@@ -54,17 +54,20 @@ extension Replica {
         broadcast(.prepare(key, ballot), after: commitCovering(ballot.round))
     }
 
-    /// Starts a request on the version that this node had chosen itself, under the next step of its ballot: the quorum that
-    /// accepted the one has promised the other, so that one round trip and one flush do.
+    /// Skips phase 1 if this node proposed the register's current version. The quorum that accepted that ballot has
+    /// implicitly promised its next step, so the change takes one round trip and one fsync.
     ///
-    /// There is no right to be kept or lost: the own acceptor says it all. It holds the version, knows that it is chosen,
-    /// and has promised nothing since; so this step of the ballot was not used before, not even by an attempt that failed,
-    /// for this acceptor would have taken or refused that in the same moment. After a restart the floor is above it. An
-    /// acceptor without room on its disk takes nothing, so it could not tell a second use.
+    /// No lease is involved, because the local acceptor's state is sufficient evidence. If it holds the version, knows
+    /// that it is chosen and has promised nothing since, then the next step is unused: the local acceptor handles each
+    /// of this node's ACCEPTs as it is sent, so even a failed attempt would have left a trace. After a restart, the
+    /// floor is above the ballot. With a full disk, the acceptor drops ACCEPTs and could not detect a reuse, so the
+    /// shortcut is disabled.
     ///
-    /// Numbers only: a closing counts on a later round in each confirmation (docs/decisions/0006-closing.md).
+    /// This applies only to numbers. Two-phase deactivation relies on a fresh round for each confirmation
+    /// (docs/decisions/0006-closing.md).
     ///
-    /// - Returns: Whether it did. Not if the change leaves the version as it is: another node may have changed it since.
+    /// - Returns: Whether an attempt was started. A no-op never starts one, because another node may have changed the
+    ///   register since.
     private mutating func startOnOwn(_ key: RegisterKey, _ deadline: Moment) -> Bool {
         guard votes, !isFull, key.isNumber, let contest = contests[key], contest.isUntried else { return false }
         let register = register(key)
@@ -78,10 +81,11 @@ extension Replica {
         return true
     }
 
-    /// Answers a request by a read, if the version that is settled here leaves it nothing to write: most of all a claim of a
-    /// number that somebody has. So it takes no promise from whoever changes the number, and duels with nobody.
+    /// Turns a request into a quorum read if it is a no-op on the locally settled version. The typical case is an
+    /// attempt to allocate a number that is already assigned. A read takes no promise away from the node that is
+    /// changing the number, so it causes no contention.
     ///
-    /// - Returns: Whether it did. Agreement of a quorum on a ballot is all that "taken" ever rests on (rule 9).
+    /// - Returns: Whether a read was started. A "taken" result still requires a quorum to agree on a ballot (rule 9).
     private mutating func startReading(_ key: RegisterKey) -> Bool {
         guard let current = contests[key]?.current, !current.wasRead, current.id != Replica.ownRequest else {
             return false
@@ -89,7 +93,7 @@ extension Replica {
         let register = register(key)
         guard !register.isUnsettled, let known = register.acceptor.accepted, !Replica.writes(current, on: known.version)
         else { return false }
-        // The next request for the register begins afresh; answers to a lost attempt of this one are not for it.
+        // Reset the proposer, so that replies to this request's lost attempt are not applied to the next request.
         contests[key]?.proposer = Proposer(quorum: configuration.quorum)
         contests[key]?.lost = nil
         ask(current, key)
@@ -97,7 +101,7 @@ extension Replica {
         return true
     }
 
-    /// The ballot of the newest version of this register that this node has seen, as far as it knows without a look at the disk.
+    /// Returns the ballot of the register's latest version that this node knows of without a store lookup.
     private mutating func latestBallot(_ key: RegisterKey) -> Ballot? {
         recent[key] ?? live.with(key) { $0.acceptor.accepted?.ballot } ?? nil
     }
@@ -106,12 +110,12 @@ extension Replica {
         ballot.node == configuration.node.rawValue && ballot.epoch == configuration.epoch
     }
 
-    /// Whether a request has something to write after this version.
+    /// Whether the request would write a new version on top of `base`.
     static func writes(_ request: Contest.Request, on base: Version?) -> Bool {
         !isForgotten(request, by: base) && request.change.next(base) != nil
     }
 
-    /// What a request makes of a version, if anything.
+    /// Returns the version that the request produces from `base`, or `nil` if it writes nothing.
     static func successor(
         of base: Version?,
         _ request: Contest.Request,
@@ -123,7 +127,7 @@ extension Replica {
         return Version(number: number, base: baseHash, content: content, hash: hash(number, baseHash, content))
     }
 
-    /// An attempt's timer is its request's deadline as well, so that a request that ends at once has set one timer only.
+    /// Returns the attempt's timeout, capped at the request's deadline so that most requests need only one timer.
     func attemptEnd(_ deadline: Moment) -> Moment {
         min(now.advanced(byMicroseconds: configuration.timing.attempt), deadline)
     }
@@ -134,7 +138,7 @@ extension Replica {
         return Ballot(epoch: configuration.epoch, round: round, node: configuration.node)
     }
 
-    // MARK: - Answers
+    // MARK: - Replies
 
     mutating func promised(_ key: RegisterKey, _ ballot: Ballot, _ accepted: Accepted?, by node: NodeID) {
         guard let (request, found) = contests.with(key, { ($0.current, $0.proposer.found) }) else { return }
@@ -148,13 +152,13 @@ extension Replica {
         carryOut(action ?? .wait, key)
     }
 
-    /// Whether it may have been taken over from an earlier epoch, without a vote.
+    /// Whether the acceptance is from an earlier epoch, and so may have been merged without a vote.
     func isOld(_ accepted: Accepted?) -> Bool {
         guard let accepted else { return false }
         return accepted.ballot.epoch < configuration.epoch
     }
 
-    /// The ballot that this node holds and knows to be chosen.
+    /// Returns the register's accepted ballot if this node knows that it is chosen.
     mutating func settledBallot(_ key: RegisterKey) -> Ballot? {
         let register = register(key)
         return register.isUnsettled ? nil : register.acceptor.accepted?.ballot
@@ -171,7 +175,7 @@ extension Replica {
     }
 
     mutating func refused(_ key: RegisterKey, _ ballot: Ballot, seen: Ballot, by node: NodeID) {
-        // Who has lost more often bids higher the next time, so that nobody loses for ever.
+        // Skip further ahead after each lost attempt, so that no proposer starves.
         rounds.observe(seen.round + UInt64(contests[key]?.current.attempts ?? 0))
         if let place = key.place { loseRange(place.range, ballot) }
         carryOut(contests[key]?.proposer.refused(by: node, ballot, seen: seen) ?? .wait, key)
@@ -206,7 +210,7 @@ extension Replica {
         }
     }
 
-    /// Remembers that a client's own version is on its way: from now on the request may take effect.
+    /// Records that the request's own version is being sent. From this point on, the request may take effect.
     private mutating func noteSending(_ key: RegisterKey, _ version: Version) {
         contests.with(key) { contest in
             guard case .accepting(let state) = contest.proposer.phase, !state.isSettling else { return }
@@ -214,14 +218,16 @@ extension Replica {
         }
     }
 
-    /// Whether the register has moved on so far that it can't tell any more if this request took effect.
+    /// Whether the register has advanced so far that its record no longer shows whether this request took effect.
     static func isForgotten(_ request: Contest.Request, by base: Version?) -> Bool {
         guard let firstSent = request.firstSent, let remembered = request.change.remembered else { return false }
         return (base?.number ?? 0) >= firstSent + remembered
     }
 
-    /// Whether it does no harm that others hear of a version some milliseconds later. Commands depend on other registers than
-    /// numbers, switches on changes of a number, and who stands in a line waits for just that word.
+    /// Whether peers can learn of this version a few milliseconds late without harm.
+    ///
+    /// That holds only for a number's first version. Commands depend on the other kinds of registers, switches depend
+    /// on changes to existing numbers, and nodes in a fair queue are waiting for the announcement.
     private func isRoutine(_ key: RegisterKey, _ version: Version) -> Bool {
         key.isNumber && version.number == 1 && lines.isEmpty
     }
@@ -232,7 +238,7 @@ extension Replica {
         for node in others { send(.chosen(key, accepted.ballot), to: node, canWait: canWait) }
     }
 
-    /// Ends the present request of a register without a result.
+    /// Abandons the register's current request.
     mutating func giveUp(_ key: RegisterKey) {
         guard let contest = contests[key] else { return }
         finish(key, contest.current.givenUp(whyNoQuorum))
@@ -240,7 +246,7 @@ extension Replica {
 
     var whyNoQuorum: Outcome.Refusal { standing == .quarantined ? .quarantined : .noQuorum }
 
-    /// Ends the present request and turns to the next one for this register.
+    /// Completes the register's current request and starts the next one.
     private mutating func finish(_ key: RegisterKey, _ outcome: Outcome) {
         guard let request = contests.with(key, { $0.current.id }) else { return }
         end(request, outcome)
@@ -254,19 +260,20 @@ extension Replica {
         startAttempt(key)
     }
 
-    // MARK: - Time
+    // MARK: - Timeouts
 
-    /// Makes another attempt, if that one is still the present one.
+    /// Starts a new attempt if `ballot` still belongs to the current one.
     mutating func retry(_ key: RegisterKey, after ballot: Ballot) {
         guard contests.with(key, { $0.proposer.ballot == ballot }) ?? false else { return }
         startAttempt(key)
     }
 
-    /// The longest pause grows to a second: seven nodes that duel over a slow network need that much to miss each other.
+    /// Caps the backoff at about one second. Seven nodes competing over a slow network need that much to stop
+    /// colliding.
     private static let doublings = 9
 
-    /// Lets another node's attempt win instead of outbidding it: the next attempt comes when that one is known to be chosen
-    /// (`winnerIsKnown`), or after a while, should its node have died or have nothing to write.
+    /// Lets another node's attempt finish instead of preempting it. This node retries when the winner is known to be
+    /// chosen (`winnerIsKnown`), or after a backoff in case the other node has crashed or has nothing to write.
     private mutating func yield(_ key: RegisterKey, to seen: Ballot) {
         guard let contest = contests[key], let ballot = contest.proposer.ballot, contest.lost != ballot else { return }
         contests[key]?.lost = ballot
@@ -277,7 +284,7 @@ extension Replica {
         timers.set(.attempt(key, ballot), at: due)
     }
 
-    /// What stood in the way of a lost attempt is decided now.
+    /// Resumes a lost or deferred request now that the competing proposal is chosen.
     mutating func winnerIsKnown(_ key: RegisterKey) {
         guard let (passing, lost) = contests.with(key, { ($0.passing, $0.lost) }) else { return }
         guard passing == nil else { return startAttempt(key) }

@@ -1,19 +1,21 @@
 import Paxos
 
-/// Prefix promises: phase 1 for all registers of a range at once, so that the first version of each of them takes one round
-/// trip and one flush.
+/// Range promises, which run phase 1 for all registers in a range at once. Each register's first version then takes one
+/// round trip and one fsync.
 ///
-/// PREPARE-RANGE(r, b) is PREPARE(k, b) for every register k of r in one message, and PROMISE-RANGE is their answers but for
-/// those registers that were touched before; each register sees a legal run of its own protocol. Rules R1 to R6 of
-/// `docs/PROTOCOL.md` are named where they are kept.
+/// PREPARE-RANGE(r, b) is equivalent to PREPARE(k, b) for every register k in r. PROMISE-RANGE combines the replies,
+/// except for registers that are already in use. Each register therefore sees a valid run of the single-register
+/// protocol. Comments cite rules R1 to R6 of `docs/PROTOCOL.md` where they are enforced.
 extension Replica {
-    // MARK: - The acceptor's side
+    // MARK: - Acceptor
 
-    /// The ballot that a register counts as promised at, whatever its own state says (R1).
+    /// Returns the minimum promise for a register: the higher of the node's floor and its range's promise (R1).
     mutating func floor(of key: RegisterKey) -> Ballot { rangeView(of: key).floor }
 
-    /// Its floor, and whether it may have a row in the store. Where a range is promised, it is known without a look which
-    /// registers of it have none: nearly all that somebody is about to allocate.
+    /// Returns a register's floor and whether it may have a row in the store.
+    ///
+    /// A promised range tracks which of its registers have rows, which saves a store lookup for almost every
+    /// allocation.
     mutating func rangeView(of key: RegisterKey) -> (floor: Ballot, mayHaveRow: Bool) {
         let floor = floor
         guard !rangePromises.isEmpty, let place = key.place else { return (floor, true) }
@@ -21,7 +23,7 @@ extension Replica {
             ?? (floor, true)
     }
 
-    /// A row is about to be written.
+    /// Updates the range's row bitmap when a register's row is about to be written.
     mutating func noteRow(of key: RegisterKey) {
         guard !rangePromises.isEmpty, let place = key.place else { return }
         rangePromises.with(place.range.prefix) { $0.rows.insert(place.index) }
@@ -33,8 +35,8 @@ extension Replica {
         let promised = max(floor, rangePromises[range.prefix]?.ballot ?? .zero)
         guard ballot >= promised else { return send(.refusedRange(range, ballot, seen: promised), to: node) }
         cover(ballot.round)
-        // R2: what was touched, or promised to somebody further on, is not part of the promise. A row that is not durable
-        // yet is one of a living register.
+        // R2: the promise excludes registers that have an acceptance or a higher promise. Rows that are not durable yet
+        // are found in `live`.
         var rows = reader.touched(in: range)
         var promisedFurther = RangeMap()
         live.forEach(in: range) { place, register in
@@ -49,7 +51,7 @@ extension Replica {
         send(.promiseRange(range, ballot, touched: touched), to: node, after: commitCovering(ballot.round))
     }
 
-    /// Keeps their number bounded as that of the promises of single registers: R5, they only rise.
+    /// Limits the number of range promises in memory. Evicting one raises the floor, so promises never decrease (R5).
     private mutating func remember(promiseOf range: RegisterRange) {
         rangeOrder.append(range)
         while rangeOrder.count > configuration.limits.ranges, let oldest = rangeOrder.popFirst() {
@@ -59,15 +61,15 @@ extension Replica {
         }
     }
 
-    // MARK: - The proposer's side
+    // MARK: - Proposer
 
-    /// Starts a register's first attempt under the right for its range, or has it wait for one.
+    /// Starts a register's first attempt under its range's promise, or makes it wait for that promise.
     ///
-    /// - Returns: Whether it did; otherwise the register takes its own two phases.
+    /// - Returns: Whether the request was started or is waiting. If not, it must run both phases on its own.
     mutating func startInRange(_ key: RegisterKey, _ deadline: Moment) -> Bool {
         guard let place = key.place, let request = contests.with(key, { $0.isUntried ? $0.current : nil }) ?? nil
         else { return false }
-        // Who waits for the range makes the content when it is there.
+        // Computed lazily, because a request that waits for the range computes its content later.
         var content: [UInt8]?
         let way = rights.way(of: key, at: place, now: now) {
             content = request.change.next(nil)
@@ -77,7 +79,8 @@ extension Replica {
         case .alone:
             return false
         case .wait, .ask:
-            // Waiting ends with the range's own timer. One more for each number would be kept for half a minute.
+            // The range's timer ends the wait. Set a separate timer only if the deadline comes first, because one timer
+            // per number would stay in the queue for up to 30 seconds.
             if attemptEnd(deadline) == deadline { timers.set(.deadline(key, request: request.id), at: deadline) }
             if way == .ask { ask(for: place.range, first: key) }
             return true
@@ -111,13 +114,14 @@ extension Replica {
         loseRange(range, ballot)
     }
 
-    /// No quorum answered in time.
+    /// Gives up a range request that no quorum answered in time.
     mutating func rangeTimedOut(_ range: RegisterRange, _ ballot: Ballot) {
         guard rights.isAsking(range, ballot) else { return }
         loseRange(range, ballot)
     }
 
-    /// Also when a single register of it was refused: somebody else works there.
+    /// Gives up a range. A NACK for a single register also triggers this, since it shows that another node is active in
+    /// the range.
     mutating func loseRange(_ range: RegisterRange, _ ballot: Ballot) {
         let until = now.advanced(byMicroseconds: configuration.timing.rangePause)
         startWaiting(rights.lost(range, ballot, until: until))

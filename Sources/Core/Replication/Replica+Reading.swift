@@ -1,18 +1,17 @@
 import Paxos
 
-/// A question to all voters under way: a client's linearizable read, or a change that has nothing to write as far as this
-/// node knows.
+/// A quorum read in progress, either for a client's linearizable read or for a change that appears to be a no-op.
 struct ActiveRead {
     let key: RegisterKey
     let request: Contest.Request
-    /// Tells the replies from those of every other read of this node, those before a restart included.
+    /// Distinguishes replies to this read from replies to any other read by this node, even across restarts.
     let round: UInt64
-    /// How long to wait before the question is asked again, in microseconds; doubles.
+    /// The delay before the read is resent, in microseconds. It doubles with each retry.
     var pause: UInt64
     var quorumRead: QuorumRead
 }
 
-/// Reads by agreement of a quorum; a full round where it disagrees.
+/// Quorum reads, which fall back to a full round if the voters disagree.
 extension Replica {
     mutating func startRead(_ request: UInt64, _ key: RegisterKey, deadline: Moment) {
         requestCount += 1
@@ -22,10 +21,10 @@ extension Replica {
         ask(Contest.Request(id: request, change: .identity, deadline: deadline), key)
     }
 
-    /// Asks all voters for a register on behalf of a request.
+    /// Starts a quorum read on behalf of a request.
     mutating func ask(_ request: Contest.Request, _ key: RegisterKey) {
         timers.set(.readDeadline(request: request.id), at: request.deadline)
-        // From the counter that no restart sets back: a late reply to an earlier run must not pass for a fresh one.
+        // Rounds are never reused, so a delayed reply from before a restart cannot be mistaken for a fresh one.
         let round = rounds.next()
         cover(round)
         reads[request.id] = ActiveRead(
@@ -52,7 +51,7 @@ extension Replica {
     }
 
     mutating func answerRead(_ key: RegisterKey, _ round: UInt64, _ epoch: UInt32, from node: NodeID) {
-        // What a quorum holds is what it has voted for: who may not vote may not be counted here either.
+        // A read reply vouches for the node's votes, so a node that may not vote must not reply.
         guard votes, epoch == configuration.epoch else { return }
         let register = register(key)
         send(.readReply(key, round, epoch: epoch, register.acceptor.accepted), to: node, after: register.commit)
@@ -86,7 +85,7 @@ extension Replica {
     mutating func readTimedOut(_ request: UInt64) {
         guard let read = reads[request] else { return }
         guard !read.quorumRead.hasQuorum else { return settleThenAnswer(request) }
-        // The question or an answer was lost, or the way is long: what is here counts, and later answers will.
+        // A message was lost or the network is slow. Resend under the same round, so that earlier replies still count.
         let pause = min(read.pause * 2, configuration.timing.attempt)
         reads[request]?.pause = pause
         askVoters(request)
@@ -97,7 +96,7 @@ extension Replica {
         end(request, read.request.givenUp(whyNoQuorum))
     }
 
-    /// Every read under way is asked anew, of the voters of the epoch just entered.
+    /// Restarts all pending reads with the voters of the newly activated epoch.
     mutating func askAgainInEpoch() {
         for request in reads.keys.sorted() {
             guard let read = forgetRead(request) else { continue }
@@ -105,7 +104,7 @@ extension Replica {
         }
     }
 
-    /// Answers a question by what a quorum agreed on. A change that has something to write there after all takes ballots.
+    /// Completes a request with the version that a quorum agreed on, or runs a full round if it has something to write.
     private mutating func answer(_ request: UInt64, _ chosen: Accepted?) {
         guard let asked = reads[request]?.request else { return }
         guard !Replica.writes(asked, on: chosen?.version) else { return settleThenAnswer(request) }
@@ -113,12 +112,12 @@ extension Replica {
         end(request, Replica.isForgotten(asked, by: chosen?.version) ? .unknown : .unchanged(chosen))
     }
 
-    /// Answers a question by a full round.
+    /// Falls back from a quorum read to a full round.
     private mutating func settleThenAnswer(_ request: UInt64) {
         guard let read = forgetRead(request) else { return }
         var asked = read.request
         asked.wasRead = true
-        // It has been counted already.
+        // Bypass `propose`, because the request is already included in `requestCount`.
         enter(asked, read.key)
     }
 

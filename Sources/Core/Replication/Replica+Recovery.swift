@@ -1,6 +1,6 @@
 import Paxos
 
-/// Heartbeats, and pulling the neighbours' feeds: what makes sure that a node that was away gets everything.
+/// Heartbeats and replication log pulls, which ensure that a node catches up on everything it missed.
 extension Replica {
     func isReachable(_ node: NodeID) -> Bool {
         guard let peer = peers[node], peer.isLinked, let heard = peer.lastHeard else { return false }
@@ -15,8 +15,11 @@ extension Replica {
         effects.events.append(isQuorumReachable ? .quorumReachable : .quorumLost)
     }
 
-    /// Whether clients' requests are taken: by voters that know what was decided before they started or became one. One whose
-    /// disk is full can't find that out, and need not: it takes reads alone, and a quorum answers those.
+    /// Whether this node accepts client requests.
+    ///
+    /// It must be a voter that can reach a quorum and has settled the acceptances that were open when it started or
+    /// became a voter. A node with a full disk cannot settle them and does not need to, because it serves only quorum
+    /// reads.
     var isOpen: Bool {
         isQuorumReachable && latestMembership.quorum.isVoter(configuration.node) && (openAtEntry.isEmpty || isFull)
     }
@@ -56,16 +59,16 @@ extension Replica {
             peer.pullSince = nil
             peer.runs = RunWatch()
         }
-        // Positions of a store in quarantine are given out anew, so they say nothing of its feed.
+        // A quarantined store reuses log positions, so its head is meaningless.
         if heartbeat.witness != nil { peer.head = max(peer.head, heartbeat.settledThrough) }
         peer.lastSentAt = heartbeat.sentAt
         peer.lastHeard = now
         peer.canStore = heartbeat.canStore
-        // A node that starts is told at once what was seen of its store: it votes no sooner.
+        // Reply to a restarted peer right away. It cannot vote until it learns what was witnessed of its store.
         let isNewRun = peer.run != heartbeat.run
         peer.run = heartbeat.run
         if isNewRun { nextHeartbeat = nil }
-        // An echo of what an earlier run of this node sent is by another clock.
+        // An echo of a heartbeat from an earlier run of this node refers to a different monotonic clock.
         let alive = heartbeat.answeredRun == run ? heartbeat.echo : nil
         if peer.runs.heard(heartbeat.run, alive: alive, at: now) {
             effects.events.append(.runsTwice(node, store: heartbeat.store))
@@ -83,7 +86,7 @@ extension Replica {
         noteStorage()
     }
 
-    /// Asks each neighbour for what came into its feed.
+    /// Requests new replication log entries from each peer that has some.
     mutating func pullFeeds() {
         guard standing != .waiting else { return }
         for node in others {
@@ -92,7 +95,7 @@ extension Replica {
             else { continue }
             if let since = peer.pullSince {
                 guard now >= since.advanced(byMicroseconds: configuration.timing.pullTimeout) else { continue }
-                // It may be silent for good: nobody waits for it any more.
+                // The peer may never reply, so let another one become the catch-up source.
                 if catchingUpFrom == node { catchingUpFrom = nil }
             } else if let last = peer.lastPull {
                 guard now >= last.advanced(byMicroseconds: configuration.timing.pullInterval) else { continue }
@@ -101,15 +104,15 @@ extension Replica {
         }
     }
 
-    /// Whether another neighbour brings what this node lacks just now. The others would bring the same once more. One that has
-    /// left the cluster is asked for nothing more, though its link may still be up.
+    /// Whether this node is catching up from a peer other than `node`, in which case `node` would only send the same
+    /// data. A peer that has left the cluster does not count, even if its connection is still up.
     private func isCatchingUp(besides node: NodeID) -> Bool {
         guard let source = catchingUpFrom, source != node, let peer = peers[source] else { return false }
         return peer.isLinked && peer.lag > 0 && others.contains(source)
     }
 
-    /// Asks for the pages whose turn it is: one is on its way while the one before is written, and no more, so that the disk
-    /// sets the pace.
+    /// Requests the next page from each peer that is due. Only one page is in flight while the previous one is being
+    /// written, so the disk provides backpressure.
     mutating func pullNextPages() {
         for node in others {
             guard let required = peers[node]?.pullsAfter, required <= durableThrough else { continue }
@@ -127,7 +130,8 @@ extension Replica {
     }
 
     mutating func serveFeed(_ range: FeedRange, to node: NodeID) {
-        // A reader's cursor would pass over what the store's positions stood for before, or in its original.
+        // A quarantined store reuses positions from before its data loss, or from the store it was copied from. Serving
+        // them would make the reader's cursor skip entries.
         guard standing != .quarantined else { return }
         let bounded = FeedRange(
             after: range.after,
@@ -135,11 +139,11 @@ extension Replica {
             withVersions: range.withVersions
         )
         let request = Effects.FeedRequest(from: node, range: bounded, merge: nil)
-        // A position can be settled before its row is in the store; a page without it would lose it for the reader.
+        // A position can be settled before its row is stored. Wait for the write, or the reader would skip the entry.
         if commit <= durableThrough { effects.feedRequests.append(request) } else { hold(back: .feed(request)) }
     }
 
-    /// A page of a neighbour's feed: everything in it is chosen.
+    /// Applies a page of a peer's replication log. Every entry in it is chosen.
     mutating func takeFeed(
         _ store: StoreID,
         after: UInt64,
@@ -149,8 +153,8 @@ extension Replica {
         from node: NodeID
     ) {
         guard var peer = peers[node], peer.store == store else { return }
-        // A late or doubled page says nothing new, and must not set the cursor back. And one that was asked for before a
-        // crash may begin after pages that the crash has taken: the cursor would pass over them.
+        // Ignore delayed and duplicate pages, which must not move the cursor back. Also ignore a page that starts after
+        // the cursor: it was requested before a crash that lost earlier pages, and would leave a gap.
         guard peer.pullSince != nil, after <= peer.cursor, next >= peer.cursor else { return }
         peer.pullSince = nil
         let missing = compare(entries)
@@ -160,7 +164,7 @@ extension Replica {
                 peers[node] = peer
                 return
             }
-            // The same page again, with its versions; the cursor stays until everything up to it is here.
+            // Request the same page with versions. The cursor advances only when all entries up to it are applied.
             if catchingUpFrom != node { effects.events.append(.catchingUp(from: node, behind: head - peer.cursor)) }
             catchingUpFrom = node
             peers[node] = peer
@@ -171,7 +175,7 @@ extension Replica {
         peer.cursor = next
         peer.head = max(peer.head, head)
         if hasMoved { write(.cursor(store, next)) }
-        // A page that ends where it began stands before a row that is not on that node's disk yet: ask later.
+        // If the page made no progress, the next row is not on the peer's disk yet. Leave it to a later pull.
         if next < head, hasMoved { peer.pullsAfter = peer.pageCommit }
         peer.pageCommit = commit
         if next >= head {
@@ -185,14 +189,14 @@ extension Replica {
         pullNextPages()
     }
 
-    /// Whether this node knows without a look at its disk that it has a change for good (I19).
+    /// Whether this node knows, without a store lookup, that it durably holds this entry or a later one (I19).
     package mutating func passesOver(_ entry: FeedEntry) -> Bool { settledRanges.contains(entry.key, entry.ballot) }
 
-    /// Takes from a neighbour's feed what this node lacks, where the versions are there; the rest is known to be chosen now.
+    /// Marks the entries that this node holds as chosen, and adopts the missing ones if they include their versions.
     ///
-    /// - Returns: How many of the changes it lacked.
+    /// - Returns: The number of entries that were missing.
     private mutating func compare(_ entries: [FeedEntry]) -> Int {
-        // One look at the disk for all that this node does not remember to hold.
+        // Collect the entries that memory cannot confirm, and look them up in a single batch.
         var doubtful: [FeedEntry] = []
         for entry in entries where !passesOver(entry) {
             if let held = rememberedBallot(entry.key), held >= entry.ballot {
@@ -204,7 +208,7 @@ extension Replica {
         guard !doubtful.isEmpty else { return 0 }
         var missing = 0
         for (entry, row) in zip(doubtful, reader.registers(doubtful.map { $0.key })) {
-            // The row of a living register is not all there is, and a page that names one twice has brought it to life.
+            // Live state overrides the stored row. A register becomes live in this loop if the page lists it twice.
             let living = live.with(entry.key) { $0.acceptor.accepted?.ballot ?? .zero }
             guard living ?? row?.accepted.ballot ?? .zero < entry.ballot else {
                 markChosen(entry.key, entry.ballot)

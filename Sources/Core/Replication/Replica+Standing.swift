@@ -1,31 +1,33 @@
 import Paxos
 
-/// Whether this node's store still knows all its promises and votes (safety rules 14 to 16).
+/// Detects whether this node's store has lost any promises or votes (safety rules 14 to 16).
 ///
-///     heartbeat:  this run's number, what is durable here, what was seen of every other store
-///     start:      wait until, together with others that answered this run, a quorum knows of nothing that is missing here
+///     heartbeat:  carries the run ID, this store's durable witness, and the highest witness seen of every other store
+///     startup:    wait until a quorum, counting this node, has replied to this run and reports nothing missing here
 ///
-/// Waiting costs a round trip. It finds out a restored backup or snapshot if the store had gone on since, and any of those
-/// that answer had heard of it. What a crash may have cut off the log in the last moments is the store's to notice.
+/// The wait costs one round trip. It detects a restored backup or snapshot, provided that the store advanced after the
+/// copy was taken and at least one responding peer saw that. The store itself is responsible for detecting a
+/// write-ahead log that lost its most recent writes.
 ///
-/// A node that waits takes nothing over, and its bound stays: what it got now would stand for what it lacks.
+/// While it waits, a node adopts no versions and does not raise its round bound, because new writes would advance its
+/// witness and mask the loss.
 extension Replica {
-    /// What would survive a crash now.
+    /// The progress that would survive a crash right now.
     package var durableWitness: StoreWitness {
         StoreWitness(feedSequence: durableFeedSequence, roundBound: durableRoundBound)
     }
 
-    /// What is said about this store; nothing once it is known to have forgotten something.
+    /// The witness to send in heartbeats, or `nil` once this store is known to have lost data.
     var ownWitness: StoreWitness? { standing == .quarantined ? nil : durableWitness }
 
     mutating func noteWitnesses(_ heartbeat: Heartbeat, from node: NodeID) {
         if let witness = heartbeat.witness { noteWitness(witness, of: heartbeat.store) }
         for (store, witness) in heartbeat.seen where store != configuration.store { noteWitness(witness, of: store) }
         if let seen = heartbeat.seen[configuration.store], durableWitness.isBehind(seen) { return quarantine(seen) }
-        // An answer to an earlier run may be older than what this run has to know.
+        // A reply to an earlier run may predate writes that this run must have.
         guard standing == .waiting, heartbeat.answeredRun == run, heartbeat.witness != nil else { return }
         witnessed.insert(node)
-        // Its own word counts where it is a voter itself.
+        // This node counts toward the quorum if it is a voter.
         let voters = latestMembership.quorum.voters
         let heard = voters.count { $0 == configuration.node || witnessed.contains($0) }
         guard heard >= latestMembership.quorum.size else { return }
@@ -51,13 +53,13 @@ extension Replica {
         noteQuorum()
     }
 
-    /// Ends what is under way: nothing of it can be decided here any more.
+    /// Abandons the active proposals and reads, because this node can no longer complete them.
     mutating func refuseEverything() {
         for key in contests.elements.map(\.key).sorted() { giveUp(key) }
         for request in reads.keys.sorted() { readDeadlinePassed(request) }
     }
 
-    /// What others said about stores becomes durable now and then, so that a restart of this node forgets little of it.
+    /// Periodically persists the witnesses of other stores, so that a restart loses only the most recent ones.
     mutating func writeWitnesses() {
         guard !unwrittenWitnesses.isEmpty, nextWitness.map({ $0 <= now }) ?? true else { return }
         nextWitness = now.advanced(byMicroseconds: configuration.timing.pullInterval)

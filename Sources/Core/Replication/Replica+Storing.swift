@@ -1,20 +1,20 @@
 import Paxos
 
-/// What keeps a node from storing changes.
+/// The reason a node cannot store changes.
 public enum StoreTrouble: Hashable, Sendable {
-    /// Its disk is nearly full.
+    /// The disk is nearly full.
     case full
-    /// Its disk has not answered for `ReplicaTiming.stall`.
+    /// The disk has not completed a write for `ReplicaTiming.stall`.
     case silent
 }
 
-/// Whether this node, and enough others, can store what is decided.
+/// Tracks whether a quorum can store changes.
 ///
-/// A voter without room votes on nothing, and one whose disk hangs never answers. Both live and answer reads, so each says it
-/// in its heartbeats. Safety does not depend on that: a change that too few could store is refused at once instead of timing
-/// out.
+/// A voter with a full disk does not vote, and one with a stalled disk never acknowledges a write. Both are still alive
+/// and serve reads, so they report the condition in their heartbeats. Safety does not depend on this. It lets a node
+/// refuse a change immediately instead of letting it time out.
 extension Replica {
-    /// What keeps this node from storing changes; `nil` if nothing does.
+    /// The reason this node cannot store changes, or `nil` if it can.
     var storeTrouble: StoreTrouble? {
         if isFull { return .full }
         guard let writingSince, writingSince.advanced(byMicroseconds: configuration.timing.stall) < now else {
@@ -23,7 +23,7 @@ extension Replica {
         return .silent
     }
 
-    /// Voters that can be reached and can store changes, this one included.
+    /// The number of reachable voters that can store changes, including this node.
     var storingVoters: Int {
         configuration.quorum.voters.count { voter in
             guard voter != configuration.node else { return storeTrouble == nil }

@@ -1,8 +1,8 @@
 import Paxos
 
-/// By what the node takes the time; see `ClockComparison`.
+/// Wall-clock time and skew detection; see `ClockComparison`.
 extension Replica {
-    /// `nil` before the node read its clock.
+    /// The time that this node uses, or `nil` until it has read its clock.
     public var time: NodeTime? { clocks.time }
 
     mutating func readClock(_ reading: UInt64) {

@@ -1,8 +1,8 @@
 import Paxos
 
-/// The acceptor's side: promises and votes for many registers.
+/// The acceptor role, which handles promises and votes for all registers.
 extension Replica {
-    /// The register as this node knows it now: its living state, or its row under the floor.
+    /// Returns a register's live state or, failing that, its stored row, with the promise raised to the floor.
     mutating func register(_ key: RegisterKey) -> LiveRegister {
         let (floor, mayHaveRow) = rangeView(of: key)
         guard var register = live[key] else {
@@ -12,7 +12,7 @@ extension Replica {
         return register
     }
 
-    /// Forgets the living state of a register for which the row in the store says it all.
+    /// Evicts a register's live state if the stored row and the floor fully describe it.
     mutating func rest(_ key: RegisterKey) {
         let durable = durableThrough
         guard let ballots = live.with(key, { $0.ballotsAtRest(durableThrough: durable) }) ?? nil,
@@ -60,7 +60,8 @@ extension Replica {
         }
     }
 
-    /// Writes an acceptance: the row, its feed position, and the version before where it is known to be in the chain.
+    /// Writes an acceptance: the register's row, its log position, and the previous version if that is known to be
+    /// chosen.
     mutating func hold(
         _ key: RegisterKey,
         _ register: consuming LiveRegister,
@@ -72,8 +73,8 @@ extension Replica {
         if let old, !before.isUnsettled {
             guard descends(accepted.version, from: old) else { return violate(.forkedChain(accepted.ballot)) }
             register.chosenBefore = old == accepted.version ? before.chosenBefore : old
-            // It was passed over by versions that this node missed, or is accepted anew under a higher ballot and stays
-            // what this node shows.
+            // The new version either skips versions that this node missed, or is the old one accepted again under a
+            // higher ballot. In both cases, local reads still need the old version.
             if settledBase == nil { write(.history(key, old)) }
         } else if let settledBase {
             register.chosenBefore = settledBase
@@ -89,32 +90,32 @@ extension Replica {
         live[key] = register
     }
 
-    /// Whether a version can lie in one chain with a chosen one, as far as two members of it can tell.
+    /// Whether `version` could descend from `chosen`. If there is a gap between them, this cannot be disproved.
     private func descends(_ version: Version, from chosen: Version) -> Bool {
         if version.number > chosen.number + 1 { return true }
         return version == chosen || version.follows(chosen)
     }
 
-    /// Another epoch's ballots, and those that nobody may use, are not voted on; nor is anything while this store may
-    /// have forgotten a vote.
+    /// Whether this node may vote on `ballot`. It ignores reserved ballots, ballots from other epochs, and all ballots
+    /// while its store may have lost a vote.
     func isProposable(_ ballot: Ballot) -> Bool {
         votes && ballot.epoch == configuration.epoch && NodeID(checking: UInt64(ballot.node)) != nil
     }
 
-    /// Makes the durable bound cover a round that is about to leave the node.
+    /// Raises the durable bound, if necessary, to cover a round that is about to be sent.
     mutating func cover(_ round: UInt64) {
         guard let bound = rounds.cover(round) else { return }
         write(.roundBound(bound))
         roundBoundCommit = commit
     }
 
-    /// The commit that must be durable before this round may be promised or used.
+    /// Returns the commit that must be durable before `round` may be promised or used.
     func commitCovering(_ round: UInt64) -> UInt64 {
         round <= durableRoundBound ? 0 : roundBoundCommit
     }
 
-    /// Keeps the number of promises in memory bounded: the oldest is forgotten by promising its ballot for all
-    /// registers.
+    /// Limits the number of promises in memory. The oldest is evicted by raising the floor of all registers to its
+    /// ballot.
     private mutating func remember(promiseOf key: RegisterKey) {
         promiseOrder.append(key)
         while promiseOrder.count > configuration.limits.promises, let oldest = promiseOrder.popFirst() {
@@ -124,8 +125,7 @@ extension Replica {
         }
     }
 
-    /// How long an acceptance may stay open before this node settles it; each node waits a little longer than the
-    /// one before it.
+    /// How long an acceptance may stay open before this node settles it. The delay is staggered by node ID.
     private var settleDelay: UInt64 {
         let settle = configuration.timing.settle
         return settle + settle / 4 * UInt64(configuration.node.rawValue)

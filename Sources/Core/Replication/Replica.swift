@@ -1,78 +1,79 @@
 import Paxos
 
-/// A node as a state machine: all its registers, its peers, its feed. No I/O, no clock, no chance of its own.
+/// A node as a deterministic state machine, covering its registers, peers and replication log. It performs no I/O,
+/// reads no clock, and draws random numbers only from its seed.
 ///
 ///     effects = step(input, now)
 ///
-/// Whoever drives it carries the effects out: it queues `writes` for the store in order, reports them by `.durable`,
-/// sends `sends`, and ends clients' requests by `endings`. Answers that depend on a write are kept here until
-/// that write is durable, so that the driver can't send them too early (safety rules 1 and 2).
+/// The driver carries out the effects. It queues `writes` for the store in order and reports them with `.durable`,
+/// transmits `sends`, and completes client requests from `endings`. The replica holds back any reply that depends on a
+/// write until the write is durable, so the driver cannot send it too early (safety rules 1 and 2).
 ///
-/// Not copyable: a copy is never wanted, and Swift makes one wherever a helper is called in the right order of
-/// evaluation; it took 8 % of the simulator's time.
+/// The type is noncopyable because Swift otherwise makes implicit copies around some method calls to preserve
+/// evaluation order. Those copies cost 8% of the simulator's run time.
 public struct Replica: ~Copyable {
     public internal(set) var configuration: ReplicaConfiguration
     let reader: any StoreReader
 
     // Voting
     var rounds: RoundBound
-    /// The part of `rounds.bound` that is durable.
+    /// The latest value of `rounds.bound` that is known to be durable.
     var durableRoundBound: UInt64
     var roundBoundCommit: UInt64 = 0
-    /// Every register counts as promised at this ballot.
+    /// Every register is treated as having promised at least this ballot.
     var floor: Ballot
     var live: RegisterTable<LiveRegister>
-    /// Promises in the order they were given, for forgetting the oldest.
+    /// Registers in the order of their promises, for evicting the oldest.
     var promiseOrder = FIFO<RegisterKey>()
-    /// What came to rest lately.
+    /// The ballots of registers that were recently evicted from `live`.
     var recent: RecentBallots
     var settledRanges: SettledRanges
-    /// Ranges whose registers all count as promised, by their prefix; and in the order of their first promise.
+    /// Range promises, keyed by prefix. `rangeOrder` lists them in the order they were first made, for eviction.
     var rangePromises: RegisterTable<RangePromise>
     var rangeOrder = FIFO<RegisterRange>()
-    /// Acceptances whose registers may come to rest when their commit is durable.
+    /// Acceptances whose registers can be evicted from `live` once their commit is durable.
     var awaitingDurability = FIFO<(commit: UInt64, key: RegisterKey)>()
 
     // Durability
     var commit: UInt64 = 0
     var durableThrough: UInt64 = 0
-    /// Since when something waits for the store, without a word of it; `nil` when nothing waits.
+    /// When pending writes last made progress or were first queued, or `nil` if no write is pending.
     var writingSince: Moment?
-    /// Answers that wait for a commit, in its order.
+    /// Replies that are waiting for a commit to become durable, in commit order.
     var held = FIFO<(commit: UInt64, answer: Held)>()
-    /// Messages of this node to itself.
+    /// Messages from this node to itself.
     var loopback = FIFO<PeerMessage>()
 
     // Standing
     var standing: Standing
-    /// Drawn at random by this run of the node, so that answers to an earlier one are known.
+    /// A random ID for this run of the node, used to recognize replies to an earlier run.
     package let run: UInt64
-    /// Who has told this run what it saw of this store.
+    /// The peers that have reported their witness of this store to this run.
     var witnessed = NodeSet()
-    /// The feed position of the last durable acceptance.
+    /// The log position of the last durable acceptance.
     var durableFeedSequence: UInt64
-    /// The most that is known of other nodes' stores, and which of it is not written yet.
+    /// The highest witness seen for each other store. `unwrittenWitnesses` lists those not persisted yet.
     var witnesses: [StoreID: StoreWitness]
     var unwrittenWitnesses: Set<StoreID> = []
     var nextWitness: Moment?
 
     // Membership
     var succession: Succession?
-    /// What came for the epoch that this node is about to enter.
+    /// Buffered requests for the epoch that this node is about to activate.
     var early: [(message: PeerMessage, node: NodeID)] = []
-    /// Registers whose acceptances were open when this node started or became a voter, and have not been seen settled since.
-    /// It does not show them, so it must not decide by what it shows.
+    /// Registers that were unsettled when this node started or became a voter, and still are. Local reads do not show
+    /// their latest versions, so the node must not serve requests until this set is empty.
     var openAtEntry: Set<RegisterKey> = []
 
     // Proposing
     var contests: RegisterTable<Contest>
-    /// Of registers that several nodes want at the moment.
+    /// The fair queues of currently contended registers.
     var lines: [RegisterKey: WaitingLine] = [:]
     var rights: RangeRights
     var reads: [UInt64: ActiveRead] = [:]
-    /// Which request a round of a read belongs to.
+    /// Maps a read's round to its request ID.
     var readRequests: [UInt64: UInt64] = [:]
-    /// The voters that made the last quorum; `nil` before the first. Decides nothing but which messages are in a hurry.
+    /// The voters that formed the most recent quorum, if known. Used only to decide which messages can be deferred.
     var quickest: NodeSet?
     var requestCount = 0
     var fences: [Fence] = []
@@ -84,19 +85,20 @@ public struct Replica: ~Copyable {
     var settled: SettledPrefix
     var writtenSettledThrough: UInt64
     var peers: [NodeID: Peer]
-    /// The neighbour that is asked for pages with versions, since one of its pages named registers that this node lacked.
-    /// One at a time: two that wait for each other would be asked for nothing any more.
+    /// The peer that this node is catching up from, chosen because its log listed versions that are missing here. Only
+    /// this peer is asked for pages with versions. With two sources, each would defer to the other and catch-up would
+    /// stall.
     var catchingUpFrom: NodeID?
-    /// All nodes to speak to, but for this one.
+    /// All nodes that this one communicates with, excluding itself.
     var others: [NodeID] = []
-    /// Nodes that messages can leave to, whether they belong to the cluster or not.
+    /// The nodes with a working outgoing connection, whether or not they are cluster members.
     var linked = NodeSet()
-    /// The nodes that `peers` has, for the question that every message asks.
+    /// The keys of `peers` as a bitmap, because every message checks them.
     var known = NodeSet()
     let recoveredCursors: [StoreID: UInt64]
-    /// Whether enough voters were heard lately; refuses early what would only time out.
+    /// Whether a quorum has been heard from recently. If not, requests fail fast instead of timing out.
     var isQuorumReachable: Bool
-    /// Whether enough voters were heard, and too few of them can store changes.
+    /// Whether a quorum is reachable but too few voters can store changes.
     var lacksStorage = false
     var nextHeartbeat: Moment?
     var nextHousekeeping: Moment?
@@ -107,13 +109,13 @@ public struct Replica: ~Copyable {
     var now: Moment
     var effects = Effects()
 
-    /// An answer that may leave when a commit is durable.
+    /// A reply that is held back until a commit is durable.
     enum Held {
         case message(PeerMessage, to: NodeID)
         case feed(Effects.FeedRequest)
     }
 
-    /// What a timer brings back.
+    /// The event that a timer delivers when it fires.
     enum Timer {
         case attempt(RegisterKey, Ballot)
         case turn(RegisterKey, after: Ballot)
@@ -124,13 +126,13 @@ public struct Replica: ~Copyable {
         case fenceDeadline(request: UInt64)
     }
 
-    /// A node that starts, for the first time or again.
+    /// Creates the replica when a node starts or restarts.
     ///
     /// - Parameters:
-    ///   - configuration: Who the node is.
-    ///   - recovered: What the store remembers; its commits are all durable.
-    ///   - reader: The store. Asked while stepping.
-    ///   - now: The first moment.
+    ///   - configuration: The node's identity, membership, timeouts and limits.
+    ///   - recovered: The state read from the store, all of which must be durable.
+    ///   - reader: Read access to the store, which `step` uses synchronously.
+    ///   - now: The current monotonic time.
     public init(
         configuration: ReplicaConfiguration,
         recovered: RecoveredState,
@@ -151,7 +153,7 @@ public struct Replica: ~Copyable {
         var random = SplitMix64(seed: configuration.seed)
         run = random.next()
         self.random = random
-        // Not from the stream above: whoever adds a table must not change what is drawn from it.
+        // Seed the tables from a separate generator, so that adding a table does not change the sequence in `random`.
         var seeds = SplitMix64(seed: ~configuration.seed)
         live = RegisterTable(seed: seeds.next())
         contests = RegisterTable(seed: seeds.next())
@@ -181,13 +183,13 @@ public struct Replica: ~Copyable {
         } else if let row = reader.register(Membership.key(configuration.epoch + 1)),
             !unsettled.contains(where: { $0.feedSequence == row.feedSequence })
         {
-            // It is known to be chosen, and the crash came before the seal.
+            // The next membership was chosen, but the node crashed before it wrote the seal.
             noteMembership(Membership.key(configuration.epoch + 1), row.accepted)
         }
         notePeers()
     }
 
-    /// Takes one input. Effects add up until `takeEffects()`.
+    /// Processes one input. Effects accumulate until `takeEffects()` is called.
     public mutating func step(_ input: ReplicaInput, now: Moment) {
         self.now = max(now, self.now)
         switch input {
@@ -201,7 +203,7 @@ public struct Replica: ~Copyable {
             if standing != .quarantined, !isFull { adopt(key, chosen) }
         case .received(let message, let node):
             if case .membership(let membership) = message {
-                // Also from nodes that joined while this one was away.
+                // Accept this from unknown nodes too, since they may have joined while this node was down.
                 learn(membership)
             } else if known.contains(node) {
                 receive(message, from: node)
@@ -234,7 +236,7 @@ public struct Replica: ~Copyable {
         }
     }
 
-    /// What has to happen for all steps since the last call.
+    /// Returns and clears the effects of all steps since the last call.
     public mutating func takeEffects() -> Effects {
         effects.commit = commit
         defer { effects = Effects() }
@@ -267,20 +269,20 @@ public struct Replica: ~Copyable {
         case .membership(let membership): learn(membership)
         case .mergePull(let epoch, let cursor): serveMerge(epoch, after: cursor, to: node)
         case .mergePage(let page): takeMerge(page, from: node)
-        // Versions for the history are checked against the chain by whoever asked for them, outside of the core.
+        // History transfer is handled outside the core, where the requester verifies the hash chain.
         case .historyPull, .history: break
-        // Comparisons with neighbours take long reads, and decide nothing.
+        // Anti-entropy is handled outside the core, because it needs long scans and does not affect consensus.
         case .summaryPull, .summaryPage: break
         }
     }
 
-    /// Without room on the disk nothing is written (safety rule 23): messages that would lead to it count as lost. What they
-    /// bring is asked for again until there is room.
+    /// Whether the disk is too full to write (safety rule 23). Messages that would cause a write are dropped, and their
+    /// contents are requested again until there is space.
     var isFull: Bool { if case .diskFull? = refusing { true } else { false } }
 
     // MARK: - Sending and writing
 
-    /// Sends a message at once, if there is a link; else it is lost, as messages may be.
+    /// Sends a message immediately, or drops it if there is no connection. The protocol tolerates lost messages.
     mutating func send(_ message: consuming PeerMessage, to node: NodeID, canWait: Bool = false) {
         if node == configuration.node {
             loopback.append(message)
@@ -289,7 +291,7 @@ public struct Replica: ~Copyable {
         }
     }
 
-    /// Sends a message when this commit is durable, and not before.
+    /// Sends a message once the `required` commit is durable.
     mutating func send(_ message: consuming PeerMessage, to node: NodeID, after required: UInt64) {
         if required <= durableThrough {
             send(message, to: node)
@@ -298,8 +300,8 @@ public struct Replica: ~Copyable {
         }
     }
 
-    /// Keeps an answer until everything written so far is durable. Waiting for the last commit, not just for the one
-    /// that matters, keeps the answers in the order of commits.
+    /// Holds a reply until all writes so far are durable. Waiting for the latest commit, rather than only the one that
+    /// the reply depends on, keeps `held` in commit order.
     mutating func hold(back answer: consuming Held) {
         held.append((commit, answer))
     }
@@ -308,7 +310,8 @@ public struct Replica: ~Copyable {
         for node in configuration.quorum.voters { send(message, to: node, after: required) }
     }
 
-    /// Asks all voters something that those of the last quorum will likely answer first again. To the others it can wait.
+    /// Sends a request to all voters. It is urgent for the members of the last quorum, which are likely to reply first
+    /// again, and deferrable for the rest.
     mutating func broadcastToQuickestFirst(_ message: PeerMessage) {
         for node in configuration.quorum.voters {
             send(message, to: node, canWait: quickest.map { !$0.contains(node) } ?? false)
@@ -344,7 +347,7 @@ public struct Replica: ~Copyable {
         }
         while let first = awaitingDurability.first, first.commit <= durableThrough {
             _ = awaitingDurability.popFirst()
-            // Positions are given out one by one, in the order of their commits.
+            // Log positions are assigned consecutively, in commit order.
             durableFeedSequence += 1
             rest(first.key)
         }
@@ -386,7 +389,7 @@ public struct Replica: ~Copyable {
 }
 
 extension PeerMessage {
-    /// Whether taking it means to write.
+    /// Whether handling this message may write to the store.
     fileprivate var fillsDisk: Bool {
         switch self {
         case .prepare, .prepareRange, .accept, .chosen, .value, .feed, .mergePage: true

@@ -1,14 +1,14 @@
 import Paxos
 
-/// What a replica is told at its birth.
+/// The identity and settings that a replica starts with.
 public struct ReplicaConfiguration: Sendable {
     public let node: NodeID
     public let store: StoreID
-    /// Who belongs to the cluster, as far as this node has entered its epochs.
+    /// The membership of the latest epoch that this node has activated.
     public internal(set) var membership: Membership
     /// Computes a version's hash from its number, base and content.
     public let hash: @Sendable (UInt64, ValueHash, [UInt8]) -> ValueHash
-    /// For back-off only.
+    /// Seeds the backoff jitter, the run ID and the hash tables. It must differ each time the node starts.
     public let seed: UInt64
     public var timing = ReplicaTiming()
     public var limits = ReplicaLimits()
@@ -31,57 +31,61 @@ public struct ReplicaConfiguration: Sendable {
     }
 }
 
-/// How long a replica waits, in microseconds. None of it matters for safety.
+/// A replica's timeouts and intervals, in microseconds. None of them affects safety.
 public struct ReplicaTiming: Hashable, Sendable {
-    /// An attempt without a result is given up and made again under a higher ballot.
+    /// How long an attempt may go without a result before it is retried under a higher ballot.
     public var attempt: UInt64 = 1_000_000
-    /// The longest pause before the second attempt; doubles with each further one, nine times at most.
+    /// The maximum random backoff before the second attempt. It doubles with each further attempt, up to nine times.
     public var backoff: UInt64 = 2_000
-    /// A quorum read that got a quorum of answers but no agreement turns into a full round.
+    /// How long a quorum read waits for agreement. It then falls back to a full round if a quorum has replied, and is
+    /// resent otherwise.
     public var readFallback: UInt64 = 20_000
     public var heartbeat: UInt64 = 200_000
-    /// A peer that was silent for so long counts as away.
+    /// How long a peer may be silent before it is considered unreachable.
     public var silence: UInt64 = 1_500_000
-    /// A store that says nothing for so long, though something is to be written, counts as one that can't store.
+    /// How long pending writes may make no progress before the disk is considered stalled.
     public var stall: UInt64 = 10_000_000
-    /// A pull is asked for again, should it stay unanswered.
+    /// How long to wait for a replication log page before requesting it again.
     public var pullTimeout: UInt64 = 2_000_000
     public var pullInterval: UInt64 = 1_000_000
-    /// An acceptance that nobody has declared chosen for so long is settled by this node; node number times a quarter
-    /// is added, so that not all start at once. Many round trips: nodes that settle a register at the same time duel.
+    /// How long an acceptance may stay open before this node settles it.
+    ///
+    /// Each node adds a quarter of this value times its node ID, so that nodes do not all start at once. Allow for many
+    /// round trips, because nodes that settle the same register concurrently preempt each other.
     public var settle: UInt64 = 1_000_000
 
-    /// A node that did not answer what an epoch's merge needs is asked again.
+    /// How long to wait before repeating a merge request to a peer.
     public var mergePause: UInt64 = 100_000
 
-    /// After it lost a range to another node, or got no answer, a node asks for it again no sooner.
+    /// How long to wait before requesting a range again after losing it to another node or timing out.
     public var rangePause: UInt64 = 1_000_000
 
     public init() {}
 }
 
-/// The bounds of a replica's queues.
+/// Limits on a replica's queues and caches.
 public struct ReplicaLimits: Hashable, Sendable {
-    /// Requests under way, all registers together.
+    /// The maximum number of pending requests across all registers.
     public var requests = 200_000
-    /// Requests that wait for one register.
+    /// The maximum number of requests queued for one register.
     public var requestsPerRegister = 1_024
-    /// Promises kept in memory that no acceptance followed; beyond, the oldest is forgotten by raising the floor of
-    /// all registers.
+    /// The maximum number of promises without a subsequent acceptance that are kept in memory. Beyond this, the oldest
+    /// is evicted by raising the floor of all registers.
     public var promises = 1 << 18
-    /// Ballots remembered of registers that came to rest: about what two pull intervals bring at full load, for the
-    /// neighbours' feeds name each change once more. Some 100 bytes each.
+    /// The capacity of `RecentBallots`, at about 100 bytes per entry. It should hold about two pull intervals of
+    /// changes at full load, because each peer's replication log lists every change again.
     public var recent = 1 << 16
-    /// First requests for registers of one range before this node asks for the range.
+    /// The number of requests for first versions in one range at which this node asks for a range promise.
     public var rangeThreshold = 4
-    /// Promises of ranges remembered, as acceptor and as proposer; and an eighth as many ranges of what is settled.
+    /// The maximum number of range promises kept, both as acceptor and as proposer. `SettledRanges` keeps one eighth as
+    /// many entries.
     public var ranges = 1 << 14
-    /// Registers that several nodes want, as far as this node remembers who waits; 0: it waits for nobody's turn.
+    /// The maximum number of contended registers with a fair queue. Use 0 to disable fair queuing.
     public var lines = 1_024
-    /// How far the settled position may rise before it is written without waiting for its time. A store that hears of it too late
-    /// writes feed rows a second time.
+    /// How far the settled prefix may advance before it is persisted ahead of schedule. If the store learns of it too
+    /// late, it has to write log entries a second time.
     public var unwrittenSettled: UInt64 = 1_024
-    /// Open acceptances looked at in one tick.
+    /// The maximum number of log positions checked for overdue acceptances in one tick.
     public var settlingPerTick = 512
 
     public init() {}

@@ -1,34 +1,36 @@
 import Paxos
 
-/// Something that happens to a replica.
+/// An input to the replica's state machine.
 public enum ReplicaInput: Sendable {
-    /// A client of this node wants a register changed, or read by `Change.identity`.
+    /// A client of this node requests a change to a register. Proposing `Change.identity` reads the register.
     ///
     /// - Parameters:
-    ///   - request: Names the request in `Effects.endings`; unique in this run of the node.
-    ///   - deadline: After this the request ends, with whatever is known.
+    ///   - request: Identifies the request in `Effects.endings`. Must be unique within this run of the node.
+    ///   - deadline: When the request is abandoned if it has not completed.
     case propose(request: UInt64, RegisterKey, Change, deadline: Moment)
-    /// A client of this node wants a linearizable read.
+    /// A client of this node requests a linearizable read.
     case read(request: UInt64, RegisterKey, deadline: Moment)
-    /// Shut out all proposals up to this round: they get no vote here any more. Ends as `.unchanged(nil)` when what was
-    /// accepted before is settled and what was written before is durable, and as `.unknown` at the deadline.
+    /// Stop voting for proposals up to and including `round`.
     ///
-    /// - Parameter round: 0 to wait for the writing only.
+    /// The request ends with `.unchanged(nil)` once all earlier acceptances are settled and all earlier writes are
+    /// durable, or with `.unknown` at the deadline.
+    ///
+    /// - Parameter round: The last round to fence off, or 0 to wait only for the writes.
     case fence(request: UInt64, round: UInt64, deadline: Moment)
-    /// A linearizable read proved that this is chosen; this node's store may lack it.
+    /// A linearizable read proved that this version is chosen. The local store may not have it yet.
     case learned(RegisterKey, Accepted)
     case received(PeerMessage, from: NodeID)
     /// Every write up to this commit sequence is durable.
     case durable(through: UInt64)
-    /// Messages to this node can leave again.
+    /// The outgoing connection to this node is up.
     case linkUp(NodeID)
     case linkDown(NodeID)
-    /// What the node's wall clock shows, in microseconds since 1970. Before each tick.
+    /// The node's wall clock, in microseconds since 1970. The driver sends this before each tick.
     case clock(UInt64)
-    /// Time passed. Every few milliseconds.
+    /// Fires due timers and runs periodic work. The driver sends this every few milliseconds.
     case tick
-    /// Refuse new requests from now on.
+    /// Refuse new requests for this reason until `.resume`.
     case stop(Outcome.Refusal)
-    /// Take requests again.
+    /// Accept new requests again.
     case resume
 }

@@ -1,6 +1,6 @@
 import Paxos
 
-/// A replica at a glance, for the status page and metrics.
+/// A snapshot of a replica's state, for the status page and metrics.
 public struct ReplicaStatus: Hashable, Sendable {
     public let node: NodeID
     public let store: StoreID
@@ -8,26 +8,26 @@ public struct ReplicaStatus: Hashable, Sendable {
     public let quorumSize: Int
     public let isQuorumReachable: Bool
     public let standing: Standing
-    /// What keeps this node from storing changes; `nil` if nothing does.
+    /// The reason this node cannot store changes, or `nil` if it can.
     public let storeTrouble: StoreTrouble?
-    /// Voters that can be reached and can store changes, this one included.
+    /// The number of reachable voters that can store changes, including this node.
     public let storingVoters: Int
     public let requests: Int
     public let unsettled: Int
     public let settledThrough: UInt64
-    /// The last position given out in this node's feed, settled or not.
+    /// The last position assigned in this node's replication log, settled or not.
     public let feedPosition: UInt64
     public let round: UInt64
     public let peers: [NodeID: Peer]
     public let reachablePeers: [NodeID]
-    /// Of the epoch that the node is in.
+    /// The membership of the epoch that this node has activated.
     public let membership: Membership
-    /// The wall clocks that are known, this node's included; none before it read its own.
+    /// The known wall clocks, including this node's. Empty until the node has read its own clock.
     public let clocks: [NodeID: ClockStanding]
-    /// Chosen, but not entered here; if this node is not in it, it never will be.
+    /// A membership that is chosen but not yet activated here. A node that is not a member of it never activates it.
     public let next: Membership?
 
-    /// Whether a change can be decided here now. Reads need a quorum alone.
+    /// Whether this node can currently commit changes. Reads require only a reachable quorum.
     public var canChange: Bool { isQuorumReachable && storeTrouble == nil && storingVoters >= quorumSize }
 }
 

@@ -1,9 +1,10 @@
-/// Tells a node that was restarted from two processes that run with one node's store at the same time (safety rule 17).
+/// Distinguishes a peer's restart from two processes that are using its store concurrently (safety rule 17).
 ///
-///     first run heard --> second run alive --> second run heard --> first run alive: both live
+///     first run heard --> second run alive --> second run heard --> first run alive: both are running
 ///
-/// That a run was alive at a moment of the own clock, its heartbeat's echo shows: it is the moment at which this node sent
-/// what the run had heard last, and the time since then. So a late heartbeat of a run that is over proves nothing.
+/// A heartbeat's echo proves that its sender was alive at a given time on the local clock. The echo is the time at
+/// which this node sent the last heartbeat that the peer received, plus the time that the peer held it. A delayed
+/// heartbeat from a run that has ended therefore cannot cause a false alarm.
 struct RunWatch: Hashable, Sendable {
     private struct Run: Hashable {
         let number: UInt64
@@ -14,13 +15,13 @@ struct RunWatch: Hashable, Sendable {
     private var second: Run?
     private var isReported = false
 
-    /// A heartbeat of the peer came.
+    /// Records a heartbeat from the peer.
     ///
     /// - Parameters:
-    ///   - run: The run that sent it.
-    ///   - alive: The latest moment at which that run is known to have been alive; `nil` if it is not known.
-    ///   - now: The moment at which it came.
-    /// - Returns: Whether this shows, for the first time of these two, that two runs live at once.
+    ///   - run: The run ID in the heartbeat.
+    ///   - alive: The latest time at which that run is known to have been alive, or `nil` if unknown.
+    ///   - now: When the heartbeat arrived.
+    /// - Returns: Whether this heartbeat is the first proof that these two runs are concurrent.
     mutating func heard(_ run: UInt64, alive: Moment?, at now: Moment) -> Bool {
         guard let first else {
             first = Run(number: run, firstHeard: now)

@@ -1,31 +1,30 @@
-/// Which feed positions are still open: accepted, but neither known to be chosen nor superseded.
+/// Tracks which replication log positions are open: accepted, but neither known to be chosen nor superseded.
 ///
-/// The feed is served up to the last position before the first open one, so that nobody ever reads an unchosen change
-/// from it.
+/// The log is served only up to the first open position, exclusive, so readers never see an unchosen change.
 package struct SettledPrefix {
-    /// An open acceptance, watched until somebody settles it.
+    /// An acceptance that is waiting to be settled.
     struct Open {
         let key: RegisterKey
-        /// When this node tries to settle the register itself.
+        /// When this node will try to settle the register itself.
         var settleAt: Moment
     }
 
     /// Every position up to this one is closed.
     package private(set) var through: UInt64
-    /// The last position given out.
+    /// The last position assigned.
     package private(set) var last: UInt64
-    /// How many positions are open.
     package private(set) var openCount = 0
-    /// Positions after `through`; `nil` is closed.
+    /// The positions after `through`. A `nil` element is closed.
     private var positions = FIFO<Open?>()
 
-    /// - Parameter last: The last position given out before.
+    /// Creates a prefix in which every position up to and including `last` is closed.
     package init(last: UInt64) {
         self.through = last
         self.last = last
     }
 
-    /// A restarted node's: these acceptances are open, ascending, all others up to `last` are closed.
+    /// Restores the prefix after a restart. The `unsettled` positions, which must be in ascending order, are open, and
+    /// all others up to `last` are closed.
     package init(last: UInt64, unsettled: [RecoveredState.Unsettled], settleAt: Moment) {
         self.through = unsettled.first.map { $0.feedSequence - 1 } ?? last
         self.last = through
@@ -41,7 +40,7 @@ package struct SettledPrefix {
         positions.append(nil)
     }
 
-    /// Gives out the next position, for an acceptance of this register.
+    /// Assigns the next position to an acceptance of this register and returns it.
     package mutating func open(_ key: RegisterKey, settleAt: Moment) -> UInt64 {
         last += 1
         openCount += 1
@@ -49,7 +48,7 @@ package struct SettledPrefix {
         return last
     }
 
-    /// The acceptance at this position is chosen or superseded. Closing twice does nothing.
+    /// Closes a position whose acceptance is chosen or superseded. Closing it again has no effect.
     package mutating func close(_ position: UInt64) {
         guard position > through else { return }
         let index = Int(position - through - 1)
@@ -62,7 +61,7 @@ package struct SettledPrefix {
         }
     }
 
-    /// Registers with an open acceptance.
+    /// The registers that have an open acceptance.
     package var openKeys: Set<RegisterKey> {
         var keys: Set<RegisterKey> = []
         for index in 0..<positions.count {
@@ -71,13 +70,13 @@ package struct SettledPrefix {
         return keys
     }
 
-    /// Registers that have been open for too long, oldest first; each is named again after `pause`.
+    /// Finds the registers that have been open for too long, and reschedules them.
     ///
     /// - Parameters:
-    ///   - now: What is due by now.
-    ///   - pause: In microseconds.
-    ///   - limit: How many positions are looked at.
-    /// - Returns: Registers to settle.
+    ///   - now: The current time.
+    ///   - pause: The delay before a returned register is overdue again, in microseconds.
+    ///   - limit: The maximum number of positions to examine.
+    /// - Returns: The registers to settle, oldest first.
     package mutating func overdue(_ now: Moment, pause: UInt64, limit: Int) -> [RegisterKey] {
         var keys: [RegisterKey] = []
         for index in 0..<min(limit, positions.count) {

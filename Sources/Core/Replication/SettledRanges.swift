@@ -1,24 +1,27 @@
 import Paxos
 
-/// Which registers of a range came to rest under one ballot: a bit for each, so that millions are remembered.
+/// Records which registers in a range were settled under a given ballot, using one bit each so that millions fit in
+/// memory.
 ///
-/// Every feed names a change once more, and after a catch-up long after `RecentBallots` has forgotten it. Invariant: a register
-/// that is contained with a ballot was settled and durable here under it. That stays true, for accepted ballots never go down
-/// (safety rule 3); so nothing is ever taken back, and anything may be forgotten.
+/// Every peer's replication log lists each change again, and after a catch-up this can happen long after
+/// `RecentBallots` has evicted it.
+///
+/// Invariant: if a register is recorded with a ballot, it was settled and durable on this node under that ballot.
+/// Accepted ballots never decrease (safety rule 3), so entries never need invalidation and can be evicted at any time.
 package struct SettledRanges {
     private struct Entry {
         let ballot: Ballot
         var registers = RangeMap()
     }
 
-    /// How many ballots of ranges are kept, up to 2 kB each.
+    /// The maximum number of (range, ballot) entries. Each takes up to 2 kB.
     private let limit: Int
-    /// By the ranges' prefixes. Several where a range went from node to node; the latest last.
+    /// Keyed by range prefix, oldest entry first. A range has several entries if it moved between proposers.
     private var entries: RegisterTable<[Entry]>
     private var order = FIFO<RegisterRange>()
     private var lastBallot = Ballot.zero
 
-    /// `seed`: As for `RegisterTable`.
+    /// Creates an empty set with at most `limit` entries. For `seed`, see `RegisterTable`.
     package init(limit: Int, seed: UInt64) {
         self.limit = limit
         entries = RegisterTable(seed: seed)
@@ -40,7 +43,8 @@ package struct SettledRanges {
             entries[index].registers.insert(place.index)
             return true
         }
-        // Most ballots serve one register, and would push out those that serve thousands.
+        // Add an entry only when a ballot is seen twice in a row. Most ballots cover a single register, and would evict
+        // the ones that cover thousands.
         guard isNoted != true, ballot == lastBallot else { return }
         var entry = Entry(ballot: ballot)
         entry.registers.insert(place.index)

@@ -1,4 +1,4 @@
-/// A small seeded generator: the only source of chance in the core, so that a seed replays a run.
+/// A small seeded random number generator. It is the core's only source of randomness, so a seed reproduces a run.
 ///
 /// Source: Steele, Lea, Flood, "Fast Splittable Pseudorandom Number Generators", OOPSLA 2014.
 public struct SplitMix64: RandomNumberGenerator, Sendable {
@@ -13,7 +13,7 @@ public struct SplitMix64: RandomNumberGenerator, Sendable {
         return Self.mixed(state)
     }
 
-    /// A permutation of all words that puts neighbours far apart.
+    /// A bijection on 64-bit words that maps nearby inputs to distant outputs.
     @inlinable
     public static func mixed(_ word: UInt64) -> UInt64 {
         var mixed = word &+ step

@@ -1,7 +1,7 @@
-/// Names one store for ever: drawn at random when a data directory is formatted, never reused.
+/// Permanently identifies a store. It is generated at random when a data directory is formatted and is never reused.
 ///
-/// Votes and cursors belong to a store, not to an address: a lost disk that comes back empty is another store
-/// (safety rules 12 and 14).
+/// Votes and cursors belong to a store, not to a network address. A failed disk that is replaced by an empty one is a
+/// different store (safety rules 12 and 14).
 public struct StoreID: Hashable, Sendable, CustomStringConvertible {
     public let rawValue: UInt64
 

@@ -1,11 +1,13 @@
-/// What the replica reads from its store while it steps.
+/// The synchronous reads that a replica makes from its store during a step.
 public protocol StoreReader {
-    /// The register's durable row, `nil` if it was never accepted here. Must see every write that was reported
-    /// durable. A row that fails its checksum stops the process; it is never reported absent or older.
+    /// Returns the register's durable row, or `nil` if this node has never accepted a version of it.
+    ///
+    /// The result must reflect every write that was reported durable. A row that fails its checksum must stop the
+    /// process, and must never be reported as missing or as an older version.
     func register(_ key: RegisterKey) -> StoredRegister?
-    /// The same for many registers, in the order of their keys; in one look where the store can.
+    /// Returns the rows for `keys` in the same order, using a single batched lookup if the store supports it.
     func registers(_ keys: [RegisterKey]) -> [StoredRegister?]
-    /// The registers of a range that have a row. Must see every write that was reported durable.
+    /// Returns the registers in `range` that have a row. The result must reflect every write that was reported durable.
     func touched(in range: RegisterRange) -> RangeMap
 }
 

@@ -1,11 +1,11 @@
-/// How far a store's promises and votes have got: what it must not forget, as two numbers that only rise.
+/// Two monotonically increasing numbers that summarize a store's durable votes and promises.
 ///
-/// Every vote has a feed position, and every promise lies below the round bound. A store that comes back with less than
-/// anybody saw of it has forgotten something, and must not vote (safety rule 15).
+/// Every vote has a log position, and every promise is covered by the round bound. A store that restarts with lower
+/// numbers than a peer has seen has lost data and must not vote (safety rule 15).
 public struct StoreWitness: Hashable, Sendable {
-    /// The last feed position that is durable.
+    /// The last durable position in the replication log.
     public let feedSequence: UInt64
-    /// The round bound that is durable.
+    /// The durable round bound.
     public let roundBound: UInt64
 
     public init(feedSequence: UInt64, roundBound: UInt64) {
@@ -13,10 +13,10 @@ public struct StoreWitness: Hashable, Sendable {
         self.roundBound = roundBound
     }
 
-    /// Of a store that was just formatted.
+    /// The witness of a newly formatted store.
     public static let none = StoreWitness(feedSequence: 0, roundBound: 0)
 
-    /// Whether a store in this state lacks something that it had in the other one.
+    /// Whether a store in this state lacks votes or promises that it had in state `other`.
     public func isBehind(_ other: StoreWitness) -> Bool {
         feedSequence < other.feedSequence || roundBound < other.roundBound
     }
@@ -29,13 +29,13 @@ public struct StoreWitness: Hashable, Sendable {
     }
 }
 
-/// Whether a node may take part in decisions.
+/// Whether a node may take part in consensus.
 public enum Standing: Hashable, Sendable {
-    /// Just started: too few others have said what they saw of this store.
+    /// The node has just started, and too few peers have reported their witness of its store.
     case waiting
-    /// Promises, votes and proposes.
+    /// The node promises, votes and proposes.
     case voting
-    /// The store has forgotten what it promised or voted. It learns and shows what is chosen, for good: the node is to be
-    /// replaced (safety rule 16).
+    /// The store has lost promises or votes. The node still learns and serves chosen versions, but it never votes again
+    /// and must be replaced (safety rule 16).
     case quarantined
 }

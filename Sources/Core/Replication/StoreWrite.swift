@@ -1,47 +1,46 @@
 import Paxos
 
-/// One change of the store. All writes of a batch become durable together or not at all.
+/// A single write to the store. The writes in a batch become durable atomically.
 public enum StoreWrite: Hashable, Sendable {
-    /// Raises the durable bound of rounds (`RoundBound`). Must be synced.
+    /// Raises the durable round bound (`RoundBound`). Must be synced.
     case roundBound(UInt64)
 
-    /// An acceptance: the register's new row, its feed row (marked unsettled), the index rows of its version. Must be
-    /// synced.
+    /// Records an acceptance: the register's new row, its replication log entry (marked unsettled), and the index rows
+    /// of its version. Must be synced.
     ///
     /// - Parameters:
-    ///   - replacing: The feed row of the acceptance before, which goes; 0 if there was none.
-    ///   - settledBase: The version before, if this node holds it; it goes into the history.
+    ///   - replacing: The log position of the previous acceptance, whose entry is deleted, or 0 if there was none.
+    ///   - settledBase: The previous version, if this node holds it. It is added to the history.
     case accept(RegisterKey, StoredRegister, replacing: UInt64, settledBase: Version?)
 
-    /// The acceptance at this feed position is known to be chosen. Needs no sync of its own: what is forgotten is
-    /// found out again.
+    /// Marks the acceptance at this log position as chosen. Needs no sync, because a lost mark is rediscovered.
     ///
-    /// - Parameter previous: The chosen version before, if it is known; the index rows that the new one does not share
-    ///   go.
+    /// - Parameter previous: The previous chosen version, if known. Its index rows are deleted unless the new version
+    ///   shares them.
     case chosen(RegisterKey, StoredRegister, previous: Version?)
 
-    /// A version of the chain that this node had missed, for the history. Needs no sync.
+    /// Adds a chosen version to the register's history. Needs no sync.
     case history(RegisterKey, Version)
 
-    /// Every change of that store's feed up to this position is known here. Needs no sync.
+    /// Records that this node has applied another store's replication log up to this position. Needs no sync.
     case cursor(StoreID, UInt64)
 
-    /// The most that is known of another node's store. Needs no sync.
+    /// Records the highest witness seen for another store. Needs no sync.
     case witness(StoreID, StoreWitness)
 
-    /// This store has forgotten promises or votes; it never votes again. Must be synced.
+    /// Records that this store has lost promises or votes and must never vote again. Must be synced.
     case quarantine
 
-    /// The membership of a later epoch is chosen: this store has no vote in any earlier one. Must be synced.
+    /// Records that this membership is chosen, so this store must not vote in any earlier epoch. Must be synced.
     case seal(Membership)
 
-    /// This node votes in this epoch from now on. Must be synced.
+    /// Records that this node has activated this membership's epoch. Must be synced.
     case activate(Membership)
 
-    /// Every acceptance up to this feed position is chosen or superseded. Needs no sync.
+    /// Records that every acceptance up to this log position is chosen or superseded. Needs no sync.
     case settledThrough(UInt64)
 
-    /// Whether the batch that holds this write must be synced before anybody is told.
+    /// Whether a batch that contains this write must be synced before it is reported durable.
     public var mustSync: Bool {
         switch self {
         case .roundBound, .accept, .quarantine, .seal, .activate: true

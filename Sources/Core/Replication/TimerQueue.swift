@@ -1,7 +1,7 @@
-/// What is due when, earliest first; equal moments in the order of their setting.
+/// A priority queue of timers, earliest first. Timers with the same due time fire in the order they were set.
 ///
-/// A binary heap of groups: timers that are set one after another for the same moment, as those of an order's numbers are,
-/// move up and down as one entry of three words.
+/// It is a binary heap of groups. Timers that are set consecutively for the same time, such as those for the numbers of
+/// a bulk order, share a single three-word heap entry.
 package struct TimerQueue<Timer> {
     private struct Entry {
         let due: Moment
@@ -15,9 +15,9 @@ package struct TimerQueue<Timer> {
 
     private var heap: [Entry] = []
     private var groups: [FIFO<Timer>] = []
-    /// The group of the timer that was set last, while it is in the heap.
+    /// The group of the most recently set timer, while that group is in the heap.
     private var latest: Entry?
-    /// Places of groups that were taken, used again first.
+    /// Unused slots in `groups`, which are reused first.
     private var free: [Int] = []
     private var nextOrder: UInt64 = 0
 
@@ -42,7 +42,7 @@ package struct TimerQueue<Timer> {
         heap[child] = entry
     }
 
-    /// Takes the earliest timer that is due.
+    /// Removes and returns the earliest timer that is due, if any.
     package mutating func popDue(_ now: Moment) -> Timer? {
         guard let first = heap.first, first.due <= now else { return nil }
         let timer = groups[first.place].popFirst()
@@ -54,7 +54,7 @@ package struct TimerQueue<Timer> {
         return timer
     }
 
-    /// Puts an entry in the place of the first one, and then below all that precede it.
+    /// Replaces the root with `entry` and sifts it down.
     private mutating func sink(_ entry: Entry) {
         var parent = 0
         while true {

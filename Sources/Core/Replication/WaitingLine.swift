@@ -1,11 +1,11 @@
 import Paxos
 
-/// The nodes that wait for their turn at one register, in the order of their ballots: first come, first served.
+/// The fair queue for one register: the waiting nodes in ballot order, first come, first served.
 struct WaitingLine {
-    /// One for each node.
+    /// At most one entry per node.
     private(set) var places: [Ballot] = []
 
-    /// A node that has a place keeps it.
+    /// Adds a node to the queue. A node that is already queued keeps its position.
     mutating func enter(_ place: Ballot) {
         guard !has(place.node) else { return }
         places.insert(place, at: places.firstIndex { $0 > place } ?? places.endIndex)
@@ -15,6 +15,7 @@ struct WaitingLine {
 
     mutating func leave(_ node: UInt16) { places.removeAll { $0.node == node } }
 
-    /// A node got its turn. The place that it took for its next request may be heard of before that.
+    /// Removes the entry of the node whose ballot was chosen. A higher entry stays, because it belongs to the node's
+    /// next request and can arrive before the announcement.
     mutating func served(_ chosen: Ballot) { places.removeAll { $0.node == chosen.node && $0 <= chosen } }
 }
