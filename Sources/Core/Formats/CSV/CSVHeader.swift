@@ -1,6 +1,6 @@
-/// The first record of a table: which column stands where.
+/// A table's header row, which maps column names to indexes.
 public struct CSVHeader: Hashable, Sendable {
-    /// In the order of the file, small letters, without spaces around.
+    /// The names in file order, lowercased and with surrounding spaces removed.
     public let columns: [String]
 
     public init(_ record: CSVRecord) {
@@ -13,7 +13,7 @@ public struct CSVHeader: Hashable, Sendable {
         }
     }
 
-    /// Where a column stands; `nil` if there is none of this name.
+    /// Returns the index of the named column, or `nil` if there is none.
     public func index(of column: String) -> Int? {
         columns.firstIndex(of: column)
     }

@@ -1,45 +1,46 @@
-/// Reads CSV piece by piece, in memory that does not grow with the file.
+/// A streaming CSV parser that uses constant memory.
 ///
-/// Lines end with LF, CRLF or CR. Blanks around a field are no part of it unless they stand in quotation marks. A record of
-/// wrong form is handed out with its problem and reading goes on with the next line: also after a quotation mark that is
-/// never closed, which would otherwise swallow the rest of the file.
+/// Lines may end with LF, CRLF or CR. Spaces and tabs around a field are trimmed unless they are inside quotes. A
+/// malformed record is delivered with its `problem` set, and parsing resumes on the next line. That includes an
+/// unclosed quote, which would otherwise swallow the rest of the file.
+///
 /// Source: RFC 4180.
 public struct CSVReader: Sendable {
-    /// The greatest number of bytes of a record.
+    /// The maximum length of a record, in bytes.
     public static let maximumRecordLength = 65_536
 
     private enum State {
         case plain
         case quoted
-        /// After a quotation mark in a quoted field: the end of the field, or half of a doubled one.
+        /// After a quote inside a quoted field, which either ends the field or is the first half of an escaped quote.
         case quoteInQuoted
-        /// After a quoted field, where only blanks can follow.
+        /// After a quoted field, where only spaces and tabs may precede the delimiter.
         case afterQuoted
     }
 
     private var state = State.plain
     private var line: Int
     private var startLine: Int
-    /// The fields of the record that is being read, without quotation marks.
+    /// The current record's fields, unquoted and concatenated. `ends` holds their end offsets.
     private var text: [UInt8] = []
     private var ends: [Int] = []
     private var problem: CSVProblem?
-    /// The record's bytes as they came, to go back to its second line when a quotation mark is never closed.
+    /// The current record's raw bytes, kept for backtracking to its second line if a quote is never closed.
     private var raw: [UInt8] = []
-    /// Whether the byte before was a CR: a LF after it belongs to the same line end.
+    /// Whether the previous byte was CR, in which case a following LF belongs to the same line break.
     private var isAfterReturn = false
 
-    /// What stands between fields, as a comma.
+    /// The field delimiter, such as a comma.
     private let separator: UInt8
 
-    /// `firstLine`: the line of the first byte, in the file that the bytes are a part of.
+    /// Creates a parser. If the input is part of a larger file, `firstLine` is the line number at which it starts.
     public init(separator: UInt8 = UInt8(ascii: ","), firstLine: Int = 1) {
         self.separator = separator
         line = firstLine
         startLine = firstLine
     }
 
-    /// Takes the next bytes, of a text in UTF-8, and hands out the records that end in them.
+    /// Consumes the next chunk of UTF-8 and calls `body` with each record that it completes.
     public mutating func read(_ bytes: [UInt8], _ body: (CSVRecord) -> Void) {
         bytes.withUnsafeBufferPointer { bytes in
             var index = 0
@@ -63,9 +64,10 @@ public struct CSVReader: Sendable {
         }
     }
 
-    /// Reads a whole line of ASCII without quotation marks where it lies, as nearly all lines of long tables are.
+    /// The fast path, which parses a complete line of unquoted ASCII in place. Almost all lines of large tables
+    /// qualify.
     ///
-    /// - Returns: The place after it; `nil` for other lines, and for one that goes on in the next piece.
+    /// - Returns: The index after the line, or `nil` if the line does not qualify or continues in the next chunk.
     private mutating func plainLine(
         _ bytes: UnsafeBufferPointer<UInt8>,
         at start: Int,
@@ -108,7 +110,7 @@ public struct CSVReader: Sendable {
         return UnsafeBufferPointer(rebasing: bytes[start..<end])
     }
 
-    /// The bytes at the start that say nothing but themselves: most of them, and together they are quick.
+    /// Returns the leading bytes that have no special meaning, so that they can be copied in bulk.
     private func run(_ bytes: Slice<UnsafeBufferPointer<UInt8>>) -> Slice<UnsafeBufferPointer<UInt8>> {
         guard state == .quoted || state == .plain else { return bytes.prefix(0) }
         let isQuoted = state == .quoted
@@ -119,7 +121,7 @@ public struct CSVReader: Sendable {
         return end.map { bytes[..<$0] } ?? longest
     }
 
-    /// Hands out what is left when the text is over.
+    /// Signals the end of the input and calls `body` with the remaining records.
     public mutating func finish(_ body: (CSVRecord) -> Void) {
         while state == .quoted { goBack(because: .quoteNotClosed, body) }
         guard !raw.isEmpty else { return }
@@ -170,10 +172,11 @@ public struct CSVReader: Sendable {
         }
     }
 
-    /// Whether nothing but blanks stands in the field so far. The formula `="..."` is a way of spreadsheets to keep figures text.
+    /// Whether a quote here opens a quoted field. The field so far must be blank or `=`, because spreadsheets use the
+    /// formula `="..."` to keep digits as text.
     ///
-    /// After a mistake, quotation marks say nothing until the line ends: else a text full of them would be gone back in again and
-    /// again.
+    /// After an error, quotes are literal until the end of the line. Otherwise, input with many quotes would cause
+    /// repeated backtracking.
     private var canBeginQuotes: Bool {
         guard problem == nil else { return false }
         let field = text[(ends.last ?? 0)...].drop(while: CSVReader.isBlank)
@@ -221,12 +224,13 @@ public struct CSVReader: Sendable {
         raw.removeAll(keepingCapacity: true)
     }
 
-    /// Gives the record's first line up and reads on from its second.
+    /// Reports the record's first line as malformed and resumes parsing at its second line.
     private mutating func goBack(because reason: CSVProblem, _ body: (CSVRecord) -> Void) {
         let bytes = raw
         let wasQuoted = state == .quoted
         guard let end = bytes.firstIndex(where: { $0 == 0x0A || $0 == 0x0D }) else {
-            // One endless line: its beginning stands for it, and what follows up to the line's end goes with it.
+            // The record is a single line. If it is too long, keep only its start and treat the rest of the line as
+            // part of the same malformed record.
             guard reason != .tooLong else {
                 problem = .tooLong
                 raw.removeAll(keepingCapacity: true)

@@ -1,11 +1,11 @@
-/// One record of a CSV text.
+/// A parsed CSV record.
 public struct CSVRecord: Hashable, Sendable {
-    /// Where it begins, counted from 1. A quoted line break makes a record longer than a line.
+    /// The line on which the record starts, counted from 1. A record can span lines if a quoted field has line breaks.
     public var line: Int
     public var fields: [String]
-    /// What is wrong with its form; `nil` when nothing is.
+    /// The syntax error, or `nil` if the record is well formed.
     public var problem: CSVProblem?
-    /// Whether a line break ends it. Only the last record of a text can be without.
+    /// Whether the record ends with a line break. Only the last record of the input can lack one.
     public var isTerminated: Bool
 
     public init(line: Int, fields: [String], problem: CSVProblem? = nil, isTerminated: Bool = true) {
@@ -15,14 +15,14 @@ public struct CSVRecord: Hashable, Sendable {
         self.isTerminated = isTerminated
     }
 
-    /// Whether the line is empty. Such lines say nothing and are passed over.
+    /// Whether the line is blank. Consumers skip such records.
     public var isBlank: Bool { fields.count == 1 && fields[0].isEmpty && problem == nil }
 
-    /// Whether every field is empty, as in the rows that spreadsheets leave below a table.
+    /// Whether every field is empty, as in the rows that spreadsheets often export below a table.
     public var isEmpty: Bool { problem == nil && fields.allSatisfy(\.isEmpty) }
 }
 
-/// What can be wrong with the form of a record.
+/// A syntax error in a CSV record.
 public enum CSVProblem: String, Error, Hashable, Sendable, CustomStringConvertible {
     case quoteInsideField = "a quotation mark stands inside a field without quotation marks"
     case textAfterQuote = "text follows a closing quotation mark"

@@ -1,24 +1,25 @@
-/// Writes CSV: LF at line ends, quotation marks where they are needed.
+/// Writes CSV with LF line endings, quoting fields only where necessary.
 ///
-/// What a spreadsheet would take for a formula is written as text, and read back as it was.
-/// Source: RFC 4180, with the line end that Unix programs expect.
+/// Fields that a spreadsheet would evaluate as formulas are escaped, and `CSVReader` restores the original text.
+///
+/// Source: RFC 4180, but with Unix line endings.
 public struct CSVWriter: Sendable {
     public private(set) var bytes: [UInt8] = []
-    /// Fields of the line that is open.
+    /// The number of fields written to the current line.
     private var fieldCount = 0
 
-    /// `capacity`: bytes that will be written, as far as they are known.
+    /// Creates a writer that reserves `capacity` bytes for its output.
     public init(capacity: Int = 0) {
         bytes.reserveCapacity(capacity)
     }
 
-    /// A whole line.
+    /// Writes a complete line.
     public mutating func write(_ fields: [String]) {
         for field in fields { self.field(field) }
         endLine()
     }
 
-    /// A field of the line that is open; `nil` is an empty one.
+    /// Appends a field to the current line. `nil` writes an empty field.
     public mutating func field(_ text: String?) {
         if fieldCount > 0 { bytes.append(UInt8(ascii: ",")) }
         fieldCount += 1
@@ -38,13 +39,13 @@ public struct CSVWriter: Sendable {
     }
 
     public mutating func endLine() {
-        // A record of one empty field would be a blank line, which readers pass over.
+        // Quote a single empty field, because readers skip blank lines.
         if fieldCount == 1, bytes.isEmpty || bytes.last == 0x0A { bytes.append(contentsOf: [0x22, 0x22]) }
         bytes.append(0x0A)
         fieldCount = 0
     }
 
-    /// The bytes since the last call. Between two lines.
+    /// Returns and clears the buffered output. Call this only between lines.
     public mutating func take() -> [UInt8] {
         defer { bytes.removeAll(keepingCapacity: true) }
         return bytes

@@ -1,8 +1,8 @@
-/// Cells that a spreadsheet would take for a formula, and how they are kept text.
+/// Protects against CSV formula injection.
 ///
-/// To a spreadsheet, a cell that begins with `=`, `+`, `-` or `@` is a formula, and what it does is up to whoever wrote it: a
-/// subscriber, another carrier. An apostrophe before it makes it text; readers here take the apostrophe off again. Figures
-/// and telephone numbers in their canonical form are no formulas and stay as they are.
+/// A spreadsheet evaluates a cell that starts with `=`, `+`, `-` or `@` as a formula, and the cell's author may be a
+/// subscriber or another carrier. A leading apostrophe forces the cell to be text, and this module's readers remove it
+/// again. Signed numeric values and canonical telephone numbers are harmless and are not escaped.
 enum SpreadsheetText {
     private static let apostrophe = UInt8(ascii: "'")
 
@@ -13,23 +13,25 @@ enum SpreadsheetText {
         }
     }
 
-    /// Whether a cell is written with an apostrophe before it. So is one that looks as if it had one already.
+    /// Whether a cell must be written with a leading apostrophe. A cell that already looks escaped gets another one, so
+    /// that it survives a round trip.
     static func needsApostrophe(_ text: String) -> Bool {
         guard let first = text.utf8.first, first == apostrophe || begins(first) else { return false }
         return begins(text.utf8.first { $0 != apostrophe }) && !isFigure(text)
     }
 
-    /// As `+12125550123` or `-73.98`.
+    /// Whether the text is a signed numeric value, such as `+12125550123` or `-73.98`.
     private static func isFigure(_ text: String) -> Bool {
         let digits = text.utf8.dropFirst()
         return (text.utf8.first == UInt8(ascii: "+") || text.utf8.first == UInt8(ascii: "-")) && !digits.isEmpty
             && digits.allSatisfy { (0x30...0x39).contains($0) || $0 == UInt8(ascii: ".") }
     }
 
-    /// Whether `content` may take something off a cell that begins so.
+    /// Whether `content` might change a cell that starts with this byte.
     static func mayBeMarked(_ first: UInt8?) -> Bool { first == apostrophe || first == UInt8(ascii: "=") }
 
-    /// What a cell says: without that apostrophe, and without the formula `="..."` by which some programs keep figures text.
+    /// Unescapes a cell by removing the leading apostrophe, or the `="..."` wrapper that some programs use to keep
+    /// digits as text.
     static func content(_ cell: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
         if cell.first == apostrophe {
             return begins(cell.first { $0 != apostrophe }) ? cell.dropFirst() : cell

@@ -1,8 +1,8 @@
-/// Where and why a text is no JSON.
+/// A JSON syntax error and its location.
 public struct JSONError: Error, Hashable, Sendable, CustomStringConvertible {
-    /// From 1.
+    /// The line number, starting at 1.
     public let line: Int
-    /// In bytes, from 1.
+    /// The column in bytes, starting at 1.
     public let column: Int
     public let detail: String
 

@@ -1,14 +1,14 @@
-/// What must not stand as it is within a JSON string, and what stands there instead.
+/// The escape sequences for JSON strings.
 ///
 /// Source: RFC 8259, section 7.
 public enum JSONEscape {
-    /// Whether a byte of a string's UTF-8 needs an escape.
+    /// Whether a UTF-8 byte must be escaped.
     @inlinable
     public static func isNeeded(_ byte: UInt8) -> Bool {
         byte < 0x20 || byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "\\")
     }
 
-    /// The escape of a byte that needs one.
+    /// Returns the escape sequence for a byte for which `isNeeded` is true.
     public static func sequence(_ byte: UInt8) -> [UInt8] {
         let backslash = UInt8(ascii: "\\")
         return switch byte {

@@ -1,8 +1,10 @@
-/// Reads JSON strictly: one value, UTF-8, no member twice, bounded depth.
+/// A strict JSON parser. It requires a single UTF-8 value, rejects duplicate member names, and limits nesting.
 ///
-/// Made for small bodies, without Foundation. Source: RFC 8259; RFC 7493 (I-JSON) for members and Unicode.
+/// It is designed for small request bodies and does not use Foundation.
+///
+/// Source: RFC 8259, and RFC 7493 (I-JSON) for the rules on member names and Unicode.
 public struct JSONParser {
-    /// How deep arrays and objects may be nested, unless more is asked for: the parser recurses.
+    /// The default limit on nesting, which bounds the parser's recursion.
     public static let usualDepth = 16
 
     private let bytes: UnsafeBufferPointer<UInt8>
@@ -14,7 +16,7 @@ public struct JSONParser {
         self.maximumDepth = maximumDepth
     }
 
-    /// The value that the bytes spell.
+    /// Parses a buffer of UTF-8 bytes.
     public static func parse(
         _ bytes: UnsafeBufferPointer<UInt8>,
         maximumDepth: Int = usualDepth
@@ -26,14 +28,14 @@ public struct JSONParser {
         return value
     }
 
-    /// The value that the bytes spell.
+    /// Parses an array of UTF-8 bytes.
     public static func parse(_ bytes: [UInt8], maximumDepth: Int = usualDepth) throws(JSONError) -> JSONValue {
         try bytes.withUnsafeBufferPointer { (buffer) throws(JSONError) in
             try parse(buffer, maximumDepth: maximumDepth)
         }
     }
 
-    /// The value that a text spells.
+    /// Parses a string.
     public static func parse(_ text: String, maximumDepth: Int = usualDepth) throws(JSONError) -> JSONValue {
         try parse(Array(text.utf8), maximumDepth: maximumDepth)
     }
@@ -82,8 +84,10 @@ public struct JSONParser {
         }
     }
 
-    /// Bits that the name up to here shares with every name that equals it, so that few have to be compared: one for plain ASCII,
-    /// and all for a name that can be written in several ways.
+    /// Returns a Bloom filter mask for the name that was just parsed, so that most duplicate checks need no comparison.
+    ///
+    /// A plain ASCII name sets one bit. A name with escapes or non-ASCII bytes sets all bits, because an equal name
+    /// could be spelled differently.
     private func mark(from start: Int) -> UInt64 {
         var sum: UInt64 = 0
         for byte in bytes[start..<index] {
@@ -108,7 +112,7 @@ public struct JSONParser {
         index += 1
     }
 
-    /// Whether an array or object ends before it had anything in it.
+    /// Consumes the closing bracket of an empty array or object, and returns whether there was one.
     private mutating func isClosed(by end: Unicode.Scalar) throws(JSONError) -> Bool {
         skipSpace()
         guard peek == UInt8(ascii: end) else { return false }
@@ -173,7 +177,7 @@ public struct JSONParser {
         let start = index
         while let byte = peek, byte != UInt8(ascii: "\""), byte != UInt8(ascii: "\\"), byte >= 0x20 { index += 1 }
         guard peek != UInt8(ascii: "\"") else {
-            // The common case: nothing is escaped.
+            // Fast path: the string has no escapes.
             guard let text = text(from: start) else {
                 index = start
                 throw error("the text is not UTF-8")
@@ -185,10 +189,10 @@ public struct JSONParser {
         return try escapedString()
     }
 
-    /// The bytes up to here; `nil` unless they are UTF-8.
+    /// Decodes the bytes from `start` to the current position, or returns `nil` if they are not valid UTF-8.
     private func text(from start: Int) -> String? {
         let part = UnsafeBufferPointer(rebasing: bytes[start..<index])
-        // Validating takes longer.
+        // Skip the slower validation for ASCII.
         return part.allSatisfy { $0 < 0x80 }
             ? String(decoding: part, as: UTF8.self) : String(validating: part, as: UTF8.self)
     }

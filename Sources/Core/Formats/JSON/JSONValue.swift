@@ -1,16 +1,16 @@
-/// A JSON value as it was sent: members in their order, numbers as they were written.
+/// A JSON value that preserves the order of object members and the exact spelling of numbers.
 ///
-/// So a client can show what a node says, also members that it is too old to know.
+/// This lets a client display a node's response faithfully, including members that the client is too old to know.
 public enum JSONValue: Hashable, Sendable {
     case null
     case bool(Bool)
-    /// As written, so that no digit is lost.
+    /// The number's original text, so that no precision is lost.
     case number(String)
     case string(String)
     case array([JSONValue])
     case object([Member])
 
-    /// A name and its value. Names of one object differ.
+    /// A member of an object. Names are unique within an object.
     public struct Member: Hashable, Sendable {
         public var name: String
         public var value: JSONValue
@@ -21,7 +21,7 @@ public enum JSONValue: Hashable, Sendable {
         }
     }
 
-    /// The value's kind, for sentences.
+    /// A description of the value's type, for error messages.
     public var kind: String {
         switch self {
         case .null: "null"
@@ -33,16 +33,16 @@ public enum JSONValue: Hashable, Sendable {
         }
     }
 
-    /// The member of this name; `nil` if there is none, or if the value is no object.
+    /// The value of the named member, or `nil` if it is missing or this value is not an object.
     public subscript(name: String) -> JSONValue? {
         guard case .object(let members) = self else { return nil }
         return members.first { $0.name == name }?.value
     }
 
-    /// The text of a string; `nil` for other values.
+    /// The string, or `nil` for any other type.
     public var string: String? { if case .string(let text) = self { text } else { nil } }
 
-    /// The text of a string or number; `nil` for other values.
+    /// The text of a string or number, or `nil` for any other type.
     public var text: String? {
         switch self {
         case .string(let text), .number(let text): text
@@ -54,31 +54,32 @@ public enum JSONValue: Hashable, Sendable {
 
     public var bool: Bool? { if case .bool(let value) = self { value } else { nil } }
 
-    /// The elements; `nil` for other values.
+    /// The elements of an array, or `nil` for any other type.
     public var elements: [JSONValue]? { if case .array(let elements) = self { elements } else { nil } }
 
-    /// The members; `nil` for other values.
+    /// The members of an object, or `nil` for any other type.
     public var members: [Member]? { if case .object(let members) = self { members } else { nil } }
 
-    /// An object of those members that have a value.
+    /// Creates an object, omitting the members whose value is `nil`.
     public static func object(omittingNil members: [(String, JSONValue?)]) -> JSONValue {
         .object(members.compactMap { name, value in value.map { Member(name, $0) } })
     }
 
-    /// The same object with this member; other values as they are.
+    /// Returns a copy of an object with this member last, replacing any of the same name. Other types are unchanged.
     public func setting(_ name: String, _ value: JSONValue) -> JSONValue {
         guard case .object(let members) = self else { return self }
         return .object(members.filter { $0.name != name } + [Member(name, value)])
     }
 
-    /// A string, or `nil` for `nil`.
+    /// Wraps an optional string, for use with `object(omittingNil:)`.
     public static func string(ifPresent text: String?) -> JSONValue? {
         text.map { .string($0) }
     }
 }
 
 extension JSONValue {
-    /// Reads one JSON value and nothing after it but space, as deep as what a node might send.
+    /// Parses a single JSON value, which only whitespace may follow. Allows 64 levels of nesting, which is enough for
+    /// any response from a node.
     public init(parsing bytes: [UInt8]) throws(JSONError) {
         self = try JSONParser.parse(bytes, maximumDepth: 64)
     }

@@ -1,12 +1,12 @@
 extension JSONValue {
-    /// The value as JSON text without spaces.
+    /// The value as compact JSON.
     public var bytes: [UInt8] {
         var writer = JSONValueWriter(indentation: nil)
         writer.write(self)
         return writer.bytes
     }
 
-    /// The value as JSON text for people, two spaces a level.
+    /// The value as pretty-printed JSON, indented by two spaces per level.
     public var prettyText: String {
         var writer = JSONValueWriter(indentation: 2)
         writer.write(self)
@@ -14,10 +14,10 @@ extension JSONValue {
     }
 }
 
-/// Writes JSON. Cheap enough for thousands of rows: no Foundation, one buffer.
+/// Serializes JSON into a single buffer without Foundation, which is fast enough for thousands of rows.
 public struct JSONValueWriter: Sendable {
     public private(set) var bytes: [UInt8] = []
-    /// Spaces a level; `nil` puts everything on one line.
+    /// The number of spaces per level, or `nil` for compact output on one line.
     private let indentation: Int?
     private var depth = 0
 
@@ -25,7 +25,7 @@ public struct JSONValueWriter: Sendable {
         self.indentation = indentation
     }
 
-    /// Takes bytes over as they are: brackets and commas of whoever streams.
+    /// Appends text without escaping it. Streaming callers use this for brackets and commas.
     public mutating func writeRaw(_ text: StaticString) {
         text.withUTF8Buffer { bytes.append(contentsOf: $0) }
     }
@@ -53,7 +53,7 @@ public struct JSONValueWriter: Sendable {
         }
     }
 
-    /// A string with its quotes.
+    /// Appends a quoted and escaped string.
     public mutating func write(_ text: String) {
         bytes.append(UInt8(ascii: "\""))
         for byte in text.utf8 {

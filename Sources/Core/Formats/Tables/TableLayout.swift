@@ -1,17 +1,17 @@
-/// How a table is written, as its beginning tells.
+/// A table's delimiter and header row, detected from the start of the file.
 struct TableLayout {
     private(set) var separator = UInt8(ascii: ",")
     private(set) var header = CSVHeader([])
     private(set) var headingLine: Int?
-    /// Where the heading begins, or the first record of a table without one.
+    /// The byte offset of the header row, or of the first record if there is no header.
     private(set) var start = 0
     private(set) var startLine: Int
 
-    /// Lines among which the heading is looked for, after blank ones. Reports have a title of a few.
+    /// The number of lines searched for the header, after leading blank lines. Reports often start with a short title.
     private static let lineCount = 20
     private static let separators = [UInt8(ascii: ","), UInt8(ascii: ";"), 0x09, UInt8(ascii: "|")]
 
-    /// `isWhole`: whether the text is all of the table.
+    /// Detects the layout. `isWhole` indicates that `text` is the entire table rather than only its start.
     init(_ text: [UInt8], _ vocabulary: TableVocabulary, firstLine: Int, isWhole: Bool) throws(TableProblem) {
         startLine = firstLine
         var separators = Self.separators
@@ -23,7 +23,7 @@ struct TableLayout {
             skip(1, of: text)
         }
         guard text[start...].contains(where: { $0 > 0x20 }) else { throw .empty }
-        // The last line may be cut off, unless it is all there is.
+        // Ignore the last line, which may be truncated, unless the input is complete.
         let lines = Self.lines(text[start...], isWhole: isWhole)
         guard !lines.isEmpty else { throw .lineTooLong(line: startLine) }
         let candidates = separators.map { Candidate($0, lines, vocabulary, firstLine: startLine) }
@@ -49,9 +49,9 @@ struct TableLayout {
         }
     }
 
-    /// Why no heading was found.
+    /// Diagnoses why no header row was found.
     private static func problem(_ records: [CSVRecord], _ lines: [UInt8]) -> TableProblem {
-        // Text has no control characters but tabs and line ends.
+        // Control characters below tab indicate a binary file.
         if lines.contains(where: { $0 < 0x09 }) { return .notText }
         if let wide = records.first(where: { $0.fields.count > TableReader.maximumColumns }) {
             return .tooManyColumns(wide.fields.count, line: wide.line)
@@ -61,7 +61,7 @@ struct TableLayout {
         return .noHeading(line: first?.line ?? 1, text: excerpt(first?.fields ?? []))
     }
 
-    /// A first line `sep=;` tells spreadsheets what stands between the fields.
+    /// Returns the delimiter declared by a first line such as `sep=;`, a spreadsheet convention.
     private static func namedSeparator(_ text: [UInt8]) -> UInt8? {
         let line = text.prefix(8).prefix { $0 != 0x0A && $0 != 0x0D }
         guard line.count == 5, String(decoding: line.dropLast(), as: UTF8.self).lowercased() == "sep=",
@@ -70,7 +70,7 @@ struct TableLayout {
         return separator
     }
 
-    /// The first whole lines, or all when the text is.
+    /// Returns up to `lineCount` complete lines. An unterminated last line is included only if `isWhole` is true.
     private static func lines(_ text: ArraySlice<UInt8>, isWhole: Bool) -> [UInt8] {
         var end = text.startIndex
         for _ in 0..<lineCount {
@@ -80,13 +80,13 @@ struct TableLayout {
         return Array(text[..<end])
     }
 
-    /// The place after the line end that comes next; `nil` if there is none.
+    /// Returns the index after the next line break, or `nil` if there is none.
     private static func end(ofLineAt start: Int, in text: ArraySlice<UInt8>) -> Int? {
         guard let end = text[start...].firstIndex(where: { $0 == 0x0A || $0 == 0x0D }) else { return nil }
         return text[end...].starts(with: [0x0D, 0x0A]) ? end + 2 : end + 1
     }
 
-    /// Moves the start on by some lines.
+    /// Advances `start` by `count` lines.
     private mutating func skip(_ count: Int, of text: [UInt8]) {
         for _ in 0..<count { start = Self.end(ofLineAt: start, in: text[...]) ?? text.count }
         startLine += count
@@ -98,11 +98,11 @@ struct TableLayout {
     }
 }
 
-/// The first lines, read with one of the separators.
+/// The first lines of the table, parsed with one candidate delimiter.
 private struct Candidate {
     let separator: UInt8
     private(set) var records: [CSVRecord] = []
-    /// The first record of those that name the most columns.
+    /// The record with the most recognized column names. The earliest one wins a tie.
     private(set) var heading: CSVRecord?
     private var known = 0
 
@@ -119,10 +119,10 @@ private struct Candidate {
         self.records = records
     }
 
-    /// How likely this is the separator: by the columns that are named, then by all columns beside them.
+    /// Ranks this delimiter by the number of recognized columns, and then by the total number of columns.
     var weight: (Int, Int) { (known, heading?.fields.count ?? 0) }
 
-    /// Whether rows of a table without a heading come first, so that the names further down are none.
+    /// Whether data rows precede `heading`, in which case it is data that only resembles a header.
     func hasRecords(of vocabulary: TableVocabulary, before heading: CSVRecord) -> Bool {
         records.contains { $0.line < heading.line && !$0.isEmpty && vocabulary.fits($0) }
     }

@@ -1,9 +1,10 @@
-/// Why a text is read as no table at all.
+/// The reason an input cannot be read as a table.
 public enum TableProblem: Error, Hashable, Sendable, CustomStringConvertible {
     case empty
-    /// It has bytes that no text has, as a workbook or a picture.
+    /// The input is binary, such as a workbook or an image.
     case notText
-    /// No line at the beginning names a column that is looked for; the first line that says something.
+    /// None of the first lines contains a recognized column name. The associated values describe the first nonempty
+    /// line.
     case noHeading(line: Int, text: String)
     case lineTooLong(line: Int)
     case tooManyColumns(Int, line: Int)

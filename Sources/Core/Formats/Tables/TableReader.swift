@@ -1,18 +1,17 @@
-/// Reads a table as people save it, piece by piece, in memory that does not grow with it.
+/// A streaming reader for delimited text as spreadsheets and databases export it. It uses constant memory.
 ///
-/// The beginning tells how the table is written: its encoding, what stands between the fields, and which line names the
-/// columns. Above that line there may be a title and blank lines.
+/// The encoding, delimiter and header row are detected from the start of the file. A title and blank lines may precede
+/// the header.
 ///
-///     bytes --> TextDecoder --> beginning: TableLayout --> CSVReader --> records
+///     bytes --> TextDecoder --> TableLayout (start of the file only) --> CSVReader --> records
 public struct TableReader: Sendable {
-    /// The greatest number of columns.
     public static let maximumColumns = 1_000
-    /// How many bytes are looked at to find out how a table is written, unless it is shorter.
+    /// The number of bytes buffered to detect the layout, unless the file is shorter.
     static let beginningLength = CSVReader.maximumRecordLength + 1
 
-    /// The columns; `nil` until the beginning has been read.
+    /// The column names, or `nil` until the layout has been detected.
     public private(set) var header: CSVHeader?
-    /// The line that names the columns; `nil` in a table without one.
+    /// The line number of the header row, or `nil` if the table has none.
     public private(set) var headingLine: Int?
 
     private let vocabulary: TableVocabulary
@@ -21,16 +20,16 @@ public struct TableReader: Sendable {
     private var beginning: [UInt8] = []
     private var reader: CSVReader?
 
-    /// `firstLine`: the line of the first byte, in the file that the bytes are a part of.
+    /// Creates a reader. If the input is part of a larger file, `firstLine` is the line number at which it starts.
     public init(_ vocabulary: TableVocabulary, firstLine: Int = 1) {
         self.vocabulary = vocabulary
         self.firstLine = firstLine
     }
 
-    /// How the text is written; `nil` as long as all of it was ASCII.
+    /// The detected encoding, or `nil` while all input so far is ASCII.
     public var encoding: TextEncoding? { decoder.encoding }
 
-    /// Takes the next bytes and hands out the records that end in them, without the heading.
+    /// Consumes the next chunk and calls `body` with each record that it completes, except for the header row.
     public mutating func read(_ bytes: [UInt8], _ body: (CSVRecord) -> Void) throws(TableProblem) {
         let text = decoder.decode(bytes)
         guard reader == nil else {
@@ -41,7 +40,7 @@ public struct TableReader: Sendable {
         if beginning.count >= Self.beginningLength { try begin(isWhole: false, body) }
     }
 
-    /// Hands out what is left when the table is over.
+    /// Signals the end of the input and calls `body` with the remaining records.
     public mutating func finish(_ body: (CSVRecord) -> Void) throws(TableProblem) {
         let text = decoder.finish()
         if reader == nil {
@@ -66,13 +65,13 @@ public struct TableReader: Sendable {
     }
 }
 
-/// What a reader has to know of a table beforehand.
+/// The columns that a `TableReader` should expect, which it uses to find the header row.
 public struct TableVocabulary: Sendable {
-    /// Whether a column of this name is looked for.
+    /// Returns whether a column name is recognized.
     public var knows: @Sendable (String) -> Bool
-    /// The columns of a table without a heading; `nil` if it must have one.
+    /// The columns to assume if there is no header row, or `nil` if a header is required.
     public var columnsWithoutHeading: [String]?
-    /// How many of these, the last ones, may be missing.
+    /// How many trailing columns of `columnsWithoutHeading` may be omitted.
     public var optionalColumnCount: Int
 
     public init(
@@ -85,8 +84,8 @@ public struct TableVocabulary: Sendable {
         self.optionalColumnCount = optionalColumnCount
     }
 
-    /// Whether a record has as many fields as a table without a heading. Spreadsheets write a title with as many, all but the
-    /// first of them empty.
+    /// Whether a record looks like a data row of a table without a header. A record with only one nonempty field does
+    /// not, because spreadsheets pad a title row with empty fields.
     func fits(_ record: CSVRecord) -> Bool {
         guard let count = columnsWithoutHeading?.count else { return false }
         return (count - optionalColumnCount...count).contains(record.fields.count)

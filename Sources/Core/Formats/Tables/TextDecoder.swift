@@ -1,38 +1,38 @@
-/// How the bytes of a text stand for its characters.
+/// A supported character encoding.
 public enum TextEncoding: String, CaseIterable, Sendable {
     case utf8 = "UTF-8"
     case utf16LittleEndian = "UTF-16LE"
     case utf16BigEndian = "UTF-16BE"
-    /// What Windows and its spreadsheets write in the Americas and Western Europe. Includes all of Latin-1's letters.
+    /// The Windows default in the Americas and Western Europe. It includes all printable Latin-1 characters.
     case windows1252 = "Windows-1252"
 }
 
-/// Turns the bytes of a text into UTF-8, piece by piece, whatever program saved it.
+/// A streaming decoder that detects the input's encoding and converts it to UTF-8.
 ///
-/// A byte order mark tells the encoding, or else zero bytes between the first letters do. Where neither is there, the first
-/// byte beyond ASCII decides: what begins no character of UTF-8 is Windows-1252. Bytes that are no character of the
-/// encoding come out as bytes that are none of UTF-8 either, so that the reader of the text finds them.
+/// A byte order mark determines the encoding. Without one, a zero in the first two bytes indicates UTF-16. Otherwise,
+/// the first non-ASCII byte decides: the input is UTF-8 if that byte starts a valid UTF-8 sequence, and Windows-1252 if
+/// not. Invalid input is converted to invalid UTF-8, so that the consumer can detect and report it.
 public struct TextDecoder: Sendable {
-    /// `nil` as long as all bytes were ASCII, which is the same in most encodings.
+    /// The detected encoding, or `nil` while all input so far is ASCII.
     public private(set) var encoding: TextEncoding?
 
     private var hasBegun = false
-    /// Bytes that say nothing without those that follow.
+    /// Trailing bytes that cannot be decoded until more input arrives.
     private var rest: [UInt8] = []
-    /// The first half of a character beyond 16 bits.
+    /// A pending UTF-16 lead surrogate.
     private var surrogate: UInt16?
 
-    /// No character of UTF-8 has this byte.
+    /// Marks invalid input. This byte never occurs in valid UTF-8.
     private static let noCharacter: UInt8 = 0xFF
 
     public init() {}
 
-    /// Takes the next bytes; returns what they say in UTF-8. The end of them may wait for more.
+    /// Converts the next chunk to UTF-8. An incomplete character at the end may be held until the next call.
     public mutating func decode(_ bytes: [UInt8]) -> [UInt8] {
         decode(bytes, isEnd: false)
     }
 
-    /// Returns what was waiting when the text is over.
+    /// Signals the end of the input and returns any remaining output.
     public mutating func finish() -> [UInt8] {
         var output = decode([], isEnd: true)
         if surrogate != nil || !rest.isEmpty { output.append(Self.noCharacter) }
@@ -48,7 +48,7 @@ public struct TextDecoder: Sendable {
             rest = []
         }
         if !hasBegun {
-            // A mark has three bytes at most.
+            // A byte order mark is at most three bytes long.
             guard input.count >= 3 || isEnd else {
                 rest = Array(input)
                 return []
@@ -64,7 +64,7 @@ public struct TextDecoder: Sendable {
         }
     }
 
-    /// Looks at the first bytes, and passes over a byte order mark.
+    /// Detects the encoding from the first bytes, and skips a byte order mark.
     private mutating func begin(_ input: inout ArraySlice<UInt8>) {
         if input.starts(with: [0xEF, 0xBB, 0xBF]) {
             encoding = .utf8
@@ -76,14 +76,14 @@ public struct TextDecoder: Sendable {
             encoding = .utf16BigEndian
             input = input.dropFirst(2)
         } else if input.count >= 2 {
-            // Tables begin with letters, digits or quotation marks.
+            // Tables start with an ASCII character, which has one zero byte in UTF-16.
             let (first, second) = (input[input.startIndex], input[input.startIndex + 1])
             if first != 0, second == 0 { encoding = .utf16LittleEndian }
             if first == 0, second != 0 { encoding = .utf16BigEndian }
         }
     }
 
-    /// Passes ASCII on until a byte beyond it tells the encoding.
+    /// Passes ASCII through until a non-ASCII byte reveals the encoding.
     private mutating func undecided(_ input: ArraySlice<UInt8>, isEnd: Bool) -> [UInt8] {
         guard let place = input.firstIndex(where: { $0 >= 0x80 }) else { return Array(input) }
         var character = input[place...].prefix(4).makeIterator()
@@ -101,7 +101,7 @@ public struct TextDecoder: Sendable {
         }
     }
 
-    /// Whether these bytes are the beginning of a character in UTF-8, the end of which is yet to come.
+    /// Whether the bytes are an incomplete UTF-8 sequence that the next chunk could complete.
     private static func mayBeCut(_ bytes: ArraySlice<UInt8>) -> Bool {
         let length =
             switch bytes.first ?? 0 {
@@ -170,8 +170,9 @@ public struct TextDecoder: Sendable {
         return output
     }
 
-    /// The characters of 0x80 to 0x9F, where Windows-1252 differs from Latin-1; 0 for none. Source: WHATWG Encoding, index
-    /// windows-1252.
+    /// The code points for 0x80 to 0x9F, where Windows-1252 differs from Latin-1. Unassigned bytes are 0.
+    ///
+    /// Source: WHATWG Encoding, index windows-1252.
     private static let beyondLatin1: [UInt32] = [
         0x20AC, 0, 0x201A, 0x0192, 0x201E, 0x2026, 0x2020, 0x2021, 0x02C6, 0x2030, 0x0160, 0x2039, 0x0152, 0, 0x017D, 0,
         0, 0x2018, 0x2019, 0x201C, 0x201D, 0x2022, 0x2013, 0x2014, 0x02DC, 0x2122, 0x0161, 0x203A, 0x0153, 0, 0x017E,

@@ -1,6 +1,6 @@
-/// Texts inside addresses and forms.
+/// Percent-encoding for URLs and form bodies.
 package enum PercentEncoding {
-    /// Everything but letters, digits and `-._~` as `%41`. Source: RFC 3986, section 2.3.
+    /// Percent-encodes every byte except ASCII letters, digits and `-._~`. Source: RFC 3986, section 2.3.
     package static func encode(_ text: String) -> String {
         var bytes: [UInt8] = []
         for byte in text.utf8 {
@@ -12,7 +12,7 @@ package enum PercentEncoding {
         return String(decoding: bytes, as: UTF8.self)
     }
 
-    /// Names and values as forms and addresses have them: `a=1&b=2`.
+    /// Encodes fields as a query string or form body, such as `a=1&b=2`.
     package static func form(_ fields: [(name: String, value: String)]) -> String {
         fields.map { "\(encode($0.name))=\(encode($0.value))" }.joined(separator: "&")
     }

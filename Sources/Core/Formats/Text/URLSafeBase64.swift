@@ -1,8 +1,8 @@
-/// Base 64 for addresses: with `-` and `_`, and without padding. Source: RFC 4648, section 5.
+/// The base64url encoding, which uses `-` and `_`, without padding. Source: RFC 4648, section 5.
 package enum URLSafeBase64 {
     package static func encode(_ bytes: some Sequence<UInt8>) -> String {
         var text: [UInt8] = []
-        // The last `count` bits are in no letter yet.
+        // The low `count` bits have not been encoded yet.
         var bits: UInt32 = 0
         var count: UInt32 = 0
         for byte in bytes {
@@ -17,7 +17,7 @@ package enum URLSafeBase64 {
         return String(decoding: text, as: UTF8.self)
     }
 
-    /// `nil` for anything else, padding included.
+    /// Decodes base64url text. Returns `nil` if it is invalid or padded.
     package static func decode(_ text: some StringProtocol) -> [UInt8]? {
         var bytes: [UInt8] = []
         var bits: UInt32 = 0
@@ -30,7 +30,7 @@ package enum URLSafeBase64 {
             count -= 8
             bytes.append(UInt8(truncatingIfNeeded: bits >> count))
         }
-        // Six bits alone are no byte, and what is over of the last letter is empty.
+        // Reject a leftover character that cannot form a byte, and nonzero trailing bits.
         return count < 6 && bits & (1 << count - 1) == 0 ? bytes : nil
     }
 
