@@ -1,13 +1,13 @@
 public import Numbering
 
-/// What ENUM needs to know about numbers. A look-up takes microseconds and waits for nobody.
+/// The number data that ENUM serves. Lookups must be local and nonblocking, and should take microseconds.
 public protocol ENUMDirectory: Sendable {
-    /// Whether what is known here is fit to be told.
+    /// Whether the local data is ready to be served.
     var isReady: Bool { get }
 
-    /// Where calls to a number go, and the ways to reach it.
+    /// Returns a number's route and its reachability entries.
     func entry(of number: TelephoneNumber) -> (route: NumberRoute, reachability: [ReachabilityEntry])
 
-    /// Whether numbers that begin with these digits can be in use.
+    /// Whether any number that starts with these digits may be in use.
     func hasNumbers(beginningWith digits: TelephoneNumber) -> Bool
 }

@@ -1,27 +1,28 @@
 public import Numbering
 
-/// What ENUM says of a number, as the contents of NAPTR records.
+/// Builds the NAPTR records for a number.
 ///
 ///     100 10 "u" "E2U+sip" "!^.*$!sip:+12125550123@sbc.example.net!" .
 ///     100 20 "u" "E2U+pstn:tel" "!^.*$!tel:+12125550123;npdi;rn=+12125550000!" .
 ///
-/// Whole URIs without references back into the number: switches read those in different ways, and some let a look-up fail
-/// for one record that they don't understand.
-/// Source: RFC 6116, section 3.4; RFC 3764 for `sip`, RFC 4769 and RFC 4694 for `pstn:tel`.
+/// The records contain complete URIs without backreferences. Switches interpret backreferences inconsistently, and some
+/// fail the whole lookup if they cannot parse one record.
+///
+/// Source: RFC 6116, section 3.4; RFC 3764 for `sip`; RFC 4769 and RFC 4694 for `pstn:tel`.
 public enum ENUMRecords {
-    /// The most bytes of a record's rule. Source: RFC 3403, section 4.1: a character string.
+    /// The maximum length of the regexp field, which is a DNS character string. Source: RFC 3403, section 4.1.
     private static let longestRule = 255
 
-    /// The contents, in the order in which they are to be tried.
+    /// Returns the record contents in the order in which clients should try them.
     ///
-    /// Ways to reach the number other than by SIP stay out: everybody can ask the DNS.
+    /// Reachability entries other than SIP are omitted, because DNS is public.
     public static func contents(_ route: NumberRoute, _ reachability: [ReachabilityEntry]) -> [String] {
         let ways = reachability.filter(isSIP)
         var contents = ways.compactMap {
             content($0.order, $0.preference, "E2U+sip", ReachabilityEntry.encoded($0.uri))
         }
         if let uri = telephoneURI(route) {
-            // Of a higher order it would not be looked at.
+            // Reuse the last order value, because clients that find a match ignore records with a higher order.
             let (order, preference) = ways.last.map { ($0.order, $0.preference) } ?? (100, 10)
             if let content = content(order, preference > .max - 10 ? .max : preference + 10, "E2U+pstn:tel", uri) {
                 contents.append(content)
@@ -35,8 +36,10 @@ public enum ENUMRecords {
         return scheme == "sip" || scheme == "sips"
     }
 
-    /// `npdi` says that somebody has looked, so that no switch looks again. Without a routing number it would say that a
-    /// ported number is where its digits lead: then nothing is said.
+    /// Returns the `tel` URI, in which `npdi` tells switches that the portability dip is done.
+    ///
+    /// Returns `nil` for a ported number without an LRN, because `npdi` alone would route its calls by the dialed
+    /// digits.
     private static func telephoneURI(_ route: NumberRoute) -> String? {
         guard let routingNumber = route.routingNumber else {
             return route.isPorted ? nil : "tel:\(route.number);npdi"

@@ -1,26 +1,27 @@
 public import Numbering
 
-/// The part of the tree of ENUM names that a node answers for, as `e164.arpa` or `1.e164.arpa`.
+/// The ENUM zone that a node serves, such as `e164.arpa` or `1.e164.arpa`.
 ///
-/// A name has a number's digits from right to left, each a label: `3.2.1.0.5.5.5.2.1.2.1.e164.arpa` is +12125550123.
+/// An ENUM name has one label per digit, in reverse order: `3.2.1.0.5.5.5.2.1.2.1.e164.arpa` is +12125550123.
+///
 /// Source: RFC 6116, section 3.2.
 public struct ENUMZone: Hashable, Sendable {
-    /// In small letters, with a dot at the end.
+    /// The zone name in lowercase, with a trailing dot.
     public let name: String
-    /// What the zone's own labels say of every number in it; 0 when they say nothing.
+    /// The number prefix that the zone's own digit labels imply, or 0 if it has none.
     private let beginning: UInt64
 
-    /// Where a name is.
+    /// What a DNS name refers to within the zone.
     public enum Place: Hashable, Sendable {
-        /// The zone's own name.
+        /// The zone apex.
         case apex
-        /// Digits from the left: those of a number, or what numbers begin with.
+        /// A complete number or a number prefix, with its digits in dialing order.
         case digits(TelephoneNumber)
-        /// No number's name, or out of the zone.
+        /// A name that is outside the zone or does not represent digits.
         case nowhere
     }
 
-    /// `nil` unless the name is 2 to 100 letters, digits, hyphens and dots that make labels.
+    /// Creates a zone. Returns `nil` unless the name is 2 to 100 characters long and consists of valid DNS labels.
     public init?(_ text: String) {
         var name = text.lowercased()
         if name.utf8.last == UInt8(ascii: ".") { name.removeLast() }
@@ -49,7 +50,7 @@ public struct ENUMZone: Hashable, Sendable {
         (0x30...0x39).contains(byte)
     }
 
-    /// Where a name is; it may be in capital letters, and lack the dot at its end.
+    /// Classifies a DNS name. Matching is case-insensitive, and the trailing dot is optional.
     public func place(of name: String) -> Place {
         var name = name
         if name.utf8.last != UInt8(ascii: ".") { name += "." }
@@ -69,7 +70,7 @@ public struct ENUMZone: Hashable, Sendable {
         }
     }
 
-    /// What labels of a digit each stand for, the last of them first: `3.2.1.`.
+    /// Parses reversed single-digit labels, such as `3.2.1.`, and appends the digits to `beginning`.
     private static func digits(_ labels: UnsafeBufferPointer<UInt8>, after beginning: UInt64) -> Place {
         guard labels.count.isMultiple(of: 2), labels.count <= 2 * TelephoneNumber.maximumDigitCount else {
             return .nowhere

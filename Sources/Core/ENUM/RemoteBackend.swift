@@ -1,26 +1,27 @@
 public import Formats
 import Numbering
 
-/// Answers the questions that PowerDNS asks its remote backend: one JSON object each, and one back.
+/// Implements the PowerDNS remote backend protocol, in which each request and response is one JSON object.
 ///
 ///     -> {"method":"lookup","parameters":{"qtype":"ANY","qname":"3.2.1.0.5.5.5.2.1.2.1.e164.arpa.", ...}}
 ///     <- {"result":[{"qtype":"NAPTR","qname":"3.2.1.0.5.5.5.2.1.2.1.e164.arpa.","ttl":10, ...}]}
 ///
-/// An answer without `result` makes it say SERVFAIL, and ask again next time. `"result":false` and an empty list mean that
-/// there is no such name, which resolvers remember.
+/// A response without `result` makes PowerDNS return SERVFAIL and ask again on the next query. `"result":false` and an
+/// empty list both mean that the name does not exist, which resolvers cache.
+///
 /// Source: PowerDNS Authoritative Server, "Remote Backend".
 public struct RemoteBackend: Sendable {
     let zone: ENUMZone
-    /// The server's name in the zone's NS record, with a dot at the end.
+    /// The host name in the zone's NS record, with a trailing dot.
     let nameServer: String
-    /// The zone's private key as PowerDNS writes it; `nil` for a zone that is not signed.
+    /// The zone's private DNSSEC key in PowerDNS format, or `nil` for an unsigned zone.
     let signingKey: String?
     let directory: any ENUMDirectory
 
-    /// Seconds for which whoever asks may keep an answer. A port is unseen for that long.
+    /// The TTL of answers about numbers, in seconds. Resolvers may not see a port for this long.
     public static let lifetime = 10
 
-    /// Of records that seldom change.
+    /// The TTL of the SOA and NS records, in seconds.
     private static let zoneLifetime = 3_600
 
     public init(zone: ENUMZone, nameServer: String, signingKey: String?, directory: any ENUMDirectory) {
@@ -30,7 +31,7 @@ public struct RemoteBackend: Sendable {
         self.directory = directory
     }
 
-    /// The answer to one line, without a line's end.
+    /// Returns the response to one request line, without a trailing newline.
     public func answer(_ line: UnsafeBufferPointer<UInt8>) -> [UInt8] {
         guard let question = try? JSONParser.parse(line), let method = question["method"]?.string else {
             return Self.failure("this is no question")
@@ -45,7 +46,8 @@ public struct RemoteBackend: Sendable {
         guard directory.isReady else {
             return Self.failure("the node is not ready")
         }
-        // An empty name in an answer to a question for one type makes PowerDNS say SERVFAIL.
+        // Filter by type here, because an empty non-terminal in the answer to a typed query makes PowerDNS return
+        // SERVFAIL.
         let records = records(of: name).filter { type == "ANY" || type == $0.type }
         return JSONValue.object([.init("result", .array(records.map { $0.json(name) }))]).bytes
     }
@@ -70,7 +72,8 @@ public struct RemoteBackend: Sendable {
         }
     }
 
-    /// A name above others: it is there and has no records. Were it missing, resolvers would not ask for those below.
+    /// An empty non-terminal: a name that exists but has no records. If it were reported as nonexistent, resolvers
+    /// would not query the names below it.
     private static let nonTerminal = [Record(type: "ENT", content: "", lifetime: lifetime)]
 
     private func records(of name: String) -> [Record] {
@@ -82,13 +85,13 @@ public struct RemoteBackend: Sendable {
                 Record(type: "NS", content: nameServer, lifetime: Self.zoneLifetime),
             ]
         case .digits(let number):
-            // Under +1 a number has eleven digits: what is shorter is known without a look into the store.
+            // NANP numbers have eleven digits, so a shorter name is a prefix and needs no store lookup.
             guard number.nanp != nil || !number.hasCountryCodeOne else {
                 return number.digitCount < 11 && directory.hasNumbers(beginningWith: number) ? Self.nonTerminal : []
             }
             let entry = directory.entry(of: number)
             guard entry.route.ocn != nil else {
-                // Elsewhere they differ in length.
+                // Outside the NANP, lengths vary, so these digits may also be a prefix of other numbers.
                 return number.nanp == nil && directory.hasNumbers(beginningWith: number) ? Self.nonTerminal : []
             }
             let contents = ENUMRecords.contents(entry.route, entry.reachability)
@@ -97,12 +100,13 @@ public struct RemoteBackend: Sendable {
         }
     }
 
-    /// Nobody copies the zone, so its serial number stays. What is not there may be taken any moment.
+    /// The SOA record. The serial is constant because the zone is never transferred, and the negative TTL is short
+    /// because a free number can be allocated at any time.
     private var startOfAuthority: String {
         "\(nameServer) hostmaster.\(zone.name) 1 3600 600 604800 \(Self.lifetime)"
     }
 
-    // MARK: - The zone
+    // MARK: - Zone metadata
 
     private func result(of method: String, _ parameters: JSONValue) -> JSONValue {
         switch method {
@@ -128,7 +132,7 @@ public struct RemoteBackend: Sendable {
         ]
     }
 
-    /// Answers about names that are not there are signed one by one, so that nobody can list those that are.
+    /// Enables NSEC3 narrow mode, which signs each denial of existence on demand and so prevents zone walking.
     private var metadata: [(kind: String, value: String)] {
         signingKey == nil ? [] : [("NSEC3PARAM", "1 0 0 -"), ("NSEC3NARROW", "1")]
     }
