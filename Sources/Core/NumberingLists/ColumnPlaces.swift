@@ -1,13 +1,13 @@
 import Formats
 import Numbering
 
-/// Where the columns of a list stand in a table.
+/// Maps a list's columns to their indexes in a table, and tracks which columns are used.
 public struct ColumnPlaces: Hashable, Sendable {
     public let header: CSVHeader
-    /// The names without what stands between letters and digits.
+    /// The column names, normalized by `plainName`.
     private let names: [String]
     private var used: Set<Int> = []
-    /// The last column that is used.
+    /// The index of the last used column, or -1 if none is used.
     private var last = -1
 
     init(_ header: CSVHeader) {
@@ -15,7 +15,7 @@ public struct ColumnPlaces: Hashable, Sendable {
         names = header.columns.map(Self.plainName)
     }
 
-    /// A heading as names are compared: letters and digits only, in small letters.
+    /// Normalizes a column name for matching by lowercasing it and keeping only letters and digits.
     static func plainName(_ heading: String) -> String {
         var name = ""
         for scalar in WrittenCode.plain(heading).unicodeScalars
@@ -25,16 +25,16 @@ public struct ColumnPlaces: Hashable, Sendable {
         return name
     }
 
-    /// The columns that nothing has asked for, without those that have no name. `reason` is what this program itself adds to rows
-    /// that it rejects.
+    /// The named columns that the list does not use. `reason` is excluded, because this program adds that column to
+    /// rejected rows.
     public var unused: [String] {
         header.columns.indices.filter { !used.contains($0) && !names[$0].isEmpty && names[$0] != "reason" }
             .map { header.columns[$0] }
     }
 
-    /// The place of a column by any of its names; `nil` if the table does not have it.
+    /// Finds the unused column that matches one of `candidates` and marks it as used. Returns `nil` if there is none.
     ///
-    /// - Throws: when two columns have such a name.
+    /// - Throws: A `FieldError` if more than one column matches.
     mutating func take(_ candidates: Set<String>) throws(FieldError) -> Int? {
         let places = names.indices.filter { candidates.contains(names[$0]) && !used.contains($0) }
         guard let place = places.first else { return nil }
@@ -48,7 +48,7 @@ public struct ColumnPlaces: Hashable, Sendable {
         return use(place)
     }
 
-    /// The same for a column that only adds to others, where the first of several will do.
+    /// Like `take`, but uses the first match instead of rejecting duplicates. Use this for supplementary columns.
     mutating func takeFirst(_ candidates: Set<String>) -> Int? {
         names.indices.first { candidates.contains(names[$0]) && !used.contains($0) }.map { use($0) }
     }
@@ -59,22 +59,23 @@ public struct ColumnPlaces: Hashable, Sendable {
         return place
     }
 
-    /// The table's name of a column.
+    /// Returns a column's name in the table.
     func name(_ place: Int) -> String { header.columns[place] }
 
-    /// Whether a record has all columns that are used, and none beyond the heading. Reports name one more than their rows have.
+    /// Whether a record has all used columns and no data beyond the header's columns. Shorter rows are allowed, because
+    /// some reports have one more column in the header than in the rows.
     public func fits(_ record: CSVRecord) -> Bool {
         let count = header.columns.count
         guard record.fields.count > last else { return false }
         return record.fields.count <= count || record.fields[count...].allSatisfy(\.isEmpty)
     }
 
-    /// What a cell that is a code or a word says, as `WrittenCode` reads it. Empty without such a column.
+    /// Returns a cell that holds a code or keyword, normalized by `WrittenCode`. Empty if the column is missing.
     func word(_ place: Int?, _ record: CSVRecord) -> String {
         WrittenCode.plain(text(place, record))
     }
 
-    /// What a cell says, without blanks and invisible marks around. Empty without such a column.
+    /// Returns a cell without surrounding whitespace and invisible characters. Empty if the column is missing.
     func text(_ place: Int?, _ record: CSVRecord) -> String {
         guard let place else { return "" }
         let text = record.fields[place]
@@ -86,7 +87,8 @@ public struct ColumnPlaces: Hashable, Sendable {
         return String(scalars)
     }
 
-    /// What a cell says about a field of a number, as the registry takes it; `number` and codes have been looked at.
+    /// Returns a cell's text for a number field. Code fields are normalized, and `number` is checked for spreadsheet
+    /// damage.
     func text(of field: NumberField, _ place: Int, _ record: CSVRecord) throws(FieldError) -> String {
         switch field {
         case .number:
@@ -104,7 +106,7 @@ public struct ColumnPlaces: Hashable, Sendable {
         }
     }
 
-    /// Where calls go, by a cell; `nil` for an empty one, and without such a column.
+    /// Parses an LRN. Returns `nil` if the cell is empty or the column is missing.
     func routingNumber(_ place: Int?, _ record: CSVRecord) throws(FieldError) -> TelephoneNumber? {
         guard let place else { return nil }
         let text = word(place, record)
@@ -122,7 +124,7 @@ public struct ColumnPlaces: Hashable, Sendable {
         }
     }
 
-    /// Says what is wrong with a cell.
+    /// Creates the error for a cell that violates `rule`.
     func problem(_ place: Int, _ record: CSVRecord, _ rule: String) -> FieldError {
         FieldError(field: name(place), value: record.fields[place], rule: rule)
     }

@@ -1,7 +1,7 @@
 import Numbering
 
 extension CompanyType {
-    /// A type as lists write it: `CLEC`, `Wireless`, `LRESELLER`.
+    /// Parses a company type as lists spell it, such as `CLEC`, `Wireless` or `LRESELLER`.
     init?(listed text: String) {
         guard !text.isEmpty else { return nil }
         if let type = CompanyType(rawValue: text) {
@@ -17,7 +17,7 @@ extension CompanyType {
 }
 
 extension OCN {
-    /// What an OCN must be. A spreadsheet that takes `0341` for a figure writes `341`.
+    /// Returns the error text for an invalid OCN, with a hint if a spreadsheet may have turned `0341` into `341`.
     static func rule(for text: String) -> String {
         let isFigure = !text.isEmpty && text.utf8.count < 4 && text.utf8.allSatisfy { (0x30...0x39).contains($0) }
         return "must be 4 digits or letters" + (isFigure ? "; a spreadsheet may have dropped zeros before it" : "")

@@ -1,13 +1,19 @@
 import Formats
 import Numbering
 
-/// A list that is in memory as a whole.
+/// A list that is parsed entirely into memory.
 public struct ListTable<List: NumberingList>: Sendable {
     public let list: List
-    /// The records without the heading and without blank lines.
+    /// The records, excluding the header row and blank lines.
     public let records: [CSVRecord]
 
-    /// `firstLine`: the line of the first byte, in the file that the bytes are a part of; `limit`: the most records.
+    /// Parses a complete table.
+    ///
+    /// - Parameters:
+    ///   - bytes: The table's contents.
+    ///   - firstLine: The line number at which `bytes` starts, if it is part of a larger file.
+    ///   - limit: The maximum number of records.
+    /// - Throws: A `ListProblem` if the input is not a table, has an invalid header, or exceeds `limit`.
     public init(_ bytes: [UInt8], firstLine: Int = 1, limit: Int = .max) throws(ListProblem) {
         var records: [CSVRecord] = []
         var isTooLong = false
@@ -34,10 +40,10 @@ public struct ListTable<List: NumberingList>: Sendable {
     }
 }
 
-/// Why a text is not read as a list of its kind.
+/// The reason an input cannot be read as the requested kind of list.
 public enum ListProblem: Error, Hashable, Sendable, CustomStringConvertible {
     case table(TableProblem)
-    /// A column is missing, or could mean two things.
+    /// A required column is missing, or a column is ambiguous.
     case heading(FieldError, line: Int)
     case tooManyRows(limit: Int)
 

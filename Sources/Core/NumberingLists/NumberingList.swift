@@ -1,46 +1,47 @@
 import Formats
 import Numbering
 
-/// A kind of list that people have as a table: what its columns are called, and what its cells mean.
+/// An importable kind of table, defined by its column names and how its cells are parsed.
 ///
-/// Headings are compared by their letters and digits, in any case: `NPA-NXX`, `npa_nxx` and `Npa Nxx` are one name.
+/// Column names are matched case-insensitively on letters and digits only, so `NPA-NXX`, `npa_nxx` and `Npa Nxx` are
+/// equivalent.
 public protocol NumberingList: Sendable {
-    /// What a row says.
+    /// The parsed form of one row.
     associatedtype Entry: Sendable
 
-    /// All names of its columns, in small letters and digits.
+    /// All recognized column names, normalized to lowercase letters and digits.
     static var columnNames: Set<String> { get }
-    /// The columns of a list without a heading; `nil` if it must have one.
+    /// The columns to assume if there is no header row, or `nil` if a header is required.
     static var columnsWithoutHeading: [String]? { get }
-    /// How many of these, the last ones, may be missing.
+    /// How many trailing columns of `columnsWithoutHeading` may be omitted.
     static var optionalColumnCount: Int { get }
 
-    /// Finds the columns.
+    /// Locates the list's columns in a header row.
     ///
-    /// - Throws: the column that is missing, or that could mean two things.
+    /// - Throws: A `FieldError` if a required column is missing or a column is ambiguous.
     init(_ header: CSVHeader) throws(FieldError)
 
-    /// Looks at the table's first records, where one alone could mean two things.
+    /// Examines the first records to resolve formats that are ambiguous in a single row, such as the order of dates.
     mutating func learn(from records: [CSVRecord])
 
-    /// The columns of the table that say nothing here, by the table's names.
+    /// The columns that this list ignores, as they are named in the table.
     var unusedColumns: [String] { get }
     var places: ColumnPlaces { get }
 
-    /// What a record says; `nil` when it is about something that nobody holds, or that is not in service.
+    /// Parses a record. Returns `nil` if it describes something that is unassigned or not in service.
     ///
-    /// - Throws: a cell that can't be what its column says.
+    /// - Throws: A `FieldError` if a cell is not valid for its column.
     func entry(_ record: CSVRecord) throws(FieldError) -> Entry?
 }
 
-/// What a row of a list says.
+/// The result of parsing one row of a list.
 public enum ListRow<Entry: Sendable>: Sendable {
     case entry(Entry)
-    /// It is about something that nobody holds, or that is not in service: there is nothing to take over.
+    /// The row describes something that is unassigned or not in service, so there is nothing to import.
     case nothing
-    /// It is no row of this table: what is wrong with it, as "has 4 fields instead of 5".
+    /// The row is structurally invalid. The text gives the reason, such as "has 4 fields instead of 5".
     case malformed(String)
-    /// A cell can't be what its column says.
+    /// A cell is not valid for its column.
     case wrong(FieldError)
 }
 
@@ -51,14 +52,14 @@ extension NumberingList {
 
     public mutating func learn(from records: [CSVRecord]) {}
 
-    /// What a reader of the table has to know.
+    /// The columns that a `TableReader` should expect for this list.
     public static var vocabulary: TableVocabulary {
         TableVocabulary(columnsWithoutHeading: columnsWithoutHeading, optionalColumnCount: optionalColumnCount) {
             columnNames.contains(ColumnPlaces.plainName($0))
         }
     }
 
-    // Inlinable, so that other modules get it specialised: it runs for every row of every list.
+    // Inlinable so that other modules can specialize it, because it runs for every row of every list.
     @inlinable
     public func read(_ record: CSVRecord) -> ListRow<Entry> {
         if let problem = record.problem { return .malformed(problem.description) }
@@ -74,6 +75,6 @@ extension NumberingList {
 }
 
 extension FieldError {
-    /// What must be, and what is there, as "nxx must be 3 digits; it is '5x5'".
+    /// The rule and the offending value, such as "nxx must be 3 digits; it is '5x5'".
     public var sentence: String { "\(field) \(rule)" + (value.isEmpty ? "" : "; it is '\(value)'") }
 }

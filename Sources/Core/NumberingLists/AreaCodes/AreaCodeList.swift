@@ -1,9 +1,9 @@
 import Formats
 import Numbering
 
-/// A list of area codes: NANPA's NPA report, or one with the columns that the registry has.
+/// A list of area codes, either NANPA's NPA report or a table with the registry's own columns.
 public struct AreaCodeList: NumberingList {
-    /// An area code in service. What the list does not say is `nil`.
+    /// An area code that is in service. Fields that the list omits are `nil`.
     public struct Entry: Hashable, Sendable {
         public var areaCode: AreaCode
         public var status: AreaCodeStatus?
@@ -20,19 +20,20 @@ public struct AreaCodeList: NumberingList {
         .union(overlayNames).union(flagNames)
 
     private static let codeNames: Set<String> = ["npa", "npaid", "areacode"]
-    /// Whether it is in service, in NANPA's report, where `STATUS` is that of the planning of its relief.
+    /// The in-service flag in NANPA's report. That report's `STATUS` column refers to relief planning instead.
     private static let serviceNames: Set<String> = ["inservice"]
     private static let statusNames: Set<String> = ["status"]
     private static let kindNames: Set<String> = ["kind", "use"]
     private static let placeNames: Set<String> = ["place", "location", "state"]
-    /// What an area code without a place is for.
+    /// The service that a nongeographic area code is used for.
     private static let nameNames: Set<String> = ["service"]
     private static let countryNames: Set<String> = ["country"]
     private static let latitudeNames: Set<String> = ["latitude", "lat"]
     private static let longitudeNames: Set<String> = ["longitude", "lon", "lng", "long"]
     private static let zoneNames: Set<String> = ["timezone", "tz"]
     private static let overlayNames: Set<String> = ["overlaycomplex"]
-    /// The codes that share the area; in NANPA's report, which has them in another column, only whether there are any.
+    /// The area codes that overlay this one. In NANPA's report, this column is only a flag, and the codes are in the
+    /// overlay complex column.
     private static let flagNames: Set<String> = ["overlay"]
 
     public let places: ColumnPlaces
@@ -131,7 +132,7 @@ public struct AreaCodeList: NumberingList {
         return GeographicPosition(latitudeMicrodegrees: north, longitudeMicrodegrees: east)
     }
 
-    /// Millionths of a degree.
+    /// Parses a coordinate in decimal degrees and returns it in microdegrees, or `nil` if the cell is empty.
     private func degrees(_ place: Int, _ record: CSVRecord, limit: Double) throws(FieldError) -> Int32? {
         let text = places.word(place, record)
         guard !text.isEmpty else { return nil }

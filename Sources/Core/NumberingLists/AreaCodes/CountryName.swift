@@ -1,6 +1,6 @@
-/// The countries of the North American Numbering Plan as NANPA writes them.
+/// The countries of the North American Numbering Plan, as NANPA spells them.
 enum CountryName {
-    /// The code of ISO 3166-1; `nil` for a name that is none of them.
+    /// Returns the ISO 3166-1 code, or `nil` if the name is not recognized.
     static func code(of name: String) -> String? {
         codes[ColumnPlaces.plainName(name)]
     }

@@ -1,26 +1,31 @@
 import Formats
 import Numbering
 
-/// A list of who holds which office codes and thousands-blocks.
+/// A list of the holders of CO codes and thousands-blocks.
 ///
-/// Such are NANPA's assignment records of office codes (`State`, `NPA-NXX`, `OCN`, `Use`, ...) and of thousands-blocks (`NPA`,
-/// `NXX`, `X`, `STATUS`, ...), Canada's CO code status, extracts of the LERG, and this program's own `npa, nxx, x, ocn,
-/// company_type`, which may come without a heading, and with `routing_number`, where the block's calls go.
+/// These formats are recognized:
+///
+/// - NANPA's CO code assignment records (`State`, `NPA-NXX`, `OCN`, `Use`, ...)
+/// - NANPA's thousands-block assignment records (`NPA`, `NXX`, `X`, `STATUS`, ...)
+/// - Canada's CO code status report
+/// - LERG extracts
+/// - This program's own `npa, nxx, x, ocn, company_type`, for which the header is optional. It may also have a
+///   `routing_number` column with the block's LRN.
 public struct BlockList: NumberingList {
-    /// Who holds a block.
+    /// A CO code or block and its holder.
     public struct Entry: Hashable, Sendable {
         public var prefix: BlockPrefix
         public var ocn: OCN
         public var companyType: CompanyType?
-        /// The holder's name, where the list has it.
+        /// The holder's name, or an empty string if the list omits it.
         public var company: String
-        /// Where the block's calls go; `nil` where the list does not say.
+        /// The block's LRN, or `nil` if the list omits it.
         public var routingNumber: TelephoneNumber?
         public var rateCentre: RateCentre?
 
-        /// The same as a row of a list without a heading.
+        /// The entry as a row in the order of `columnsWithoutHeading`.
         public var fields: [String] {
-            // As 1212555-3; the bytes, for characters take time.
+            // The description looks like 1212555-3. Slice its UTF-8 bytes, because `Character` operations are slow.
             let block = prefix.description.utf8.dropFirst()
             return [
                 String(Substring(block.prefix(3))), String(Substring(block.dropFirst(3).prefix(3))),
@@ -44,7 +49,7 @@ public struct BlockList: NumberingList {
         "thousandsdigit",
         "thousands", "1000block", "1000sblock",
     ]
-    /// Canada's list of blocks also names the holder of the whole code, which is not the block's.
+    /// Excludes the code holder's OCN, which Canada's block list also has and which may differ from the block holder's.
     private static let ocnNames: Set<String> = ["ocn", "companycode", "operatingcompanynumber", "blockholderocn"]
     private static let companyTypeNames: Set<String> = ["companytype", "ocntype", "category", "ocncategory"]
     private static let statusNames: Set<String> = ["status", "use", "blockstatus", "codestatus", "assignmentstatus"]
@@ -54,16 +59,16 @@ public struct BlockList: NumberingList {
     private static let rateCentreNames: Set<String> = [
         "ratecentre", "ratecenter", "ratecentername", "ratecentrename", "ratecenterabbr", "rc", "rcname", "rcabbr",
     ]
-    /// Taken only beside a rate centre, whose name another state may have as well.
+    /// Used only together with a rate center, because rate center names are unique only within a state.
     private static let stateNames: Set<String> = ["state", "rcst", "rcstate", "stateprovince", "province"]
 
-    /// What stands in place of a holder.
+    /// Placeholders that lists use instead of an OCN.
     private static let nobody = Set(["MULT", "NONE"].compactMap { OCN($0) })
 
     public let places: ColumnPlaces
     private let areaCode: Int?
     private let officeCode: Int?
-    /// Both in one, perhaps with the block.
+    /// A combined NPA-NXX column, which may also include the block digit.
     private let code: Int?
     private let block: Int?
     private let ocn: Int
@@ -102,14 +107,14 @@ public struct BlockList: NumberingList {
         self.places = places
     }
 
-    /// The table's name of the column with the holders' names.
+    /// The name of the column that contains the holders' names, if there is one.
     public var companyColumn: String? { company.map(places.name) }
 
-    /// A column with the block's digit under a name that is not known would make whole codes of blocks.
+    /// Rejects an unrecognized column that might hold the block digit. Ignoring it would import blocks as whole codes.
     private static func checkForBlocks(_ columns: [String]) throws(FieldError) {
         for column in columns {
             let name = ColumnPlaces.plainName(column)
-            // Whether a code is shared out in blocks at all is said by columns on pooling.
+            // Columns about pooling only indicate whether a code is divided into blocks.
             guard !name.contains("pool"), ["block", "blk", "thousand", "nxxx"].contains(where: name.contains) else {
                 continue
             }
@@ -135,7 +140,7 @@ public struct BlockList: NumberingList {
         guard let holder = OCN(written: holder) else {
             throw places.problem(ocn, record, OCN.rule(for: holder))
         }
-        // A code that several carriers share has its blocks in rows of their own.
+        // A code shared by several carriers has a separate row for each block.
         guard !Self.nobody.contains(holder) else { return nil }
         let type = places.word(companyType, record)
         let companyType = CompanyType(listed: type)
@@ -152,9 +157,9 @@ public struct BlockList: NumberingList {
         )
     }
 
-    // MARK: - Which block
+    // MARK: - Block prefix
 
-    /// Puts together what the columns say, which may say it twice.
+    /// Combines the NPA, NXX and block columns into a prefix, and checks that redundant columns agree.
     private func prefix(_ record: CSVRecord) throws(FieldError) -> BlockPrefix {
         var found: (code: UInt32, part: BlockPart?)?
         if let areaCode, let officeCode {

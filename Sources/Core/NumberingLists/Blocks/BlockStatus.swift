@@ -1,14 +1,14 @@
-/// Whether somebody holds an office code or a block, by the word that a list uses for it.
+/// Whether a CO code or block is assigned, according to a list's status column.
 ///
-/// Sources: NANPA, central office code and thousands-block assignment records; Canadian Numbering Administrator, CO code
-/// status; iconectiv, LERG 6.
+/// Sources: NANPA, central office code and thousands-block assignment records; Canadian Numbering Administrator, CO
+/// code status; iconectiv, LERG 6.
 enum BlockStatus {
     case held
     case notHeld
-    /// A line of the LERG that announces a change on a later day.
+    /// A LERG row that announces a future change.
     case announced
 
-    /// `nil` for a word that is not known. An empty one says nothing against the OCN beside it.
+    /// Parses a status, or returns `nil` if it is not recognized. An empty status counts as held by the row's OCN.
     init?(_ text: String) {
         switch text {
         case "", "AS": self = .held
@@ -28,16 +28,16 @@ enum BlockStatus {
     }
 
     private static let heldWords: Set<String> = [
-        // Assigned, in service, retained by the code's holder.
+        // Assigned, in service, or retained by the code holder.
         "as", "is", "rt", "assigned", "inservice", "retained", "active", "inuse", "held", "working",
-        // This program's own list; who changes hands has a new holder already.
+        // This program's own statuses. A block that is being transferred already lists its new holder.
         "settled", "changing",
     ]
     private static let freeWords: Set<String> = [
         // Available, pending, for future use, unassigned, vacant, protected, reserved, unavailable.
         "av", "ap", "af", "ua", "vc", "pr", "rv", "un", "available", "unassigned", "notassigned", "vacant", "free",
         "protected", "reserved", "unavailable", "notavailable", "temporarilyunavailable", "pending",
-        // Canada's: what has been given back, and what is kept for a purpose.
+        // Canadian statuses for codes that were returned or are set aside for a special purpose.
         "strandedcode", "beingrecovered", "recoveredaging", "aging", "moratoriumonassignment", "planttest",
         "forspecialuse",
         "specialuse", "newnpa", "notinservice",

@@ -1,11 +1,12 @@
-/// An office code or a thousands-block as lists write it in one cell: `201-200`, `2012003`, `201-200-A`, `1201200-3`.
+/// A CO code or thousands-block written in a single cell, such as `201-200`, `2012003`, `201-200-A` or `1201200-3`.
 struct BlockText: Hashable {
-    /// Area code and office code, six digits.
+    /// The six-digit NPA-NXX.
     let code: UInt32
-    /// What of it; `nil` when the text does not say.
+    /// The whole code or one block, or `nil` if the text does not specify.
     let part: BlockPart?
 
-    /// `nil` for what is no code. A point is no separator: `201200.0` is a spreadsheet's, and not a block 0.
+    /// Parses a cell, or returns `nil` if it is not a code. A period is not a separator, because `201200.0` is a
+    /// spreadsheet artifact and does not mean block 0.
     init?(_ text: String) {
         var characters: [UInt8] = []
         for scalar in text.unicodeScalars {
@@ -17,7 +18,7 @@ struct BlockText: Hashable {
             characters.append(UInt8(scalar.value))
         }
         if characters.first == UInt8(ascii: "+") { characters.removeFirst() }
-        // No area code begins with 1: this is the country code.
+        // No area code starts with 1, so a leading 1 is the country code.
         if characters.first == UInt8(ascii: "1") { characters.removeFirst() }
         guard let code = Self.number(characters.prefix(6), digits: 6) else { return nil }
         self.code = code
@@ -34,7 +35,7 @@ struct BlockText: Hashable {
         }
     }
 
-    /// ASCII digits as a number; `nil` unless there are so many and nothing else.
+    /// Parses exactly `digits` ASCII digits, or returns `nil`.
     static func number(_ text: some Collection<UInt8>, digits: Int) -> UInt32? {
         guard text.count == digits else { return nil }
         var value: UInt32 = 0
@@ -46,12 +47,12 @@ struct BlockText: Hashable {
     }
 }
 
-/// What of an office code a row is about.
+/// The part of a CO code that a row refers to.
 enum BlockPart: Hashable {
     case whole
     case thousand(UInt8)
 
-    /// A digit; or `A`, which stands for the whole code in the LERG.
+    /// Parses a block digit, or `A`, which denotes the whole code in the LERG.
     init?(_ text: String) {
         guard text.utf8.count == 1, let byte = text.utf8.first else { return nil }
         switch byte {

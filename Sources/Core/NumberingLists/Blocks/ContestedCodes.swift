@@ -1,20 +1,18 @@
 import Numbering
 
-/// Office codes that a list gives as a whole to more than one carrier.
+/// Finds whole CO codes that a list assigns to more than one carrier.
 ///
-/// No administration does. It is what a list of thousands-blocks looks like when the column with their digit has a name that is
-/// not known.
+/// No numbering administrator does that. It indicates a list of thousands-blocks whose block column was not recognized.
 public struct ContestedCodes: Sendable {
-    /// The first holder of each code by its six digits, packed; 0 for none.
+    /// The packed OCN of each code's first holder, indexed by NPA-NXX, or 0 if the code has not been seen.
     private var holders: [UInt32] = Array(repeating: 0, count: 1_000_000)
     private var codes: Set<BlockPrefix> = []
 
-    /// No codes.
     public init() {}
 
     public var isEmpty: Bool { codes.isEmpty }
 
-    /// Notes a row of the list.
+    /// Records one row of the list.
     public mutating func note(_ entry: BlockList.Entry) {
         guard entry.prefix.thousandsDigit == nil else { return }
         let place = Int(entry.prefix.code - 1_000_000)

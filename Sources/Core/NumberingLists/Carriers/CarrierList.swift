@@ -1,16 +1,16 @@
 import Formats
 import Numbering
 
-/// A list of carriers by their OCNs. One of office codes will do, too: it names the holder of each.
+/// A list of carriers by OCN. A list of CO codes is also accepted, because it names the holder of each code.
 public struct CarrierList: NumberingList {
-    /// A carrier. What the list does not say is `nil`.
+    /// One carrier. Fields that the list omits are `nil`.
     public struct Entry: Hashable, Sendable {
         public var ocn: OCN
         public var company: String
         public var state: String?
         public var companyType: CompanyType?
         public var isActive: Bool?
-        /// Where the carrier's calls go.
+        /// The carrier's LRN.
         public var routingNumber: TelephoneNumber?
     }
 
@@ -42,7 +42,7 @@ public struct CarrierList: NumberingList {
         guard let company = try places.take(Self.companyNames) else {
             throw FieldError(field: "company", value: "", rule: "is missing: the heading must name it")
         }
-        // State, status and switch of an office code are not its holder's.
+        // In a list of CO codes, the state, status and LRN describe the code rather than its holder.
         let isOfCodes = places.unused.contains { ["npa", "nxx", "npanxx"].contains(ColumnPlaces.plainName($0)) }
         self.ocn = ocn
         self.company = company
@@ -53,7 +53,7 @@ public struct CarrierList: NumberingList {
         self.places = places
     }
 
-    /// `nil` for a code without a holder, and for what stands for no company, as `NONE`.
+    /// Parses a row. Returns `nil` if the OCN is empty or is a placeholder such as `NONE`.
     public func entry(_ record: CSVRecord) throws(FieldError) -> Entry? {
         let text = places.word(ocn, record)
         guard !text.isEmpty else { return nil }

@@ -1,16 +1,16 @@
 import Formats
 import Numbering
 
-/// The numbers that carriers have, as another system knows them: in all states, ported or not, with dates.
+/// A number inventory exported from another system, including each number's state, porting status and dates.
 ///
-/// Such are a billing system's table, an export of a registry like this one, and NPAC's subscription download file, which has no
-/// heading.
+/// Examples are a billing system's table, an export from a registry like this one, and NPAC's subscription download
+/// file, which has no header row.
 public struct InventoryList: NumberingList {
-    /// What is said of one number.
+    /// The inventory's data for one number.
     public struct Entry: Hashable, Sendable {
-        /// As it stands in the table.
+        /// The number as it is written in the table.
         public var number: String
-        /// The carrier that has it; `nil` when the table does not say.
+        /// The carrier that holds the number, or `nil` if the table does not specify it.
         public var ocn: OCN?
         public var entry: InventoryEntry
 
@@ -21,7 +21,7 @@ public struct InventoryList: NumberingList {
         }
     }
 
-    /// The columns that say how a number stands.
+    /// The columns that describe a number's state.
     private enum Column: CaseIterable {
         case state
         case stateUntil
@@ -33,7 +33,7 @@ public struct InventoryList: NumberingList {
         case portingType
         case downloadReason
 
-        /// The names that are compared, the registry's own one first.
+        /// The normalized names that identify the column, starting with the registry's own.
         var names: Set<String> {
             switch self {
             case .state: ["state", "status", "numberstate", "numberstatus", "tnstatus", "lifecyclestate"]
@@ -65,7 +65,8 @@ public struct InventoryList: NumberingList {
         }
     }
 
-    /// From the surest names to those that may as well be a company's name: the first that are there count.
+    /// Groups of names for the OCN column, from the most specific to those that could also hold a company name. The
+    /// first group that matches is used.
     private static let ocnNames: [Set<String>] = [
         NumberList.names(.ocn), ["spid", "currentspid", "serviceproviderid", "carriercode", "operatorcode"],
         ["carrier", "currentcarrier", "serviceprovider", "operator"],
@@ -77,8 +78,9 @@ public struct InventoryList: NumberingList {
             "customernumber", "customerid", "subscriptionid", "serviceid", "circuitid",
         ],
     ]
-    /// What else a carrier can say of its number. Certificates are proven one by one, and what other systems call a customer
-    /// is none of the carrier's list here.
+    /// The other fields that a carrier can set. Certificates are excluded because each must be verified individually.
+    /// Customers are excluded because another system's customer column does not refer to this registry's customer
+    /// records.
     private static let otherFields = NumberField.allCases.filter {
         $0.editors != .registry && $0 != .certificate && $0 != .reference && $0 != .customer
     }
@@ -91,7 +93,8 @@ public struct InventoryList: NumberingList {
         return names
     }()
 
-    /// NPAC's subscription download file; the last two are there where short messages are ported too.
+    /// The columns of NPAC's subscription download file. The last two are present only if SMS routing is also ported.
+    ///
     /// Source: North American Numbering Council, NPAC SMS functional requirements, appendix E.
     public static let columnsWithoutHeading: [String]? = [
         "version_id", "tn", "lrn", "spid", "activation_time", "class_dpc", "class_ssn", "lidb_dpc", "lidb_ssn",
@@ -139,7 +142,7 @@ public struct InventoryList: NumberingList {
     }
 
     public func entry(_ record: CSVRecord) throws(FieldError) -> Entry? {
-        // NPAC's word for a number that is not ported any more.
+        // NPAC uses download reason 1 for a number that is no longer ported.
         guard word(.downloadReason, record) != "1" else { return nil }
         let state =
             try value(.state, record, InventoryState.rule) { InventoryState($0) } ?? .held(.assigned, isPorted: false)
@@ -163,7 +166,7 @@ public struct InventoryList: NumberingList {
 
     // MARK: - Cells
 
-    /// What databases write where they have nothing.
+    /// The spellings of null in database exports.
     private static let nothings: Set<String> = [
         "NULL", "null", "(null)", "\\N", "0000-00-00", "0000-00-00 00:00:00",
     ]
@@ -176,7 +179,7 @@ public struct InventoryList: NumberingList {
         Self.said(places.word(columns[column], record))
     }
 
-    /// What `read` makes of a cell; `nil` when it says nothing.
+    /// Parses a cell with `read`. Returns `nil` if the column is missing or the cell is empty or null.
     private func value<Value>(
         _ column: Column,
         _ record: CSVRecord,
@@ -194,7 +197,8 @@ public struct InventoryList: NumberingList {
         return ocn
     }
 
-    /// NPAC's file has only numbers that do not follow their block.
+    /// Whether the row marks the number as ported. Any row with an LNP type counts, because NPAC's file lists only
+    /// numbers that do not use their block's default routing.
     private func isPorted(_ record: CSVRecord) throws(FieldError) -> Bool {
         let isSaid = try value(.isPorted, record, "must be yes or no", YesOrNo.read) ?? false
         return isSaid || word(.portingType, record) != nil
@@ -211,14 +215,14 @@ public struct InventoryList: NumberingList {
 }
 
 extension InventoryList.Entry {
-    /// The columns of `fields`: the same for all entries of one list.
+    /// The column names for `fields`, which are the same for all entries of one list.
     public var columns: [String] {
         [
             "number", "ocn", "state", "state_until", "created_at", "ported", "ported_from", "original_ocn", "lock",
         ] + entry.changes.edits.map(\.field.name)
     }
 
-    /// The same as a row of a table, which says the same again.
+    /// The entry as a table row that parses back to the same entry.
     public var fields: [String] {
         [
             number, ocn?.description ?? "", entry.state.rawValue, entry.stateUntil?.description ?? "",

@@ -1,6 +1,6 @@
 import Numbering
 
-/// What is forbidden on a number, as an inventory says it: by the locks' names, or by yes and no for a lock against porting.
+/// Parses an inventory's lock column, which contains either lock names or a yes/no value for a port-out lock.
 enum InventoryLocks {
     static let rule = "must be yes, no or locks, as " + NumberLocks.named.map(\.name).joined(separator: ", ")
 
@@ -22,7 +22,7 @@ enum InventoryLocks {
     }
 }
 
-/// A truth as tables write it.
+/// Parses the common spellings of a Boolean value in tables.
 enum YesOrNo {
     static func read(_ text: String) -> Bool? {
         switch ColumnPlaces.plainName(text) {

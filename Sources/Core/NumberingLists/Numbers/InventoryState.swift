@@ -1,16 +1,16 @@
 import Numbering
 
-/// How a number stands, by the word that an inventory uses for it.
+/// A number's state, parsed from an inventory's status column.
 enum InventoryState {
-    /// `isPorted`: whether the word itself says that the number came from another carrier.
+    /// The carrier holds the number. `isPorted` is true if the status itself says that it was ported in.
     case held(NumberState, isPorted: Bool)
-    /// Nobody has it, or another carrier, whose inventory will say so.
+    /// The number is free, or belongs to another carrier and should appear in that carrier's inventory.
     case notHeld
 
     static let rule =
         "must say how the number stands, as assigned, suspended, reserved, aging, intermediate, administrative, available, ported in or ported out"
 
-    /// `nil` for a word that is not known.
+    /// Parses a status, or returns `nil` if it is not recognized.
     init?(_ text: String) {
         let word = ColumnPlaces.plainName(text)
         if let state = NumberState(rawValue: word) {

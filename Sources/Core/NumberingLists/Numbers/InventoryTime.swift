@@ -1,20 +1,20 @@
 import Numbering
 
-/// Days and times as databases, spreadsheets and NPAC write them: `2024-01-31`, `2024-01-31 12:00:05`, `20240131120005`,
-/// `31-Jan-2024`, and `1/31/2024 12:00` where it is known which part is the month.
+/// Parses dates and times as databases, spreadsheets and NPAC write them: `2024-01-31`, `2024-01-31 12:00:05`,
+/// `20240131120005` and `31-Jan-2024`. It also parses `1/31/2024 12:00` once the order of month and day is known.
 ///
-/// Without a zone they are in UTC: for how long somebody has had a number, hours make no difference.
+/// A time without a zone is treated as UTC, because a few hours do not matter for how long a number has been held.
 struct InventoryTime {
     static let rule =
         "must be a day or a time from 1970 on, as 2024-01-31 or 2024-01-31 12:00:05: give the spreadsheet's column that format"
 
-    /// `nil` when the days that were seen do not tell, or contradict each other.
+    /// The order of month and day, or `nil` if the sample dates were inconclusive or contradictory.
     private var order: WrittenDay.Order?
 
-    /// The last year that can be written.
+    /// The start of the year 9999, which databases use to mean "never".
     private static let never = Timestamp(millisecondsSinceEpoch: 253_370_764_800_000)
 
-    /// Learns from days beyond the twelfth.
+    /// Infers the order of month and day from dates whose day is greater than 12.
     mutating func learn(from texts: some Sequence<String>) {
         let orders = Set(texts.compactMap { WrittenDay($0)?.usualOrder })
         order = orders.count == 1 ? orders.first : nil
@@ -25,13 +25,13 @@ struct InventoryTime {
         return Timestamp(typed: text, day: .beginning) ?? Timestamp(typed: text + "Z")
     }
 
-    /// When something ends; the inner `nil` is for what databases write when it never does.
+    /// Parses an end date. Returns `nil` if the text is invalid, and `.some(nil)` for a date that means "never".
     func end(_ text: String) -> Timestamp?? {
         guard let time = read(text) else { return nil }
         return time >= Self.never ? .some(nil) : .some(time)
     }
 
-    /// The text in ISO 8601's form, as far as it has one of the others; `nil` for a day that could be two.
+    /// Converts a recognized format to ISO 8601 and returns other text unchanged. Returns `nil` for an ambiguous date.
     private func standard(_ text: String) -> String? {
         if let day = WrittenDay(text) { return day.text(order) }
         let digits = Array(text.utf8)

@@ -1,9 +1,9 @@
 import Formats
 import Numbering
 
-/// A list of numbers with what is said about each: its columns are fields of a number, `number` among them.
+/// A list of telephone numbers in which each column is a number field. The `number` column is required.
 public struct NumberList: NumberingList {
-    /// The texts of a row by their fields, in the order of the table. Only `number` and codes have been looked at.
+    /// A row's field values as text, in table order. Only `number` and the code fields have been checked or normalized.
     public struct Entry: Hashable, Sendable {
         public var values: [Value]
     }
@@ -15,7 +15,7 @@ public struct NumberList: NumberingList {
 
     public static let columnNames = Set(NumberField.allCases.flatMap(names))
 
-    /// What else the fields are called in inventories.
+    /// Aliases that inventory systems use for the fields.
     private static let otherNames: [NumberField: Set<String>] = [
         .number: ["telephonenumber", "phonenumber", "telephone", "phone", "tn", "did", "ddi", "msisdn", "e164"],
         .ocn: ["operatingcompanynumber", "companycode"],
@@ -31,10 +31,10 @@ public struct NumberList: NumberingList {
     }
 
     public let places: ColumnPlaces
-    /// The fields that the table has, in its order, without secrets.
+    /// The fields present in the table, in table order, excluding secrets.
     public let fields: [NumberField]
     private let columns: [Int]
-    /// Columns of secrets, by the table's names: nobody imports these.
+    /// The names of the table's columns that contain secrets, which are never imported.
     public let secretColumns: [String]
     public var unusedColumns: [String] { places.unused + secretColumns }
 

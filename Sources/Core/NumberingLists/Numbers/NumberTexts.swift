@@ -1,9 +1,10 @@
 import Formats
 import Numbering
 
-/// The telephone numbers of a text that somebody pasted: a table with a column of them, or numbers with anything between them.
+/// Extracts telephone numbers from pasted text, which is either a table with a number column or a delimited list.
 public enum NumberTexts {
-    /// The texts in their order, as they stand there; `isAmount` for what a spreadsheet made of a number.
+    /// Returns the numbers in order, as they were written. `isAmount` marks one that a spreadsheet has reformatted as a
+    /// numeric value.
     public static func read(_ text: String) -> [(text: String, isAmount: Bool)] {
         if let table = try? ListTable<NumberList>(Array(text.utf8)) {
             return table.records.compactMap { Self.text(in: $0, of: table.list) }
@@ -14,7 +15,7 @@ public enum NumberTexts {
             .map { ($0, SpreadsheetFigure.isFigure($0)) }
     }
 
-    /// What stands for the number in a record of a table; `nil` where nothing does.
+    /// Returns the text of a record's number column, or `nil` if it is empty.
     public static func text(in record: CSVRecord, of list: NumberList) -> (text: String, isAmount: Bool)? {
         switch list.read(record) {
         case .entry(let entry):

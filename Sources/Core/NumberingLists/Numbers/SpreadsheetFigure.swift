@@ -1,11 +1,12 @@
-/// What becomes of a telephone number in a spreadsheet that takes it for an amount: `2015550123.0`, `2.01555E+09`.
+/// Detects a telephone number that a spreadsheet has reformatted as a numeric value, such as `2015550123.0` or
+/// `2.01555E+09`.
 ///
-/// Digits may be gone from it, and what is left can look like another number.
+/// Such a value may have lost digits, and the remainder can look like a different number.
 enum SpreadsheetFigure {
     static let rule = "is an amount of a spreadsheet: make the column text there and save it again"
 
-    /// Digits with a decimal point or comma and nothing but zeros behind it, or with an exponent. `201555.0123` is a number with
-    /// a point in it.
+    /// Whether the text has an exponent, or a decimal point or comma followed by at most three zeros. `201555.0123` is
+    /// treated as a telephone number with a period in it.
     static func isFigure(_ text: String) -> Bool {
         var bytes = text.utf8.drop { $0 == UInt8(ascii: "+") || $0 == UInt8(ascii: "-") }
         let whole = bytes.prefix(while: isDigit)

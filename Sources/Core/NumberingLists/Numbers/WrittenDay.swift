@@ -1,20 +1,20 @@
-/// A day in the order and with the marks of some country or program: `3/5/2019`, `05.03.2019`, `2019/3/5`, `5-Mar-2019`,
-/// `March 5, 2019`. A time may follow.
+/// A date in a local or program-specific format, such as `3/5/2019`, `05.03.2019`, `2019/3/5`, `5-Mar-2019` or `March
+/// 5, 2019`. A time may follow.
 struct WrittenDay {
-    /// Which part comes first where both are numbers and the year is last.
+    /// Which component comes first in an all-numeric date that ends with the year.
     enum Order {
         case month
         case day
     }
 
     private let year: Substring
-    /// The other two parts, as they stand; a name of a month is its number.
+    /// The month and day in the order they were written. A month name is converted to its number.
     private let parts: (Int, Int)
-    /// What comes after the day.
+    /// The text after the date.
     private let rest: Substring
-    /// `nil` where only other days in the table can tell.
+    /// The order implied by the format, or `nil` if it must be inferred from the table's dates.
     private let order: Order?
-    /// What this day says of them; `nil` when that is nothing.
+    /// The order that this date proves for its table because a component exceeds 12, or `nil` if it proves nothing.
     let usualOrder: Order?
 
     private static let months = [
@@ -22,7 +22,7 @@ struct WrittenDay {
         "december",
     ]
 
-    /// `nil` for a text in another form.
+    /// Parses a date, or returns `nil` if the format is not recognized.
     init?(_ text: String) {
         var rest = text[...]
         guard let first = Self.part(&rest), let mark = Self.mark(&rest), let second = Self.part(&rest),
@@ -44,21 +44,20 @@ struct WrittenDay {
         }
     }
 
-    /// The day and what follows it in ISO 8601's form; `nil` when it could be two days.
-    ///
-    /// `usual`: the order of other days in the same table.
+    /// Returns the date in ISO 8601 format followed by the remaining text, or `nil` if the date is ambiguous. `usual`
+    /// is the order inferred from the table's other dates.
     func text(_ usual: Order?) -> String? {
         guard let order = order ?? usual ?? (parts.0 == parts.1 ? .day : nil) else { return nil }
         let (month, day) = order == .day ? (parts.1, parts.0) : (parts.0, parts.1)
         let twoDigits = { (number: Int) in number < 10 ? "0\(number)" : "\(number)" }
-        // Spreadsheets write hours with one digit.
+        // Spreadsheets omit the leading zero of the hour.
         let isShort = rest.first == " " && rest.dropFirst(2).first == ":"
         return "\(year)-\(twoDigits(month))-\(twoDigits(day))" + (isShort ? " 0" + rest.dropFirst() : rest)
     }
 
     // MARK: - Parts
 
-    /// Digits, or the letters of a name.
+    /// Consumes a run of digits or a run of letters.
     private static func part(_ text: inout Substring) -> Substring? {
         let isNumber = text.first?.isNumber ?? false
         let part = text.prefix { $0.isASCII && (isNumber ? $0.isNumber : $0.isLetter) }
@@ -74,7 +73,7 @@ struct WrittenDay {
         return mark
     }
 
-    /// A day or a month, which may be a name or its beginning.
+    /// Parses a day or month. A month may be a name, or an abbreviation of at least three letters.
     private static func number(_ part: Substring) -> Int? {
         if let number = Int(part) { return part.utf8.count <= 2 ? number : nil }
         let name = part.lowercased()
