@@ -3,6 +3,7 @@ import json
 import subprocess
 import sys
 import tempfile
+from collections.abc import Callable
 
 import harness
 import long_work
@@ -29,28 +30,23 @@ def measure(binary, nodes, millions, seconds, blocks, parent=None):
     return {**row, **size, "records": int(row["records"]), "loads": loads, "long": long}
 
 
-def table(rows, column):
-    lines = [
-        f"| {column} | filled in s | records/s | disk, MB | bytes a record | memory, MB | ready after s | search p50 ms "
-        "| slowest question p50 ms | p99 ms | allocation, CPU us | p50 ms | p99 ms |",
-        "|---" * 13 + "|",
-    ]
-    for row in rows:
-        count = row["records"]
-        lines.append(
-            f"| {row[column]:g} | {row['fill_s']:.0f} | {count / max(row['fill_s'], 0.1):,.0f} | {row['disk_MB']:,} "
-            f"| {row['disk_MB'] * 1e6 / count:.0f} | {row['memory_MB']:,} | {row['ready_s']:.1f} | {row['search_p50_ms']:.2f} "
-            f"| {row['slowest_search_p50_ms']:.1f} | {row['slowest_search_p99_ms']:.1f} "
-            f"| {row['allocation_us']:.0f} | {row['allocation_p50_ms']:.2f} "
-            f"| {row['allocation_p99_ms']:.2f} |")
-    return lines
+def tables(rows: list[dict], column: str) -> dict[str, list[str]]:
+    """Tables of what `measure` found, by their part of the document; `column` names what the rows differ in."""
+    def table(headings: list[str], cells: Callable[[dict], str]) -> list[str]:
+        return [f"| {column.capitalize()} | {' | '.join(headings)} |", "|---" * (len(headings) + 1) + "|",
+                *(f"| {row[column]:g} | {cells(row)} |" for row in rows)]
 
-
-def document(rows, column, seconds):
-    """Tables of what `measure` found; `column` names what the rows differ in."""
-    return [
-        *table(rows, column), "",
-        f"{seconds:g} seconds of questions and as many of allocations; then half as long each load of the goals:", "",
-        *harness.load_table([load for row in rows for load in row["loads"]], column), "",
-        *long_work.table([row["long"] for row in rows], column),
-    ]
+    return {
+        "size": table(
+            ["Disk (MB)", "Bytes per record", "Memory (MB)", "Startup (s)"],
+            lambda row: f"{row['disk_MB']:,} | {row['disk_MB'] * 1e6 / row['records']:.0f} | {row['memory_MB']:,} "
+                        f"| {row['ready_s']:.1f}"),
+        "search": table(
+            ["Median query, p50 (ms)", "Slowest query, p50 (ms)", "Slowest query, p99 (ms)"],
+            lambda row: f"{row['search_p50_ms']:.2f} | {row['slowest_search_p50_ms']:.1f} | {row['slowest_search_p99_ms']:.1f}"),
+        "scattered": table(
+            ["p50 (ms)", "p99 (ms)", "CPU on the serving node (µs/op)"],
+            lambda row: f"{row['allocation_p50_ms']:.2f} | {row['allocation_p99_ms']:.2f} | {row['allocation_us']:.0f}"),
+        "load": harness.load_table([load for row in rows for load in row["loads"]], column),
+        "catch-up": long_work.table([row["long"] for row in rows], column),
+    }

@@ -21,7 +21,7 @@ LUA = ROOT / "Benchmarks" / "wrk"
 SQL = ROOT / "Benchmarks" / "sysbench"
 DOCUMENT = ROOT / "docs" / "PERFORMANCE.md"
 # What a script writes into the document stands between its own mark and the next end.
-MARK, END = "<!-- Benchmarks/{} --write -->\n", "<!-- end -->\n"
+MARK, END = "<!-- Benchmarks/{} --write{} -->\n", "<!-- end -->\n"
 # Records in one request. etcd's largest transaction has 128 operations.
 BULK = {"e164": 1000, "etcd": 100, "Galera": 1000}
 # Rows of the tables: name, connections, how many records per request, how many of 100 requests read.
@@ -41,6 +41,18 @@ LOADS = [
     ("bulk, 4 connections", 4, BULK["e164"], 0),
     ("reads, 64 connections", 64, 1, 100),
 ]
+# How the tables label the workloads. The names above are keys in the --json output.
+LABELS = {
+    "one client after another": "Allocate, 1 connection",
+    "1 client": "Allocate, 1 connection",
+    "single, 16 connections": "Allocate, 16 connections",
+    "single, 64 connections": "Allocate, 64 connections",
+    "64 connections": "Allocate, 64 connections",
+    "single, 256 connections": "Allocate, 256 connections",
+    "bulk, 4 connections": "Bulk allocate, 4 connections",
+    "9 of 10 read, 64 connections": "90% reads, 64 connections",
+    "reads, 64 connections": "Read, 64 connections",
+}
 # None that sample records lie in.
 AREA_CODES = """209 210 212 213 214 215 216 217 218 219 224 225 228 229 231 234 239 240 248
 251 252 253 254 256 260 262 267 269 270 272 274 276 279 281""".split()
@@ -65,9 +77,9 @@ def build():
                           text=True).stdout.strip() + "/e164"
 
 
-def put_into_document(script, lines):
-    """Replaces what the script wrote before."""
-    mark = MARK.format(script)
+def put_into_document(script: str, lines: list[str], part: str | None = None) -> None:
+    """Replaces what the script wrote before. `part` selects one of several places that the script writes to."""
+    mark = MARK.format(script, f": {part}" if part else "")
     text = DOCUMENT.read_text()
     begin = text.index(mark)
     end = text.index(END, begin)
@@ -152,10 +164,11 @@ def wrk(script, url, connections, seconds, *arguments):
 
 def load_table(rows, column):
     """Rows of `E164.workloads`, each load's together; `column` names what they differ in."""
-    lines = [f"| load | {column} | a second | p50 ms | p99 ms | CPU us for one, at the node that is asked | at each other node |",
+    lines = [f"| Workload | {column.capitalize()} | Operations/s | p50 (ms) | p99 (ms) | CPU on the serving node (µs/op) "
+             "| CPU on each other node (µs/op) |",
              "|---|---|---|---|---|---|---|"]
     for name, *_ in WORKLOADS:
-        lines += [f"| {name} | {row[column]:g} | {row['perSecond']:,} | {row['p50']:.2f} | {row['p99']:.2f} | {row['work'][0]:.0f} "
+        lines += [f"| {LABELS[name]} | {row[column]:g} | {row['perSecond']:,} | {row['p50']:.2f} | {row['p99']:.2f} | {row['work'][0]:.0f} "
                   f"| {format(statistics.mean(row['work'][1:]), '.0f') if row['work'][1:] else '-'} |"
                   for row in rows if row["load"] == name]
     return lines

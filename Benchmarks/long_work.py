@@ -87,7 +87,7 @@ def both(cluster, changes, blocks):
 
 def table(rows, column):
     """Rows of `both`; `column` names what they differ in."""
-    lines = [f"| {column} | missed changes | caught up, a second | CPU us for one, at all nodes | import of block holders, s |",
+    lines = [f"| {column.capitalize()} | Missed changes | Catch-up (changes/s) | CPU on all nodes (µs/change) | Block import (s) |",
              "|---|---|---|---|---|"]
     return lines + [f"| {row[column]:g} | {row['changes']:,} | {row['changes'] / row['seconds']:,.0f} "
                     f"| {1e6 * row['workSeconds'] / row['changes']:.1f} | {round(row['blockSeconds']) if 'blocks' in row else '-'} |"
