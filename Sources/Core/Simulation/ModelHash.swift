@@ -1,14 +1,14 @@
 import Paxos
 import Replication
 
-/// A fast 128-bit mixing function for simulated runs: the same in every process, not safe against an adversary.
+/// A fast, non-cryptographic 128-bit hash for simulations. It gives the same result in every process.
 ///
-/// Production hashes versions with SHA-256; models hash them with this, so that nothing here needs a dependency.
+/// Production hashes versions with SHA-256. Models use this hash so that the module needs no dependencies.
 public struct ModelHash: Hashable, Sendable {
     private var high: UInt64
     private var low: UInt64
 
-    /// - Parameter seed: Sets different uses of the function apart.
+    /// - Parameter seed: A value that separates different uses of the hash.
     public init(seed: UInt64 = 0) {
         self.high = SplitMix64.mixed(seed ^ 0x6A09_E667_F3BC_C908)
         self.low = SplitMix64.mixed(seed ^ 0xBB67_AE85_84CA_A73B)
@@ -38,7 +38,7 @@ public struct ModelHash: Hashable, Sendable {
 }
 
 extension Version {
-    /// The successor of `base` (`nil`: the register's first version), hashed by `ModelHash`.
+    /// Returns the successor of `base`, or the first version if `base` is `nil`, hashed with `ModelHash`.
     public static func modeled(after base: Version?, content: [UInt8]) -> Version {
         let number = (base?.number ?? 0) + 1
         let baseHash = base?.hash ?? .none

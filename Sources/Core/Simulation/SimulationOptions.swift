@@ -1,154 +1,155 @@
 import Paxos
 import Replication
 
-/// Everything about a run that its seed decides beforehand. Each seed switches other faults on ("swarm testing"), so
-/// that rare combinations come up and no fault always hides another.
+/// The parameters of a run, derived from its seed. Each seed enables a different set of faults ("swarm testing"), so
+/// that rare combinations occur and no fault always masks another.
 public struct SimulationOptions: Hashable, Sendable {
     public private(set) var seed: UInt64
-    /// How long faults and load last, in microseconds of simulated time; healing comes after.
+    /// How long faults and load last, in microseconds of simulated time. The healing phase follows.
     public var duration: UInt64 = 60_000_000
 
     // The cluster
     public var nodes = 3
     public var keys = 4
-    /// The registers are an area code's thousands-blocks and whole codes, which share a range.
+    /// Whether the registers are one area code's thousands-blocks and CO codes, which share a range.
     public var keysAreBlocks = false
     public var timing = ReplicaTiming()
     public var limits = ReplicaLimits()
-    /// Between two ticks of a node, in microseconds.
+    /// The interval between a node's ticks, in microseconds.
     public var tick: UInt64 = 10_000
     public var feedPage = 64
 
     // The load
     public var clients = 6
-    /// Clients that act for the same holder.
+    /// How many clients act for the same holder.
     public var clientsPerHolder = 2
-    /// The mean pause of a client between two requests, in microseconds.
+    /// A client's mean pause between requests, in microseconds.
     public var thinkTime: UInt64 = 200_000
     /// How long a node may work on a request, in microseconds.
     public var requestTimeout: UInt64 = 3_000_000
-    /// Requests that are reads whatever the number's state.
+    /// The fraction of requests that are reads regardless of the number's state.
     public var readShare = 0.0
-    /// Clients that act at the same instant on the same number.
+    /// The probability that all idle clients claim the same number at the same instant.
     public var rushProbability = 0.05
 
-    /// Clients port numbers by PIN, set PINs and lock numbers too.
+    /// Whether clients also set PINs, lock numbers and port numbers by PIN.
     public var hasPorts = false
 
-    /// How often a client tries while there are faults.
+    /// The maximum number of attempts per request while faults are active.
     public var attempts = 6
-    /// Clients do nothing by themselves: a scenario says what they do.
+    /// Whether clients act only when a scenario tells them to.
     var isScripted = false
 
     // The network
-    /// In microseconds, one way.
+    /// The mean one-way delay, in microseconds.
     public var delay: UInt64 = 500
-    /// Exact ones instead, one way in microseconds, by sender and receiver; none if empty.
+    /// Fixed one-way delays in microseconds, indexed by sender and receiver. If not empty, they replace `delay`.
     public var linkDelays: [[UInt64]] = []
     public var loss = 0.0
     public var duplicate = 0.0
     public var lateReplay = 0.0
     public var reorder = 0.0
-    /// A message cut off by a partition waits for its end, as in a TCP connection that survives.
+    /// Whether messages blocked by a partition are delivered when it ends, as on a TCP connection that survives.
     public var connectionsSurviveCuts = false
-    /// The nodes are told of broken connections.
+    /// Whether nodes are notified of broken connections.
     public var noticesBrokenLinks = true
-    /// How long it takes at most until a node finds out that a connection broke or can be made, in microseconds.
+    /// The maximum time until a node notices that a connection is down or available, in microseconds.
     public var noticeTime: UInt64 = 100_000
     public var replyLoss = 0.0
 
-    /// Whether a message that leaves may suffer from anything but cuts and clogs.
+    /// Whether messages can be lost, duplicated, replayed or reordered, apart from partitions and clogged links.
     var disturbsMessages: Bool { loss + duplicate + lateReplay + reorder > 0 }
 
     // The disk
     /// The mean time of a sync, in microseconds.
     public var syncTime: UInt64 = 1_000
 
-    // Faults by a plan
-    /// The mean time between two faults of the plan, in microseconds; 0 for none.
+    // The main fault schedule
+    /// The mean time between faults, in microseconds. 0 disables them.
     public var faultInterval: UInt64 = 2_000_000
-    /// The mean time until a fault of the plan ends, in microseconds.
+    /// The mean duration of a fault, in microseconds.
     public var faultTime: UInt64 = 500_000
     public var plannedFaults: [FaultKind] = []
-    /// The clocks of the nodes differ by up to this much, in microseconds.
+    /// The maximum difference between the nodes' monotonic clocks, in microseconds.
     public var clockSkew: UInt64 = 0
-    /// As many nodes as the cluster can lose stay down at the end.
+    /// Whether as many nodes as the cluster can tolerate stay down during the healing phase.
     public var healsOnlyQuorum = false
 
-    // Faults by a second plan
-    /// The mean time between two of them, in microseconds; 0 for none.
+    // The second fault schedule ("mishaps")
+    /// The mean time between mishaps, in microseconds. 0 disables them.
     public var mishapInterval: UInt64 = 0
-    /// How long they last, in microseconds.
+    /// The mean duration of a mishap, in microseconds.
     public var mishapTime: UInt64 = 1_000_000
     public var mishapKinds: [FaultKind] = []
-    /// Whether nodes keep back what is in no hurry (`PeerBatches`).
+    /// Whether nodes delay and batch messages that are not urgent (`PeerBatches`).
     public var letsMessagesWait = false
-    /// How often a voter refuses without a reason.
+    /// The probability that a voter refuses a request for no reason.
     public var forcedRefusal = 0.0
-    /// The first so many nodes are of a version that knows nothing of promises of ranges.
+    /// How many nodes, starting from the first, run an older release that does not support range promises.
     public var oldNodes = 0
 
     // Cloned disks
-    /// The mean time between two copies of a disk that are started beside their node, in microseconds; 0 for none.
+    /// The mean time between starting clones of a running node's disk, in microseconds. 0 disables cloning.
     public var cloneInterval: UInt64 = 0
-    /// For how long the clone and its original have the node's address in turns, and how long a turn is, in microseconds.
+    /// How long the clone and the original alternate at the node's address, and how long each turn lasts, in
+    /// microseconds.
     public var cloneTime: UInt64 = 5_000_000
     public var cloneTurn: UInt64 = 500_000
 
     // Wall clocks
-    /// The mean time between two settings of a wrong one, in microseconds; 0 for none that differ.
+    /// The mean time between wall clock faults, in microseconds. 0 disables them.
     public var wallClockInterval: UInt64 = 0
 
     // Operators
-    /// Machines that may become nodes.
+    /// The number of spare machines that can become nodes.
     public var spares = 0
-    /// The mean time between two changes of membership that operators ask for, in microseconds; 0 for none.
+    /// The mean time between membership changes requested by operators, in microseconds. 0 disables them.
     public var membershipInterval: UInt64 = 0
-    /// The first epoch has one node, whatever `nodes` says.
+    /// Whether the first epoch has a single node, regardless of `nodes`.
     public var startsAlone = false
-    /// Voters, at most.
+    /// The maximum number of voters.
     public var largestCluster = 5
 
     // Bugs
     public var plantedBug: PlantedBug?
-    /// Clients' writes are proposed by a `RogueProposer` even without a bug: a control for those that have one.
+    /// Whether a `RogueProposer` handles writes even with no bug planted. This is the control for runs that have one.
     public var usesRogues = false
-    /// Nodes are not told what others saw of their stores.
+    /// Whether nodes are kept from learning what their peers have seen of their stores.
     var hidesWitnesses: Bool {
         plantedBug == .promiseForgotten || plantedBug == .roundUncovered || plantedBug == .rollbackUnnoticed
             || plantedBug == .tailLossUnnoticed
     }
     var hasRogues: Bool { usesRogues || plantedBug?.isOfProposer ?? false }
-    /// Mistakes that have nothing to do with the membership are looked for without changes of it.
+    /// Membership changes are disabled when looking for a planted bug that is unrelated to them.
     var hasOperators: Bool { spares > 0 && !usesRogues && plantedBug?.isOfMembership ?? true }
-    /// Mistakes that have nothing to do with these faults are looked for without them.
+    /// Mishaps are disabled when looking for a planted bug that is unrelated to them.
     var hasMishaps: Bool {
         mishapInterval > 0 && !mishapKinds.isEmpty && !usesRogues && plantedBug?.needsMishaps ?? true
     }
-    /// A machine more is enough to follow in one world: no other disks fail there, and no nodes come and go.
+    /// To keep runs understandable, clones are not combined with mishaps or membership changes.
     var hasClones: Bool {
         cloneInterval > 0 && !hasMishaps && !hasOperators && !hasRogues
             && (plantedBug == nil || plantedBug == .cloneUnnoticed)
     }
-    /// A monotonic clock that jumps is no clock to compare others by, and a voter that comes may be the one too many that is
-    /// wrong.
+    /// Wall clock faults are not combined with monotonic clock jumps, which make clock comparisons meaningless, or with
+    /// membership changes, where a new voter could put the wrong clocks in the majority.
     var hasWallClocks: Bool {
         wallClockInterval > 0 && !hasOperators && !hasRogues && !plannedFaults.contains(.clockJump)
             && (plantedBug == nil || plantedBug == .clocksUnheard)
     }
-    /// Whether messages may be taken away before a replica sees them.
+    /// Whether the simulator can intercept messages before a replica sees them.
     var meddles: Bool {
         (forcedRefusal > 0 || oldNodes > 0) && plantedBug == nil && !usesRogues || plantedBug == .rangePromiseForgotten
     }
-    /// Leaves it to histories to show a bug: I1 to I9, which look inside, are not checked.
+    /// Disables the checks of internal state, such as I1 to I9, so that a bug must show up in the client histories.
     public var checksHistoriesOnly = false
 
-    /// A healthy cluster, for directed tests.
+    /// Creates options for a cluster with no faults, for scripted tests.
     public init(calmSeed seed: UInt64) {
         self.seed = seed
     }
 
-    /// The world that belongs to a seed.
+    /// Derives all options from a seed.
     public init(seed: UInt64) {
         self.init(calmSeed: seed)
         var random = SplitMix64(seed: seed ^ 0x5EED)
@@ -159,7 +160,7 @@ public struct SimulationOptions: Hashable, Sendable {
         drawTiming(&random)
         if random.chance(0.4) { limits.promises = random.pick([1, 2, 8]) }
         if random.chance(0.2) { limits.settlingPerTick = random.pick([1, 4]) }
-        // As many as there are registers; a table for 65,536 would be made and cleared at each start of a node.
+        // One entry per register. A table for 65,536 would be allocated and cleared every time a node starts.
         limits.recent = 256
         limits.rangeThreshold = random.pick([1, 1, 2, 4, .max])
         timing.rangePause = random.pick([10_000, 100_000, 1_000_000])
@@ -179,11 +180,11 @@ public struct SimulationOptions: Hashable, Sendable {
         drawWallClocks(seed)
         drawTurns(seed)
         drawEconomies(seed)
-        // A cluster whose nodes all settle within a round trip of each other duels for ever.
+        // If all nodes start settling within a round trip of each other, they duel forever.
         timing.settle = max(timing.settle, delay * 8)
     }
 
-    /// From a stream of its own, so that the other worlds stay what they were.
+    /// Uses a separate random stream, so that the seed's other options are unaffected.
     private mutating func drawMembership(_ seed: UInt64) {
         var random = SplitMix64(seed: seed ^ 0x0E70C5)
         guard random.chance(0.4) else { return }
@@ -191,20 +192,20 @@ public struct SimulationOptions: Hashable, Sendable {
         startsAlone = random.chance(0.3)
     }
 
-    /// From a stream of its own, too. Where nodes take turns they duel less, and duels are what finds mistakes.
+    /// Uses a separate random stream. Fair queuing is often left off, because it reduces the duels that expose bugs.
     private mutating func drawTurns(_ seed: UInt64) {
         var random = SplitMix64(seed: seed ^ 0x70125)
         limits.lines = random.pick([0, 0, 1, 256])
     }
 
-    /// From a stream of its own, too.
+    /// Draws the optimizations to enable, from a separate random stream.
     private mutating func drawEconomies(_ seed: UInt64) {
         var random = SplitMix64(seed: seed ^ 0x5E771)
         if random.chance(0.3) { limits.unwrittenSettled = random.pick([1, 3]) }
         letsMessagesWait = random.chance(0.3)
     }
 
-    /// From a stream of its own, too.
+    /// Uses a separate random stream.
     private mutating func drawMishaps(_ seed: UInt64) {
         var random = SplitMix64(seed: seed ^ 0x0D15C5)
         if random.chance(0.2) { forcedRefusal = random.pick([0.001, 0.02, 0.2]) }
@@ -229,7 +230,7 @@ public struct SimulationOptions: Hashable, Sendable {
         if random.chance(0.5) { wallClockInterval = random.pick([300_000, 3_000_000, 10_000_000]) }
     }
 
-    /// Lets operators work.
+    /// Enables membership changes.
     public mutating func changesMembership(every interval: UInt64) {
         spares = 8
         membershipInterval = interval
@@ -242,7 +243,7 @@ public struct SimulationOptions: Hashable, Sendable {
     }
 
     private mutating func drawTiming(_ random: inout SplitMix64) {
-        // Shorter than in production, so that a simulated minute holds more of what happens after a timeout.
+        // Use shorter timeouts than production, so that each simulated minute exercises more timeout handling.
         let shrink = random.pick([1, 4, 10] as [UInt64])
         timing.attempt /= shrink
         timing.silence /= min(shrink, 4)
@@ -278,7 +279,7 @@ public struct SimulationOptions: Hashable, Sendable {
 }
 
 extension SimulationOptions: CustomStringConvertible {
-    /// On one line, for a failing seed.
+    /// A one-line summary, printed for a failing seed.
     public var description: String {
         let faults = plannedFaults.map(\.rawValue).joined(separator: " ")
         let mishaps = mishapKinds.map(\.rawValue).joined(separator: " ")

@@ -1,30 +1,30 @@
-/// What a run did and found.
+/// The statistics and violations of one run.
 public struct SimulationReport: Sendable {
     public let options: SimulationOptions
-    /// Empty if every rule held. The run ends at the first one.
+    /// Empty if every invariant held. A run stops at its first violation.
     public let violations: [Violation]
-    /// Requests of clients that ended, whatever the outcome.
+    /// The number of client requests that completed, with any outcome.
     public let operations: Int
-    /// Versions chosen, all registers together.
+    /// The number of versions chosen across all registers.
     public let versions: Int
-    /// How requests ended: took effect, saw or turned away, unknown, refused.
+    /// Request counts by outcome: "took effect", "saw" (a read or a rejection), "unknown", "refused" or "open".
     public let endings: [String: Int]
-    /// Messages handed to nodes.
+    /// The number of messages delivered to nodes.
     public let messages: Int
-    /// In microseconds, faults and healing together.
+    /// The total simulated time in microseconds, including the healing phase.
     public let simulatedTime: UInt64
-    /// From the end of all faults until everything was at rest, in microseconds; `nil` if it never was.
+    /// The time in microseconds from the end of all faults until the cluster was idle, or `nil` if it never was.
     public let healingTime: UInt64?
     public let faults: FaultCounts
-    /// How often a node said that another one runs twice.
+    /// How many times a node reported that a peer was running twice.
     public let clonesNoticed: Int
-    /// Entries of feeds that their readers knew to have, by what they remember of ranges.
+    /// The number of feed entries that nodes skipped because they had already settled them as part of a range.
     public let passedOver: Int
     /// The last epoch that was chosen.
     public let largestEpoch: UInt32
-    /// Over all events; the same in each run of a seed.
+    /// A hash of all events. It is the same in every run of a seed.
     public let traceHash: UInt64
-    /// The last events before the end, oldest first; only with a violation.
+    /// The last events of the run, oldest first. Empty unless there is a violation.
     public let traceTail: [String]
 
     public var passed: Bool { violations.isEmpty }

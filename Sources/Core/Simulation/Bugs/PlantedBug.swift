@@ -1,110 +1,112 @@
-/// A known mistake, made around the production functions, to show that the checks would see it.
+/// A known bug, injected around the production code to prove that the checks detect it.
 ///
-/// Production code knows nothing of these. The exhaustive check makes them in its model of a node
-/// (`ModelVoter`, `ModelOperation`), the simulator in what surrounds a replica: a rogue proposer beside it, a disk that
-/// lies, a restart that leaves something out. Each was either shipped by somebody or is one line away from the code that
-/// is right. Who finds which, and how soon, is in `PlantedBugTests` and `ExhaustiveMutationTests`.
+/// Production code is unaware of these bugs. The exhaustive check injects them into its model of a node (`ModelVoter`,
+/// `ModelOperation`). The simulator injects them into a replica's environment: a rogue proposer next to it, a disk that
+/// lies, or a restart that omits some state. Each bug either shipped in another implementation or is one line away from
+/// the correct code. `PlantedBugTests` and `ExhaustiveMutationTests` record which check finds which bug, and how
+/// quickly.
 public enum PlantedBug: String, Hashable, Sendable, CaseIterable {
     // MARK: Proposers
 
     /// E1, gryadka: after a timed-out ACCEPT the next attempt sends another value under the same ballot.
     case ballotReused
-    /// E2, peterbourgon/caspaxos: a timeout sets the round counter back.
+    /// E2, peterbourgon/caspaxos: a timeout resets the round counter.
     case roundSetBack
-    /// E3, caspaxos-kv: ballots are bare rounds, without the node.
+    /// E3, caspaxos-kv: a ballot is only a round number, with no node ID.
     case ballotsWithoutNode
-    /// E3, caspaxos-kv: after a timed-out ACCEPT the next round is taken for promised, without a phase 1.
+    /// E3, caspaxos-kv: after a timed-out ACCEPT the next round is assumed to be promised, so phase 1 is skipped.
     case phaseOneSkipped
-    /// Rule 9: a read answers the highest ballot of a quorum that disagrees.
+    /// Rule 9: a read returns the version with the highest ballot even though the quorum disagrees.
     case readMaximum
-    /// Rule 9: a claim is told "taken" on the highest ballot of a quorum that disagrees.
+    /// Rule 9: a claim is rejected as "taken" based on the highest ballot even though the quorum disagrees.
     case takenFromMaximum
-    /// Rule 10: a late reply to an earlier attempt counts for the present one.
+    /// Rule 10: a late reply to an earlier attempt counts toward the current attempt.
     case lateReplyCounted
-    /// Rule 12: two replies of one voter count as two voters.
+    /// Rule 12: two replies from one voter count as two votes.
     case voteCountedTwice
-    /// Rule 7: a change is computed on the node's own version, under the next step of its ballot, though a quorum's votes for
-    /// it were never counted.
+    /// Rule 7: a node builds a change on its own version, using the next step of its ballot, without having counted a
+    /// quorum of votes for that version.
     case ownVersionUnproven
-    /// Rule 8: a change that leaves the node's own last version as it is gets its answer from it, and nobody is asked.
+    /// Rule 8: a no-op change is answered from the node's own last version, without contacting a quorum.
     case ownVersionTrusted
-    /// Rule 29: a change is computed on a found version that was not settled.
+    /// Rule 29: a change is built on a version found in phase 1 that has not been settled.
     case unsettledBase
-    /// Catch-up below the promise with a version that is not known to be chosen.
+    /// A voter catches up below its promise to a version that is not known to be chosen.
     case unprovenAdopted
 
     // MARK: Voters
 
-    /// Rule 1: a restarted node makes its acceptors from what was accepted alone.
+    /// Rule 1: a restarted node rebuilds its acceptors from accepted versions only, losing its promises.
     case promiseForgotten
-    /// Rule 1: promises live in memory, and no bound covers them.
+    /// Rule 1: promises are kept only in memory, with no durable round bound covering them.
     case promiseUncovered
-    /// Rule 1: `RoundBound.cover` returned `nil`, so the PROMISE leaves, although the bound's write is still under way.
+    /// Rule 1: `RoundBound.cover` returns `nil`, so the PROMISE is sent while the bound is still being written.
     case coverNotAwaited
-    /// Rule 2: ACCEPTED leaves before the write is durable.
+    /// Rule 2: ACCEPTED is sent before the write is durable.
     case voteNotAwaited
-    /// Rule 2: a repeated ACCEPT "needs no write", so its ACCEPTED overtakes the write of the first one.
+    /// Rule 2: a duplicate ACCEPT "needs no write", so its ACCEPTED is sent before the first one's write is durable.
     case repeatedVoteNotAwaited
-    /// Rule 2, for reads: READ shows an accepted version whose write is still under way.
+    /// Rule 2, for reads: a READ reply reveals an accepted version that is still being written.
     case readNotAwaited
-    /// Rule 5: rounds are used without a durable bound, and used again after a restart.
+    /// Rule 5: rounds are used without a durable bound, so they are reused after a restart.
     case roundUncovered
 
     // MARK: Disks
 
     /// Rules 2 and 18: every write is reported durable before it is synced.
     case writeNotSynced
-    /// R2 of `docs/PROTOCOL.md`: a promise of a range covers the registers that the disk has rows of.
+    /// R2 of `docs/PROTOCOL.md`: a range promise also covers registers that already have a row on disk.
     case rangeExceptionsForgotten
-    /// Rules 14 and 15: a store restored from an older copy, or an empty one, votes under its old name.
+    /// Rules 14 and 15: a store that is empty or restored from an older copy votes under its old identity.
     case rollbackUnnoticed
-    /// Rule 17: a cloned disk is started, and its node does not hear what others saw of the store.
+    /// Rule 17: a node starts on a cloned disk and is not told what its peers have seen of the store.
     case cloneUnnoticed
-    /// Rule 14: an empty store takes over what one neighbour promised and accepted, and votes under its old name.
+    /// Rule 14: an empty store copies one peer's promises and acceptances, then votes under its old identity.
     case storeCopiesNeighbour
-    /// Rule 14: an empty store takes over what all its neighbours promised and accepted, and votes under its old name.
+    /// Rule 14: an empty store copies all its peers' promises and acceptances, then votes under its old identity.
     case storeCopiesAll
-    /// Rule 15: what a neighbour said to an earlier run counts for what it has seen of the store now.
+    /// Rule 15: a peer's reply to an earlier run is treated as its current knowledge of the store.
     case earlierRunAnswered
-    /// Rule 15: only votes are witnessed, not the bound of promises.
+    /// Rule 15: the witness covers only votes, not the round bound.
     case boundNotWitnessed
-    /// Rule 15: a node takes over what is chosen before it has heard what others saw of its store, and seems to lack nothing.
+    /// Rule 15: a node adopts chosen versions before it hears what its peers have seen of its store, which hides the
+    /// data loss.
     case learnedWhileWaiting
-    /// Rules 15 and 19: the log's recovery goes on without a damaged end, and the store votes.
+    /// Rules 15 and 19: recovery drops the damaged tail of the log, and the store keeps voting.
     case tailLossUnnoticed
 
-    /// Rule 22: a sync failed, and the node goes on as if it had not.
+    /// Rule 22: the node ignores a failed sync.
     case syncErrorIgnored
-    /// Rule 20: a row that can't be read counts as none.
+    /// Rule 20: an unreadable row is treated as absent.
     case unreadableTakenForEmpty
-    /// A store that lost one acceptance, which a sync had called a success, is compared with nobody.
+    /// Anti-entropy never runs, so a store that lost a successfully synced acceptance is never repaired.
     case lostWriteNotMended
 
-    // MARK: What nodes say
+    // MARK: Messages
 
-    /// Rule 15: heartbeats witness what is written, before it is synced.
+    /// Rule 15: heartbeats report a witness that includes unsynced writes.
     case witnessNotSynced
-    /// R1 of `docs/PROTOCOL.md`: ACCEPT is judged by the register's own promise, not by that of its range.
+    /// R1 of `docs/PROTOCOL.md`: ACCEPT is checked against the register's own promise but not against its range's.
     case rangePromiseForgotten
-    /// Rule 28: a node that could not tell whether a request took effect says from then on that it did not.
+    /// Rule 28: after a request ends with an unknown outcome, the node reports that it did not take effect.
     case unknownTakenForRefused
-    /// What neighbours say of their clocks is not looked at, so that a node trusts its own.
+    /// A node ignores its peers' clock readings and trusts its own clock.
     case clocksUnheard
-    /// A node that holds one register under a range's ballot passes over all others that a feed names with it.
+    /// A node that holds one register under a range's ballot skips every other feed entry with that ballot.
     case wholeRangePassedOver
 
     // MARK: Membership
 
     /// E4, peterbourgon/caspaxos: "it doesn't matter which key": only one register is carried into the new epoch.
     case mergeOneRegister
-    /// Rule 14: what a voter had accepted is read before it has stopped voting.
+    /// Rule 14: a voter's acceptances are read before it has stopped voting.
     case mergeBeforeSeal
-    /// Rule 14: what one sealed voter accepted counts for that of a majority.
+    /// Rule 14: a node merges from one sealed voter instead of from a majority.
     case mergeFromOne
-    /// M3 of `docs/PROTOCOL.md`: that a quorum took over the same ballot counts as proof that it was chosen.
+    /// M3 of `docs/PROTOCOL.md`: a ballot counts as chosen because a quorum merged it from an earlier epoch.
     case oldAgreementTrusted
 
-    /// Whether only a change of membership can show it.
+    /// Whether the bug shows only during a membership change.
     var isOfMembership: Bool {
         switch self {
         case .mergeOneRegister, .mergeBeforeSeal, .mergeFromOne, .oldAgreementTrusted: true
@@ -112,7 +114,7 @@ public enum PlantedBug: String, Hashable, Sendable, CaseIterable {
         }
     }
 
-    /// Whether it takes a fault of the second plan to show.
+    /// Whether the bug shows only under a fault from the second fault schedule (`SimulationOptions.mishapKinds`).
     var needsMishaps: Bool {
         switch self {
         case .syncErrorIgnored, .unreadableTakenForEmpty, .lostWriteNotMended: true
@@ -120,7 +122,7 @@ public enum PlantedBug: String, Hashable, Sendable, CaseIterable {
         }
     }
 
-    /// Whether the simulator makes it in a `RogueProposer`.
+    /// Whether the simulator injects the bug through a `RogueProposer`.
     var isOfProposer: Bool {
         switch self {
         case .ballotReused, .roundSetBack, .ballotsWithoutNode, .phaseOneSkipped, .readMaximum, .takenFromMaximum,

@@ -1,30 +1,30 @@
 import Paxos
 import Replication
 
-/// A proposer that makes one mistake, in the place of a node's own: it takes the clients' requests and speaks to the
-/// voters of the other nodes by production's messages.
+/// A proposer with one planted bug that replaces a node's own proposer. It handles client requests and sends production
+/// messages to the voters on the other nodes.
 ///
-/// Without a bug it is a slow, correct one; a control run shows that it is not the rogue itself that gets found. Its
-/// ballots have a node number of their own, so that they never meet those of the replica beside it.
+/// Without a bug it is slow but correct, and a control run confirms that the checks don't flag the rogue itself. Its
+/// ballots use a separate node number, so they never collide with those of the replica on the same node.
 struct RogueProposer {
-    /// One request under way; a register has one at a time.
+    /// A request in progress. Each register has at most one.
     struct Contest {
         let request: UInt64
         let change: Change
         let deadline: Moment
         var proposer: Proposer
-        /// What the present version was computed on.
+        /// The base of the version being proposed.
         var base: Version?
         var firstSent: UInt64?
-        /// When the present attempt, or the pause before the next one, is over.
+        /// When the current attempt, or the pause before the next one, ends.
         var due: Moment
-        /// The attempt is lost; the next one comes after a pause.
+        /// Whether the last attempt lost and the next one is waiting for a pause to end.
         var isPausing = false
-        /// Replies to the present phase; only `PlantedBug.voteCountedTwice` looks at it.
+        /// The number of replies in the current phase. Used only by `PlantedBug.voteCountedTwice`.
         var replies = 0
     }
 
-    /// What an attempt left behind that the next one uses again.
+    /// State from one attempt that the next attempt wrongly reuses.
     struct Leftover {
         let ballot: Ballot
         let base: Version?
@@ -34,14 +34,14 @@ struct RogueProposer {
     let node: NodeID
     let quorum: Quorum
     let attemptTime: UInt64
-    /// The number in its ballots.
+    /// The node number in this proposer's ballots.
     let number: NodeID
-    /// Kept over restarts, as if it were durable.
+    /// Survives restarts, as if it were durable.
     var round: UInt64 = 0
     var contests: [RegisterKey: Contest] = [:]
     var reads: [UInt64: RogueRead] = [:]
     private var leftovers: [RegisterKey: Leftover] = [:]
-    /// The last version of each register that was chosen under this rogue's ballot; only for `PlantedBug.ownVersionTrusted`.
+    /// Each register's last version chosen under this proposer's ballot. Used only by `PlantedBug.ownVersionTrusted`.
     private var owned: [RegisterKey: Accepted] = [:]
 
     var sends: [(to: NodeID, message: PeerMessage)] = []
@@ -56,7 +56,7 @@ struct RogueProposer {
         number = NodeID(bug == .ballotsWithoutNode ? apart : apart + node.rawValue)
     }
 
-    /// A crash of the node: only the round is durable.
+    /// Simulates a node crash, which only the round survives.
     mutating func restart() {
         contests = [:]
         reads = [:]
@@ -64,7 +64,7 @@ struct RogueProposer {
         owned = [:]
     }
 
-    /// - Returns: Whether the rogue takes the input from the replica.
+    /// - Returns: Whether the rogue consumed the input, so that the replica must not see it.
     mutating func step(_ input: ReplicaInput, now: Moment) -> Bool {
         switch input {
         case .propose(let request, let key, let change, let deadline):
@@ -121,14 +121,15 @@ struct RogueProposer {
         }
         round += 1
         let ballot = Ballot(epoch: 1, round: round, node: number)
-        // A counter that was set back makes ballots below earlier ones, which the production proposer won't start.
+        // A reset counter produces ballots below earlier ones, which the production proposer refuses to start.
         if let before = contest.proposer.ballot, before >= ballot { contest.proposer = Proposer(quorum: quorum) }
         contest.proposer.start(ballot)
         contests[key] = contest
         broadcast(.prepare(key, ballot))
     }
 
-    /// A proposer that believes that a quorum promised `ballot` and agreed on `base`; `nil` if the change leaves it.
+    /// Returns a proposer that believes a quorum promised `ballot` and agreed on `base`, or `nil` if the change is a
+    /// no-op.
     private func pretend(_ ballot: Ballot, promisedOn base: Version?, _ contest: Contest) -> (Proposer, Version)? {
         guard let version = RogueProposer.successor(of: base, contest) else { return nil }
         // The proposer only compares ballots, so any one below its own will do.
@@ -146,7 +147,7 @@ struct RogueProposer {
         return World.version(after: base, content)
     }
 
-    /// As in production: too many versions later nobody can tell whether the request took effect.
+    /// As in production, after too many newer versions it is no longer known whether the request took effect.
     private static func isForgotten(_ contest: Contest, by base: Version?) -> Bool {
         guard let firstSent = contest.firstSent, let remembered = contest.change.remembered else { return false }
         return base?.number ?? 0 >= firstSent + remembered
@@ -161,7 +162,7 @@ struct RogueProposer {
         if bug == .unprovenAdopted { broadcast(.value(key, proposed)) }
     }
 
-    // MARK: - Answers
+    // MARK: - Replies
 
     private mutating func receive(_ message: PeerMessage, from sender: NodeID, _ now: Moment) {
         switch message {
@@ -178,7 +179,7 @@ struct RogueProposer {
         }
     }
 
-    /// Whom a reply counts for, and under which ballot, where the bug is in the counting.
+    /// Returns the voter and ballot that a reply is credited to. Vote-counting bugs falsify these.
     private mutating func count(_ key: RegisterKey, _ ballot: Ballot, of sender: NodeID) -> (NodeID, Ballot) {
         guard let present = contests[key]?.proposer.ballot else { return (sender, ballot) }
         let counted = bug == .lateReplyCounted && ballot.node == number.rawValue ? present : ballot
@@ -215,7 +216,7 @@ struct RogueProposer {
         carryOut(action, key, now)
     }
 
-    /// What happens instead of settling a found version, if that is the bug.
+    /// Applies the planted bug, if any, that skips settling a version found in phase 1. Returns whether it did.
     private mutating func cheat(_ key: RegisterKey, _ contest: Contest, _ ballot: Ballot, found: Version) -> Bool {
         guard case .accepting(let state)? = contests[key]?.proposer.phase, state.isSettling else { return false }
         switch bug {
@@ -255,7 +256,7 @@ struct RogueProposer {
         case .lost(let seen):
             round = max(round, seen.round)
             contests[key]?.isPausing = true
-            // Each node pauses for another time, so that duels end.
+            // Each node pauses for a different time, so that dueling proposers make progress.
             contests[key]?.due = now.advanced(byMicroseconds: 3_000 * UInt64(node.rawValue) * (1 + round % 5))
         }
     }
@@ -274,7 +275,7 @@ struct RogueProposer {
     // MARK: - Time
 
     private mutating func tick(_ now: Moment) {
-        // In an order that does not depend on hashes.
+        // Sorted, so that the order does not depend on hash values.
         for key in contests.keys.sorted() {
             guard let contest = contests[key], contest.due <= now || contest.deadline <= now else { continue }
             timedOut(key, contest, now)

@@ -1,8 +1,8 @@
 import Paxos
 import Replication
 
-/// A read that answers as soon as a quorum replied, with the highest ballot named: wrong, because nothing says that it
-/// is chosen.
+/// A read that returns the version with the highest ballot as soon as a quorum has replied. This is wrong because that
+/// version may not be chosen.
 struct RogueRead {
     let request: UInt64
     let key: RegisterKey
@@ -14,7 +14,7 @@ struct RogueRead {
 extension RogueProposer {
     mutating func startRead(_ request: UInt64, _ key: RegisterKey, _ deadline: Moment) {
         round += 1
-        // Far from the numbers of the replica's own reads.
+        // Keep clear of the numbers that the replica uses for its own reads.
         let name = round + 1 << 60
         reads[name] = RogueRead(request: request, key: key, deadline: deadline)
         broadcast(.read(key, name, epoch: 1))

@@ -1,8 +1,8 @@
 import Paxos
 
-/// Knows everything about one register: each proposal ever seen, each durable vote, each chosen version.
+/// Tracks every proposal, durable vote and chosen version of one register.
 ///
-/// Checks I1 (one value for each ballot), I3 (chosen versions are one chain) and I4 (chosen is for ever).
+/// Checks I1 (one value per ballot), I3 (chosen versions form one chain) and I4 (a chosen version stays chosen).
 struct ChainChecker {
     private struct Proposal {
         let ballot: Ballot
@@ -11,7 +11,7 @@ struct ChainChecker {
         var isChosen = false
     }
 
-    /// Version 1 first, each one chosen by a quorum of synced disks.
+    /// The versions that a quorum has durably accepted, starting with version 1.
     private(set) var chain: [Version] = []
     /// Ascending by ballot.
     private var proposals: [Proposal] = []
@@ -23,12 +23,12 @@ struct ChainChecker {
 
     func isChosen(_ ballot: Ballot) -> Bool { index(of: ballot).map { proposals[$0].isChosen } ?? false }
 
-    /// The number of the version that holds this content's request, if a quorum chose one.
+    /// Returns the chosen version with this number, if there is one.
     func version(_ number: UInt64) -> Version? {
         number > 0 && number <= chain.count ? chain[Int(number) - 1] : nil
     }
 
-    /// A ballot with its version was seen, on the wire or on a disk.
+    /// Records a ballot and its version, seen in a message or on a disk.
     mutating func sawProposal(_ proposed: Accepted) -> Violation? {
         let index = firstIndex(notBelow: proposed.ballot)
         if index < proposals.count, proposals[index].ballot == proposed.ballot {
@@ -42,7 +42,8 @@ struct ChainChecker {
         return descends(proposed, from: below)
     }
 
-    /// A node's disk holds this acceptance for good. `quorum` is that of the ballot's epoch, `nil` if this is no vote.
+    /// Records that a node has durably accepted a proposal. `quorum` is the quorum of the ballot's epoch, or `nil` if
+    /// the acceptance does not count as a vote.
     mutating func voted(_ node: NodeID, _ accepted: Accepted, _ quorum: Quorum?) -> Violation? {
         if let violation = sawProposal(accepted) { return violation }
         guard let index = index(of: accepted.ballot) else { return nil }
@@ -73,7 +74,8 @@ struct ChainChecker {
         return nil
     }
 
-    /// Whether a proposal above a chosen ballot has the chosen version, or follows from it by chosen ones.
+    /// Checks that a proposal above a chosen ballot carries the chosen version or descends from it through chosen
+    /// versions.
     private func descends(_ proposed: Accepted, from chosen: Proposal) -> Violation? {
         let number = proposed.version.number
         let isDescendant =

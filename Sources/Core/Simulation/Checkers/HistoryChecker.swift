@@ -1,16 +1,18 @@
 import Paxos
 
-/// What clients were told about one register, against the chain of its chosen versions.
+/// Compares the responses that clients received for one register with the register's chain of chosen versions.
 ///
-/// Checks I10 (no double and no lost allocation: each version is one allowed step of one request), I11 (linearizable)
-/// I12 (a request takes effect at most once, and is never turned away because of itself) and I13 (what was acknowledged of
-/// PINs, locks and ports is in the chain, and a number changes hands by the right PIN only).
+/// Checks these invariants:
+/// - I10: no allocation is duplicated or lost. Each version is one valid step by one request.
+/// - I11: the register is linearizable.
+/// - I12: a request takes effect at most once, and is never rejected because of its own effect.
+/// - I13: every acknowledged PIN, lock and port is in the chain, and a number changes holder only with the right PIN.
 struct HistoryChecker {
     let key: Int
     let chain: [Version]
-    /// Those on this register.
+    /// The operations on this register.
     let operations: [ClientOperation]
-    /// No version may hold one of these.
+    /// The values of refused attempts, which no version may contain.
     let refusedValues: Set<UInt64>
 
     func firstViolation() -> Violation? {
@@ -21,12 +23,12 @@ struct HistoryChecker {
         for version in chain {
             guard let number = HeldNumber(version.content), let request = number.ring.last,
                 let operation = byRequest[request]
-            else { return Violation("I10", key: key, "version \(version.number) was made by nobody") }
+            else { return Violation("I10", key: key, "version \(version.number) matches no request") }
             if let earlier = effects[request] {
                 return Violation("I12", key: key, "request \(request) made versions \(earlier) and \(version.number)")
             }
             guard operation.decision(on: base, value: number.value) == .write(number) else {
-                return Violation("I10", key: key, "version \(version.number) is not allowed on the one before")
+                return Violation("I10", key: key, "version \(version.number) is not valid after its predecessor")
             }
             if let fault = portingFault(number, by: operation, on: base.flatMap { HeldNumber($0.content) }) {
                 return Violation("I13", key: key, "version \(version.number) \(fault)")
@@ -42,17 +44,17 @@ struct HistoryChecker {
             if let violation = check(operation, effect: effects[operation.request], &history) { return violation }
         }
         guard let broken = LinearizabilityChecker.firstViolation(history) else { return nil }
-        let did = broken.isWrite ? "made" : "saw"
+        let did = broken.isWrite ? "wrote" : "read"
         return Violation(
             "I11",
             key: key,
             "an operation from \(broken.invoked) to \(broken.completed.map(String.init) ?? "?") us \(did) version "
-                + "\(broken.version), after a later one was answered"
+                + "\(broken.version), after a later version was returned"
         )
     }
 
-    /// What is wrong with a version that changes holder, PIN, lock or count of wrong PINs, without a look at the commands'
-    /// own rules; `nil` when nothing is.
+    /// Describes what is wrong with a change of holder, PIN, lock or wrong-PIN count, or returns `nil` if it is valid.
+    /// This check is independent of the commands' own rules.
     private func portingFault(
         _ number: HeldNumber,
         by operation: ClientOperation,
@@ -60,16 +62,16 @@ struct HistoryChecker {
     ) -> String? {
         let base = base ?? .untouched
         if base.holder != 0, number.holder != 0, number.holder != base.holder {
-            guard case .port(let pin) = operation.kind else { return "changes hands without a port" }
-            guard pin == base.pin, pin != 0 else { return "changes hands by a wrong PIN" }
-            guard !base.isLocked, base.wrongPINs < 5 else { return "changes hands in spite of a lock" }
-            guard number.pin == 0 else { return "leaves a PIN that was used" }
+            guard case .port(let pin) = operation.kind else { return "changes holder without a port" }
+            guard pin == base.pin, pin != 0 else { return "changes holder with a wrong PIN" }
+            guard !base.isLocked, base.wrongPINs < 5 else { return "changes holder despite a lock" }
+            guard number.pin == 0 else { return "keeps a PIN that was already used" }
         }
-        if number.wrongPINs > 5 { return "tries a sixth wrong PIN" }
+        if number.wrongPINs > 5 { return "allows a sixth wrong PIN" }
         if number.wrongPINs < base.wrongPINs, number.holder == base.holder, number.pin == base.pin {
             return "forgets a wrong PIN"
         }
-        if number.isLocked, number.pin != 0 { return "has a PIN in spite of a lock" }
+        if number.isLocked, number.pin != 0 { return "has a PIN despite a lock" }
         return nil
     }
 
@@ -92,7 +94,7 @@ struct HistoryChecker {
                 return Violation(
                     isPort ? "I13" : "I10",
                     key: key,
-                    "request \(operation.request) was granted, and the chain lacks it"
+                    "request \(operation.request) succeeded but is missing from the chain"
                 )
             }
             completed = operation.completed

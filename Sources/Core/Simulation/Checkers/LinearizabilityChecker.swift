@@ -1,9 +1,9 @@
-/// What one operation on one register did, by the number of the version that it made or saw.
+/// One operation on one register, with the number of the version that it wrote or read.
 public struct VersionedOperation: Hashable, Sendable {
     public let invoked: UInt64
-    /// `nil` if nobody heard of its end; it may have taken effect at any later time.
+    /// `nil` if the client never got a response. Such an operation may take effect at any later time.
     public let completed: UInt64?
-    /// The version that it made or saw; 0 is the untouched register.
+    /// The version written or read. 0 means that the register was never written.
     public let version: UInt64
     public let isWrite: Bool
 
@@ -15,14 +15,15 @@ public struct VersionedOperation: Hashable, Sendable {
     }
 }
 
-/// Decides whether a register's history is linearizable (I11), in O(n log n), because versions order the writes.
+/// Checks whether a register's history is linearizable (I11). This takes O(n log n), because version numbers order the
+/// writes.
 ///
-/// Writes stand in the order of their versions, reads after the write that they saw. That order fits real time if no
-/// operation begins after the end of one that stands behind it.
-/// Source: Gibbons, Korach, "Testing Shared Memories", SIAM J. Comput. 1997, for a known write order.
+/// Writes are ordered by version, and each read follows the write that it saw. That order is consistent with real time
+/// unless an operation begins after a later-ordered one has ended. Source: Gibbons, Korach, "Testing Shared Memories",
+/// SIAM J. Comput. 1997, for a known write order.
 public enum LinearizabilityChecker {
-    /// - Parameter operations: In any order; each write has a version of its own.
-    /// - Returns: An operation that began after one that stands behind it had ended; `nil` if there is none.
+    /// - Parameter operations: The operations, in any order. Each write has a distinct version.
+    /// - Returns: An operation that began after a later-ordered one had ended, or `nil` if there is none.
     public static func firstViolation(_ operations: [VersionedOperation]) -> VersionedOperation? {
         let begins = operations.sorted { $0.invoked < $1.invoked }
         let ends = operations.compactMap { one in one.completed.map { (time: $0, version: one.version) } }

@@ -1,12 +1,12 @@
-/// The slow twin of `LinearizabilityChecker`: looks for an order by trying all of them.
+/// A brute-force reference for `LinearizabilityChecker` that tries every order.
 ///
-/// The register is modelled as a counter of versions. A write makes the next one, a read sees the present one; an
-/// operation may be put next if no other one that is left ended before it began.
+/// The register is modeled as a version counter: a write increments it and a read returns it. An operation can go next
+/// if no other remaining operation ended before it began.
 public enum LinearizabilitySearch {
-    /// Whether there is an order that fits real time and the versions.
+    /// Searches for an order that is consistent with real time and with the versions.
     ///
-    /// - Parameter operations: At most 20; the versions of the writes are 1, 2, 3 and so on in some order.
-    /// - Returns: Whether one was found.
+    /// - Parameter operations: At most 20 operations. The writes have versions 1, 2, 3 and so on, in any order.
+    /// - Returns: Whether such an order exists.
     public static func isLinearizable(_ operations: [VersionedOperation]) -> Bool {
         precondition(operations.count <= 20, "this takes exponential time")
         var refuted: Set<UInt32> = []
@@ -21,7 +21,7 @@ public enum LinearizabilitySearch {
     ) -> Bool {
         let left = operations.indices.filter { rest & (1 << UInt32($0)) != 0 }
         if left.allSatisfy({ operations[$0].completed == nil && !operations[$0].isWrite }) { return true }
-        // The present version follows from which writes are placed, so the rest says it all.
+        // The current version follows from which writes are placed, so `rest` alone identifies the search state.
         guard !refuted.contains(rest) else { return false }
         for index in left {
             let operation = operations[index]

@@ -1,22 +1,23 @@
-/// What clients of real nodes did and were told, as a text: one operation a line, its parts apart by commas.
+/// A history recorded by clients of real nodes. The text has one operation per line, with comma-separated fields.
 ///
 ///     register,write,began,ended,version
 ///     register,read,began,ended,version
 ///
-/// `began` and `ended`: microseconds of one clock for all clients; `ended` is empty if nobody heard of the end. `version`: the number
-/// of the version that it made or saw, 0 for the untouched register. Writes that took no effect are left out.
+/// `began` and `ended` are in microseconds, on one clock shared by all clients. `ended` is empty if the client never
+/// got a response. `version` is the number of the version written or read, or 0 if the register was never written.
+/// Writes that had no effect are omitted.
 public struct RecordedHistory: Sendable {
-    /// Why a text is no history.
+    /// A line that is not a valid operation.
     public struct Malformed: Error, Hashable, Sendable, CustomStringConvertible {
-        /// From 1.
+        /// The line number, starting at 1.
         public let line: Int
         public var description: String { "line \(line) is not 'register,read|write,began,ended,version'" }
     }
 
-    /// By register.
+    /// The operations, keyed by register.
     public private(set) var operations: [String: [VersionedOperation]] = [:]
 
-    /// - Throws: `Malformed` for the first line that can't be read.
+    /// - Throws: `Malformed` for the first line that can't be parsed.
     public init(_ text: String) throws(Malformed) {
         for (index, line) in text.split(separator: "\n", omittingEmptySubsequences: true).enumerated() {
             guard let (register, operation) = Self.operation(line) else { throw Malformed(line: index + 1) }
@@ -39,8 +40,8 @@ public struct RecordedHistory: Sendable {
         )
     }
 
-    /// The registers whose histories are not linearizable, in order, each with an operation that began after one that
-    /// stands behind it had ended.
+    /// The registers whose histories are not linearizable, sorted by name. Each comes with an operation that began
+    /// after a later-ordered one had ended.
     public var violations: [(register: String, operation: VersionedOperation)] {
         operations.sorted { $0.key < $1.key }.compactMap { register, operations in
             LinearizabilityChecker.firstViolation(operations).map { (register, $0) }

@@ -1,9 +1,9 @@
-/// A rule that did not hold.
+/// A violated invariant.
 public struct Violation: Hashable, Sendable, CustomStringConvertible {
-    /// The invariant's letter in `docs/PROTOCOL.md`, "Invariants"; "stop" where a replica stopped by itself, "liveness"
-    /// where the healed cluster did not come to rest.
+    /// The invariant's name in `docs/PROTOCOL.md`, "Invariants". It is "stop" if a replica stopped itself, and
+    /// "liveness" if the cluster did not become idle after all faults ended.
     public let invariant: String
-    /// The register, if it is about one.
+    /// The affected register, if any.
     public let key: Int?
     public let text: String
 

@@ -1,16 +1,16 @@
 import Paxos
 import Replication
 
-/// Knows what one store has told others about one register, over all of its restarts.
+/// Tracks what one store has told other nodes about one register, across restarts.
 ///
-/// Checks I2 (promised and accepted only rise), I6 (nothing is told that is not on the synced disk) and I8 (a promise of a
-/// range is kept by each acceptance below it).
+/// Checks I2 (promised and accepted ballots never decrease), I6 (messages reveal only what is synced to disk) and I8
+/// (no acceptance breaks a range promise).
 struct VoteChecker {
-    /// The highest ballot promised to somebody else.
+    /// The highest ballot promised to another node.
     private(set) var promised = Ballot.zero
-    /// The highest ballot promised to somebody else for a whole range that this register was not excepted from.
+    /// The highest ballot promised to another node for a range, where the promise covered this register.
     private var promisedWithRange = Ballot.zero
-    /// The highest ballot that somebody else was told of as accepted.
+    /// The highest ballot reported to another node as accepted.
     private var accepted = Ballot.zero
 
     mutating func saidPromise(
@@ -19,7 +19,7 @@ struct VoteChecker {
         synced: StoredRegister?,
         roundBound: UInt64
     ) -> Violation? {
-        // Answers that wait for the disk may be overtaken, so an earlier promise may leave later.
+        // Replies that wait for the disk can be overtaken, so an earlier promise may be sent later.
         promised = max(promised, ballot)
         if (said?.ballot ?? .zero) < accepted {
             return Violation("I2", "promises \(ballot) and has forgotten that it accepted \(accepted)")
@@ -30,13 +30,13 @@ struct VoteChecker {
         return told(of: said?.ballot, synced: synced)
     }
 
-    /// A promise of a range that this register lies in, and was not excepted from.
+    /// Records a range promise that covers this register.
     mutating func saidPromiseOfRange(_ ballot: Ballot, synced: StoredRegister?, roundBound: UInt64) -> Violation? {
         promisedWithRange = max(promisedWithRange, ballot)
         return saidPromise(ballot, nil, synced: synced, roundBound: roundBound)
     }
 
-    /// The store has lost what it accepted, as the plan of faults decided: it can't be blamed for that.
+    /// Records that an injected fault erased the store's acceptance, so that the loss is not reported as a violation.
     mutating func lostAcceptance() {
         accepted = .zero
     }
@@ -53,7 +53,7 @@ struct VoteChecker {
         return told(of: ballot, synced: synced)
     }
 
-    /// A vote below a promise breaks it; taking over what is chosen does not.
+    /// Checks a write. Voting below a promise breaks the promise, but adopting a chosen version does not.
     func wrote(_ ballot: Ballot, isChosen: Bool) -> Violation? {
         guard ballot < promised, !isChosen else { return nil }
         if ballot < promisedWithRange {
@@ -64,6 +64,6 @@ struct VoteChecker {
 
     private func told(of ballot: Ballot?, synced: StoredRegister?) -> Violation? {
         guard let ballot, ballot > synced?.accepted.ballot ?? .zero else { return nil }
-        return Violation("I6", "speaks of \(ballot), which is not on its synced disk")
+        return Violation("I6", "reports \(ballot), which is not on its synced disk")
     }
 }

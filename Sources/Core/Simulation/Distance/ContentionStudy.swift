@@ -1,20 +1,20 @@
 import Paxos
 import Replication
 
-/// What it costs when every site wants the same number at the same time: whole replicas on a simulated network, as in
-/// `DistanceStudy`, in calm weather.
+/// Measures the cost of every site contending for the same number. Like `DistanceStudy`, it runs complete replicas on a
+/// simulated network with no faults.
 public struct ContentionStudy {
-    /// What the sites do.
+    /// The workload.
     public enum Work: String, CaseIterable, Sendable {
-        /// Each site changes one and the same number, one change after another.
+        /// Every site updates the same number, one change after another.
         case changes = "all change one number"
-        /// All sites claim a free number at the same instant, then the next one when each has its answer.
+        /// All sites claim one free number at the same instant, and move to the next number once each has a response.
         case races = "all claim one number"
     }
 
-    /// Times from a request to its answer, in microseconds.
+    /// Throughput and request latency. Latencies are in microseconds.
     public struct Result: Hashable, Sendable {
-        /// Requests that ended in a second.
+        /// Requests completed per second.
         public let perSecond: Double
         public let median: UInt64
         public let percentile99: UInt64
@@ -30,12 +30,12 @@ public struct ContentionStudy {
     }
 
     /// - Parameters:
-    ///   - work: What the sites do.
-    ///   - map: Where the nodes are.
-    ///   - requests: Until so many have ended.
-    ///   - seed: Of disks, turns and pauses.
-    /// - Returns: What the requests waited for.
-    /// - Throws: `DistanceFailure` if a request does not end as it should, or a rule is broken.
+    ///   - work: The workload.
+    ///   - map: The locations of the nodes.
+    ///   - requests: The number of requests to complete.
+    ///   - seed: The seed for disk latency, scheduling and backoff.
+    /// - Returns: The throughput and latency.
+    /// - Throws: `DistanceFailure` if the cluster stalls or an invariant is violated.
     public static func run(
         _ work: Work,
         _ map: SiteMap,
@@ -79,7 +79,7 @@ public struct ContentionStudy {
         )
     }
 
-    /// A client of one carrier at each site, but that each claim is by another one.
+    /// Starts a request at a site. Updates all come from one carrier, while each site claims for a different carrier.
     private mutating func begin(_ kind: NumberCommand.Kind, _ key: Int, at site: Int) -> Int {
         world.clients.append(SimulatedClient(holder: kind == .claim ? UInt64(site + 1) : 1))
         world.begin(world.clients.count - 1, key, kind, at: site)
@@ -94,7 +94,7 @@ public struct ContentionStudy {
         }
     }
 
-    /// Lets time pass until one of these requests has ended.
+    /// Advances time until at least one of these requests completes.
     private mutating func step(_ open: [Int]) throws(DistanceFailure) -> [Int] {
         while world.violations.isEmpty, let next = world.events.popFirst() {
             world.now = next.time
@@ -107,6 +107,6 @@ public struct ContentionStudy {
             }
             return ended
         }
-        throw DistanceFailure(text: world.violations.first.map { "\($0)" } ?? "the cluster stands still")
+        throw DistanceFailure(text: world.violations.first.map { "\($0)" } ?? "the cluster has stalled")
     }
 }

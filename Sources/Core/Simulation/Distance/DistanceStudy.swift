@@ -1,47 +1,47 @@
 import Paxos
 import Replication
 
-/// What clients wait for in a cluster whose nodes are far from each other: whole replicas on a simulated network with
-/// exact delays, in calm weather, one request at a time at the client's own site.
+/// Measures client latency in a geographically distributed cluster. It runs complete replicas on a simulated network
+/// with fixed delays and no faults, and sends one request at a time to the client's local node.
 public struct DistanceStudy {
-    /// What is measured.
+    /// The kinds of request that are measured.
     public enum Work: String, CaseIterable, Sendable {
-        /// The first number that a site takes from a stretch.
+        /// A site's first allocations in a range.
         case firstAllocation = "first allocation in a stretch"
-        /// More numbers from it.
+        /// Later allocations in the same range.
         case allocation
-        /// The first change of a number by the site that took it.
+        /// The first update of a number by the site that allocated it.
         case firstUpdate = "first update"
-        /// More changes of the number by the same site.
+        /// Later updates of the number by the same site.
         case update
-        /// The change of a number that another site has changed last.
+        /// An update of a number that another site changed last.
         case foreignUpdate = "update after another site's"
         /// A linearizable read.
         case read
     }
 
-    /// The median for a site and a kind of work.
+    /// The median latency for one site and one kind of request.
     public struct Result: Hashable, Sendable {
         public let site: Int
         public let work: Work
-        /// From the request to its answer, in microseconds, a sync of the disk (1 ms) included.
+        /// The latency in microseconds, including a disk sync (1 ms).
         public let median: UInt64
         public let count: Int
     }
 
     public let map: SiteMap
-    /// Numbers that each site takes; the first few of them are first allocations.
+    /// How many numbers each site allocates. The first few count as first allocations.
     public let numbers: Int
 
     private var world: World
     private var samples: [[Work: [UInt64]]]
 
-    /// The registers of all sites lie in one stretch, which passes from site to site.
+    /// Creates a study in which all sites allocate from one range, which passes from site to site.
     ///
     /// - Parameters:
-    ///   - map: Where the nodes are.
-    ///   - numbers: 10 to 1,000.
-    ///   - seed: Of disks and turns.
+    ///   - map: The locations of the nodes.
+    ///   - numbers: How many numbers each site allocates, from 10 to 1,000.
+    ///   - seed: The seed for disk latency and scheduling.
     public init(_ map: SiteMap, numbers: Int = 40, seed: UInt64 = 1) {
         precondition((10...1_000).contains(numbers), "numbers for each site: 10 to 1000")
         self.map = map
@@ -50,7 +50,7 @@ public struct DistanceStudy {
         samples = Array(repeating: [:], count: map.names.count)
     }
 
-    /// Calm weather between these sites, where nothing happens by itself.
+    /// Options for a cluster at these sites, with no faults and no background load.
     static func options(_ map: SiteMap, seed: UInt64, keys: Int) -> SimulationOptions {
         var options = SimulationOptions(calmSeed: seed)
         options.letsMessagesWait = true
@@ -64,10 +64,10 @@ public struct DistanceStudy {
         return options
     }
 
-    /// Runs it, with the parameters of `init`.
+    /// Runs a study. The parameters are the same as for `init`.
     ///
-    /// - Returns: For each site each kind of work.
-    /// - Throws: `DistanceFailure` if a request does not take effect, or a rule is broken.
+    /// - Returns: One result for each site and kind of request.
+    /// - Throws: `DistanceFailure` if a request does not take effect or an invariant is violated.
     public static func run(_ map: SiteMap, numbers: Int = 40, seed: UInt64 = 1) throws(DistanceFailure) -> [Result] {
         var study = DistanceStudy(map, numbers: numbers, seed: seed)
         return try study.run()
@@ -78,7 +78,7 @@ public struct DistanceStudy {
         rest()
         for site in map.names.indices {
             for number in 0..<numbers {
-                // The fourth one asks for the stretch beside its own way; later ones have it.
+                // The fourth allocation also requests the range, in parallel. Later ones use the range promise.
                 let work: Work = number < 3 ? .firstAllocation : .allocation
                 try measure(work, .claim, number, of: site, at: site, counts: number < 3 || number > 5)
             }
@@ -106,7 +106,7 @@ public struct DistanceStudy {
         }
     }
 
-    /// Until everybody knows what was decided, and what was refused is forgotten.
+    /// Waits until every node has learned all decisions and earlier refusals have been forgotten.
     private mutating func rest() { world.advance(by: 5_000_000) }
 
     private mutating func measure(
@@ -128,7 +128,7 @@ public struct DistanceStudy {
     }
 }
 
-/// Why a study has no result.
+/// The reason that a study failed.
 public struct DistanceFailure: Error, Hashable, CustomStringConvertible {
     let text: String
 
@@ -136,9 +136,9 @@ public struct DistanceFailure: Error, Hashable, CustomStringConvertible {
 }
 
 extension World {
-    /// Lets time pass until a request ended.
+    /// Advances time until a request completes.
     ///
-    /// - Returns: How long it took, in microseconds; `nil` if it did neither take effect nor show a version.
+    /// - Returns: The latency in microseconds, or `nil` if the request neither took effect nor returned a version.
     mutating func finish(_ operation: Int) -> UInt64? {
         while violations.isEmpty, operations[operation].result == .open, let next = events.popFirst() {
             now = next.time

@@ -1,26 +1,26 @@
-/// Places with a node each, and how long a message takes between them.
+/// Sites with one node each, and the network latency between them.
 public struct SiteMap: Hashable, Sendable {
     public let names: [String]
-    /// Round trips in microseconds, by site and site; 0 from a site to itself.
+    /// Round-trip times in microseconds, indexed by both sites. The time from a site to itself is 0.
     public let roundTrips: [[UInt64]]
 
     /// - Parameters:
-    ///   - names: One for each site.
-    ///   - roundTrips: As many rows and columns as names, symmetric, 0 in the diagonal.
+    ///   - names: The name of each site.
+    ///   - roundTrips: A symmetric matrix with one row and column per site, and 0 on the diagonal.
     public init(names: [String], roundTrips: [[UInt64]]) {
         precondition(roundTrips.count == names.count, "one row for each site")
         for (site, row) in roundTrips.enumerated() {
             precondition(row.count == names.count && row[site] == 0, "one column for each site")
-            precondition(row.indices.allSatisfy { row[$0] == roundTrips[$0][site] }, "as long there as back")
+            precondition(row.indices.allSatisfy { row[$0] == roundTrips[$0][site] }, "the matrix must be symmetric")
         }
         self.names = names
         self.roundTrips = roundTrips
     }
 
-    /// Five regions of a cloud on four continents.
+    /// Five AWS regions on four continents.
     ///
-    /// Source: "Latency Between AWS Global Regions", a table of average round trips measured from region to region, in
-    /// acomputerscientistlearnsaws.blogspot.com/2017/04/aws-regions.html; the mean of both directions.
+    /// Source: "Latency Between AWS Global Regions", a table of average round-trip times between regions, at
+    /// acomputerscientistlearnsaws.blogspot.com/2017/04/aws-regions.html. Each value is the mean of both directions.
     public static let fiveRegions = SiteMap(
         names: ["N. Virginia", "Oregon", "Ireland", "Tokyo", "São Paulo"],
         roundTrips: [
@@ -38,14 +38,14 @@ public struct SiteMap: Hashable, Sendable {
         roundTrips: (0..<5).map { from in (0..<5).map { to in from == to ? 0 : 200 } }
     )
 
-    /// The round trip from a site to the majority that is nearest to it, itself included; in microseconds.
+    /// The round-trip time in microseconds from a site to its nearest majority, which includes the site itself.
     public func nearestMajority(of site: Int) -> UInt64 { roundTrips[site].sorted()[names.count / 2] }
 
-    /// What a change from a site costs at least in a design with one leader for everything: the way to the leader and
-    /// back, and the leader's round trip to its nearest majority; in microseconds.
+    /// The minimum latency in microseconds of a write from a site in a single-leader design: the round trip to the
+    /// leader, plus the leader's round trip to its nearest majority.
     public func change(from site: Int, leader: Int) -> UInt64 { roundTrips[site][leader] + nearestMajority(of: leader) }
 
-    /// Where a leader serves all sites best, by the mean.
+    /// The leader location that gives the lowest mean latency across all sites.
     public var bestLeader: Int {
         let sites = names.indices
         func total(_ leader: Int) -> UInt64 { sites.reduce(0) { $0 + change(from: $1, leader: leader) } }

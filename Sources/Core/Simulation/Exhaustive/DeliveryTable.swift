@@ -1,15 +1,15 @@
-/// What an operation may do about the replies on the wire, for every combination of replies that ever came up.
+/// Caches how an operation can react to the replies in flight, for every combination of replies seen so far.
 struct DeliveryTable {
-    /// One way in which an operation comes to act.
+    /// One sequence of replies that makes an operation act.
     struct Delivery {
-        /// Its state and effect then.
+        /// The operation's resulting state and effect.
         let result: StepTable.Result
         /// The replies that it received, in order.
         let path: [(voter: Int, reply: UInt32)]
     }
 
     private var deliveries: [Delivery] = []
-    /// (operation, inboxes) -> first delivery, how many.
+    /// Maps (operation, inboxes) to (first delivery, count).
     private var ranges = StepTable()
     private var inboxes = Interner<[UInt32]>()
     private var inboxSteps = StepTable()
@@ -20,7 +20,7 @@ struct DeliveryTable {
         _ = inboxes.intern([])
     }
 
-    /// The number of the list `number` with one voter's replies, a set, put behind.
+    /// Returns the ID of list `number` with one voter's set of replies appended.
     mutating func inboxes(_ number: UInt32, adding set: UInt32) -> UInt32 {
         if let known = inboxSteps.find(state: number, input: set) { return known.state }
         let result = StepTable.Result(state: inboxes.intern(inboxes[number] + [set]).number, effect: 0)
@@ -28,7 +28,7 @@ struct DeliveryTable {
         return result.state
     }
 
-    /// The sets of replies of each voter, in the order of the voters.
+    /// Returns each voter's set of replies, in voter order.
     func sets(in inboxes: UInt32) -> [UInt32] { self.inboxes[inboxes] }
 
     func find(operation: UInt32, inboxes: UInt32) -> Range<Int>? {

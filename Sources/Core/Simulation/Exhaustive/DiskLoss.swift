@@ -1,14 +1,16 @@
 import Paxos
 import Replication
 
-/// A voter whose disk comes back with less than it held.
+/// A fault in which a voter's disk loses data.
 public struct DiskLoss: Hashable, Sendable {
     public enum Return: Hashable, Sendable {
-        /// With nothing. Its node finds no store and does not start; formatted anew, it is a store that nobody knows.
+        /// The disk is empty. The node finds no store and does not start. Once reformatted, it is a store that no peer
+        /// knows.
         case empty
-        /// As it was at some moment before. If it lacks anything, enough others have heard of what it lacks.
+        /// The disk is restored to an earlier state. If it lost anything, enough peers have seen the lost state.
         case restored
-        /// As it was at some moment before, of which perhaps nobody has heard anything later. No protocol can notice that.
+        /// The disk is restored to an earlier state, and possibly no peer has seen a later one. No protocol can detect
+        /// this.
         case restoredUnheard
     }
 
@@ -21,9 +23,10 @@ public struct DiskLoss: Hashable, Sendable {
     }
 }
 
-/// What the model of epochs knows of the one store that may forget: its witness, its standing, and what others heard of it.
+/// The epoch model's state for the one store that can lose data: its witness, its standing, and what its peers have
+/// seen of it.
 struct ForgetfulStore: Hashable {
-    /// What a copy of the disk holds.
+    /// The contents of a copy of the disk.
     struct Copy: Hashable {
         let accepted: Accepted?
         let epoch: UInt32
@@ -31,25 +34,25 @@ struct ForgetfulStore: Hashable {
         let witness: StoreWitness
     }
 
-    /// A step of 1, so that each promise that can be forgotten is.
+    /// Uses a step of 1, so that every promise that can be lost is lost.
     var rounds = RoundBound(durable: 0, step: 1)
     var feedSequence: UInt64 = 0
-    /// The bound that its node started with; every register counts as promised there.
+    /// The round bound that the node started with. Every register counts as promised at this round.
     var floor: UInt64 = 0
     var standing = Standing.voting
     var copy: Copy?
     var isBack = false
-    /// Only for `PlantedBug.learnedWhileWaiting`: what its disk held before it came back.
+    /// The disk's witness before the data loss. Used only by `PlantedBug.learnedWhileWaiting`.
     var lost = StoreWitness.none
-    /// Who has heard of more than the copy holds.
+    /// The peers that have seen a state newer than the copy.
     var heard = NodeSet()
-    /// Who has answered its node since it came back.
+    /// The peers that have replied to the node since it restarted.
     var answered = NodeSet()
 
-    /// Every write of the model is durable at once.
+    /// In this model every write is durable immediately.
     var witness: StoreWitness { StoreWitness(feedSequence: feedSequence, roundBound: rounds.bound) }
 
-    /// Less than `==` looks at, as in `EpochState`.
+    /// Hashes fewer fields than `==` compares, as `EpochState` does.
     func hashShortly(into hasher: inout Hasher) {
         hasher.combine(feedSequence << 48 | rounds.bound << 32 | floor << 16 | (isBack ? 2 : 0) | (copy == nil ? 0 : 1))
         hasher.combine(standing)

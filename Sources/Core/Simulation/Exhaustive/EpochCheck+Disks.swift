@@ -1,13 +1,13 @@
 import Paxos
 import Replication
 
-/// A store that forgets: what its node and the others do about it, as `Replica+Standing` does.
+/// Models how a node and its peers handle a store that lost data, mirroring `Replica+Standing`.
 extension EpochCheck {
     func standing(_ state: EpochState, _ place: Int) -> Standing {
         isForgetful(place) ? state.store?.standing ?? .voting : .voting
     }
 
-    /// The round below which the node counts everything as promised since it started.
+    /// The round below which the node has treated every register as promised since it started.
     func floor(_ state: EpochState, _ place: Int) -> UInt64 {
         isForgetful(place) ? state.store?.floor ?? 0 : 0
     }
@@ -50,7 +50,7 @@ extension EpochCheck {
         }
     }
 
-    /// A copy of the disk is made, or somebody hears of more than that copy holds.
+    /// Either the disk is copied, or a peer sees a state newer than that copy.
     private mutating func copy(_ state: EpochState, _ store: ForgetfulStore, _ number: Int, _ place: Int) {
         let node = state.nodes[place]
         guard let copy = store.copy else {
@@ -106,7 +106,8 @@ extension EpochCheck {
         add(next, from: number, .comeBack(ids[place]))
     }
 
-    /// Whether nobody who has not heard of more than the copy holds can be enough for a quorum, in any epoch to come.
+    /// Whether, in every epoch from the copy's onward, the nodes that have seen nothing newer than the copy are too few
+    /// to form a quorum.
     private func willBeTold(_ state: EpochState, _ copy: ForgetfulStore.Copy, _ heard: NodeSet) -> Bool {
         (copy.sealed...UInt32(model.voters.count)).allSatisfy { epoch in
             let quorum = model.quorum(epoch)
@@ -114,7 +115,7 @@ extension EpochCheck {
         }
     }
 
-    /// The store that came back is told what others heard of it, by one after the other.
+    /// The peers tell the restored store, one at a time, what they have seen of it.
     private mutating func hearAnswers(_ state: EpochState, _ store: ForgetfulStore, _ number: Int, _ place: Int) {
         let quorum = model.quorum(state.nodes[place].sealed)
         for other in ids where other != ids[place] && !store.answered.contains(other) {
@@ -132,7 +133,7 @@ extension EpochCheck {
         }
     }
 
-    /// Planted: a version of another register comes to stand where a vote of this one was.
+    /// Planted bug: a version of another register fills the feed position of a lost vote on this one.
     private mutating func learnOther(_ state: EpochState, _ store: ForgetfulStore, _ number: Int, _ place: Int) {
         guard model.bug == .learnedWhileWaiting, store.feedSequence < store.lost.feedSequence else { return }
         var next = state
@@ -140,7 +141,7 @@ extension EpochCheck {
         add(next, from: number, .learnOther(ids[place]))
     }
 
-    /// It is decided what becomes of the store. What only led to this is forgotten, so that many states become one.
+    /// Sets the store's final standing. Clears the bookkeeping that led to it, so that many states collapse into one.
     private func end(_ state: inout EpochState, _ place: Int, _ standing: Standing) {
         state.store?.standing = standing
         state.store?.copy = nil
@@ -148,14 +149,14 @@ extension EpochCheck {
         state.store?.answered = NodeSet()
         state.store?.lost = .none
         guard standing == .quarantined else { return }
-        // Nobody asks it any more, for good.
+        // A quarantined node is never consulted again.
         state.nodes[place] = EpochState.Node()
         state.store?.rounds = RoundBound(durable: 0, step: 1)
         state.store?.feedSequence = 0
         state.store?.floor = 0
     }
 
-    /// Planted: an empty store takes over from one neighbour, or from all, what they promised and accepted, and votes.
+    /// Planted bug: an empty store copies the promises and acceptances of one peer, or of all peers, and then votes.
     private mutating func copyNeighbours(_ state: EpochState, _ store: ForgetfulStore, _ number: Int, _ place: Int) {
         let others = model.quorum(1).voters.filter { $0 != ids[place] }
         let needed = model.bug == .storeCopiesAll ? others.count : 1

@@ -61,7 +61,7 @@ public struct EpochCheck {
         Ballot(epoch: model.claims[claim], round: UInt64(claim + 1), node: NodeID(UInt16(40 + claim)))
     }
 
-    /// What a quorum of its ballot's epoch voted for.
+    /// Returns the proposals that a quorum of their ballot's epoch voted for.
     private func chosen(_ state: EpochState) -> [(claim: Int, version: Version)] {
         model.claims.indices.compactMap { claim in
             guard model.quorum(model.claims[claim]).isReached(by: state.votes[claim]),
@@ -95,7 +95,8 @@ public struct EpochCheck {
         loseDisk(state, number)
     }
 
-    /// The next membership is chosen as soon as it can be. Later would only leave out what nodes may do, and never have to.
+    /// Chooses the next membership as early as possible. Choosing it later would only remove optional steps for the
+    /// nodes.
     private func choosingNext(_ reached: EpochState) -> EpochState {
         var state = reached
         while Int(state.chosen) < model.voters.count {
@@ -140,7 +141,8 @@ public struct EpochCheck {
             case .write = next.nodes[place].acceptor.merge(accepted)
         {
             noteAcceptance(&next, place)
-            // From one that is there already: to this node, which has promised nothing there, the ACCEPT came late.
+            // The source has already entered the epoch. This node has made no promise in it, so the merge acts as a
+            // late ACCEPT.
             if accepted.ballot.epoch == epoch { next.votes[Int(accepted.ballot.round) - 1].insert(ids[place]) }
         }
         add(next, from: number, .merge(ids[place], from: ids[source]))
@@ -166,7 +168,7 @@ public struct EpochCheck {
     }
 
     private mutating func catchUp(_ state: EpochState, _ number: Int, _ place: Int) {
-        // One that waits must not, and what one in quarantine shows, nobody decides by.
+        // A waiting node must not catch up, and no decision depends on what a quarantined node holds.
         guard standing(state, place) == .voting else { return }
         for (claim, version) in chosen(state) {
             var next = state
@@ -182,7 +184,7 @@ public struct EpochCheck {
 
     // MARK: - Messages
 
-    /// What the claim's proposer has sent to everybody arrives at one node.
+    /// Delivers the message that the claim's proposer broadcast to one node.
     private mutating func deliver(_ claim: Int, to place: Int, _ state: EpochState, _ number: Int) {
         let ballot = ballot(claim)
         guard votes(state, place, in: ballot.epoch) else { return }
@@ -211,7 +213,8 @@ public struct EpochCheck {
         }
     }
 
-    /// A quorum's promises are complete. What is known to be chosen from elsewhere may be known to the proposer, or not.
+    /// Handles a complete quorum of promises. Explores both the case where the proposer knows from elsewhere that the
+    /// version it found is chosen and the case where it doesn't.
     private mutating func propose(
         _ state: EpochState,
         _ number: Int,
@@ -245,7 +248,7 @@ public struct EpochCheck {
                 guard violation == nil, !chosen(state).contains(where: { $0.version == found?.version }) else {
                     continue
                 }
-                fail(numbers[choosingNext(next)] ?? 0, "claim \(claim) is told of a holder that nobody has chosen")
+                fail(numbers[choosingNext(next)] ?? 0, "claim \(claim) is told of a holder that was never chosen")
             default:
                 fail(number, "claim \(claim) is stopped by \(action)")
             }

@@ -1,18 +1,19 @@
 import Paxos
 
-/// One register over changes of membership: claims in given epochs, nodes that learn of the next one, seal, merge and enter it
-/// at any moment, messages that are lost, doubled and late.
+/// Models one register across membership changes. Claims run in given epochs. Nodes learn of the next epoch, seal,
+/// merge and enter it at any moment. Messages can be lost, duplicated or delayed.
 ///
-/// Runs the production `Acceptor` and `Proposer`; the rules of `Replica+Membership` are written here once more, small enough
-/// to try every order. That the next membership is chosen is one step, possible when a quorum votes in the present one.
+/// The model runs the production `Acceptor` and `Proposer`. It restates the rules of `Replica+Membership` in a form
+/// small enough to explore every order. Choosing the next membership is a single step, which is enabled when a quorum
+/// is voting in the current epoch.
 public struct EpochModel: Sendable {
     /// The voters of epochs 1, 2, ...
     public let voters: [Quorum]
-    /// Claims of the register, by the epoch of their proposer.
+    /// The claims on the register, each given as the epoch of its proposer.
     public let claims: [UInt32]
-    /// Whether nodes may take over at any moment what is chosen.
+    /// Whether nodes can adopt a chosen version at any moment.
     public let catchesUp: Bool
-    /// A disk that may come back with less than it held, at any moment and once.
+    /// A disk that can lose data once, at any moment.
     public let loss: DiskLoss?
     public let bug: PlantedBug?
 
@@ -43,29 +44,30 @@ public struct EpochModel: Sendable {
     var nodes: [NodeID] { Set(voters.flatMap(\.voters)).sorted() }
 }
 
-/// What an epoch check found.
+/// The result of an epoch check.
 public struct EpochReport: Sendable {
-    /// States looked at.
+    /// The number of states explored.
     public let states: Int
-    /// The steps to a broken rule, shortest first found; `nil` if there is none.
+    /// The shortest sequence of steps that violates an invariant, or `nil` if there is none.
     public let counterexample: [String]?
-    /// Whether the limit was reached first.
+    /// Whether the search stopped at the state limit.
     public let isUnfinished: Bool
 }
 
 /// A state of an `EpochModel`.
 ///
-/// No messages are in it: a claim's PREPARE and ACCEPT may arrive anywhere at any time while they can matter, so its progress
-/// says all. A PREPARE that arrives after its claim's proposal could only forbid something, as a lost message does.
+/// The state holds no messages. A claim's PREPARE and ACCEPT can arrive anywhere at any time while they still matter,
+/// so the claim's progress implies them. A PREPARE that arrives after the claim has proposed can only prevent steps,
+/// just like a lost message.
 struct EpochState: Hashable {
     struct Node: Hashable {
         var acceptor = Acceptor(accepted: nil, promised: .zero)
-        /// The epoch that it votes in, if it has not sealed it.
+        /// The epoch that the node votes in, unless it has sealed that epoch.
         var epoch: UInt32 = 1
-        /// The epoch that it has sealed the earlier ones for.
+        /// The node has sealed every epoch before this one.
         var sealed: UInt32 = 1
         var merged = NodeSet()
-        /// One of those that it merged with had entered the epoch.
+        /// Whether one of the nodes that it merged from had already entered the epoch.
         var hasMergedActive = false
     }
 
@@ -78,21 +80,22 @@ struct EpochState: Hashable {
         /// Ascending by node; fewer than a quorum.
         case preparing([Promise])
         case accepting(Version)
-        /// It was told who holds the number.
+        /// The claim was told who holds the number.
         case told
     }
 
     /// In the order of `EpochModel.nodes`.
     var nodes: [Node]
     var progress: [Progress]
-    /// Who voted for each claim's proposal.
+    /// The nodes that voted for each claim's proposal.
     var votes: [NodeSet]
-    /// Up to here epochs are chosen.
+    /// The last epoch whose membership is chosen.
     var chosen: UInt32 = 1
-    /// The store that may forget; `nil` where none does.
+    /// The store that can lose data, if the model has one.
     var store: ForgetfulStore?
 
-    /// Less than `==` looks at, and several times faster than all of it: ballots tell versions apart.
+    /// Hashes fewer fields than `==` compares, which is several times faster. Ballots are enough to tell versions
+    /// apart.
     func hash(into hasher: inout Hasher) {
         for node in nodes {
             let ballots = node.acceptor.promised.round << 8 | (node.acceptor.accepted?.ballot.round ?? 0)

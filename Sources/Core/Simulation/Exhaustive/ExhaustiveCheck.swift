@@ -4,8 +4,7 @@ import Paxos
 ///
 ///     let report = ExhaustiveCheck(RegisterModel(operations: [.claim(), .claim(), .read()])).run()
 ///
-/// Deterministic: the same model gives the same numbers in every process. Safety only; nothing here says that an
-/// operation ever ends.
+/// The check is deterministic: a model gives the same counts in every process. It checks safety only, not liveness.
 public struct ExhaustiveCheck {
     private var space: RegisterSpace
     private var visited = VisitedStates()
@@ -15,8 +14,8 @@ public struct ExhaustiveCheck {
     }
 
     /// - Parameters:
-    ///   - limit: How many states to look at; each takes about 100 bytes.
-    ///   - visit: Called with every new state's outcome; for comparing two checks of one model.
+    ///   - limit: The maximum number of states to explore. Each takes about 100 bytes.
+    ///   - visit: Called with the outcome of each new state. Use it to compare two checks of one model.
     /// - Returns: The verdict, with a counterexample if there is one, and how much was searched.
     public mutating func run(
         limit: Int = 10_000_000,
@@ -55,14 +54,14 @@ public struct ExhaustiveCheck {
         )
     }
 
-    /// Walks the way to a violation once more, this time in words.
+    /// Replays the path to a violation and describes each step.
     private mutating func counterexample(
         in last: Int,
         _ successor: Int,
         _ finding: Finding
     ) -> ExhaustiveReport.Counterexample {
         let path = visited.path(to: last)
-        // Sorting moves voters about; `names` follows them, so that n1 is the same voter in all lines.
+        // Sorting reorders the voters. `names` tracks them, so that n1 means the same voter on every line.
         var names = Array(0..<space.model.voters)
         var steps: [String] = []
         for (place, number) in path.enumerated() {

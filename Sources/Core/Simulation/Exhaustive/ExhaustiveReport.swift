@@ -1,19 +1,19 @@
-/// What an exhaustive check found.
+/// The result of an exhaustive check.
 public struct ExhaustiveReport: Sendable, CustomStringConvertible {
     public enum Verdict: Sendable {
-        /// Every reachable state was seen, and all invariants hold in each.
+        /// Every reachable state was explored and satisfies all invariants.
         case clean
-        /// One of the shortest ways to a state in which an invariant is broken.
+        /// An invariant is violated. The counterexample is a shortest path to the violation.
         case violated(Counterexample)
-        /// The limit of states was reached first; nothing is proven.
+        /// The search stopped at the state limit, so it proves nothing.
         case unfinished
     }
 
-    /// A way from the first state to a broken invariant.
+    /// A path from the initial state to a violation.
     public struct Counterexample: Sendable, CustomStringConvertible {
         public let invariant: Invariant
         public let explanation: String
-        /// What happened, one line a step.
+        /// One line of text per step.
         public let steps: [String]
 
         public var description: String {
@@ -23,11 +23,11 @@ public struct ExhaustiveReport: Sendable, CustomStringConvertible {
     }
 
     public let verdict: Verdict
-    /// Distinct states, the one that breaks an invariant included.
+    /// The number of distinct states, including one that violates an invariant.
     public let states: Int
-    /// Steps made, those that led to known states included.
+    /// The number of steps taken, including those that led to known states.
     public let transitions: Int
-    /// How many steps the farthest state is away from the first one.
+    /// The number of steps from the initial state to the farthest one.
     public let depth: Int
     public let duration: Duration
 

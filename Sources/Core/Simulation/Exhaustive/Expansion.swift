@@ -1,6 +1,6 @@
 /// The steps that lead out of one state.
 struct Expansion {
-    /// In words, for a trace only: making them takes longer than the steps.
+    /// A description of a step. Built only for traces, because it costs more than the step itself.
     struct Words {
         let text: String
         let order: ModelStep.Order
@@ -8,7 +8,7 @@ struct Expansion {
 
     private(set) var successors: [ModelState] = []
     private(set) var words: [Words] = []
-    /// The successor in which an invariant is broken, if one is.
+    /// The successor that violates an invariant, if any.
     private(set) var violation: (successor: Int, finding: Finding)?
 
     mutating func reset() {

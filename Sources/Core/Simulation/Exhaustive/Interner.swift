@@ -1,4 +1,4 @@
-/// Gives equal values one small number, counted from 0 in the order in which they first came up.
+/// Assigns each distinct value a small number, starting at 0, in order of first appearance.
 struct Interner<Value: Hashable> {
     private(set) var values: [Value] = []
     private var numbers: [Value: UInt32] = [:]

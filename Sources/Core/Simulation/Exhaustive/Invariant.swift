@@ -1,30 +1,30 @@
-/// What must hold in every reachable state. Numbers as in `docs/PROTOCOL.md`, "Invariants".
+/// A property that must hold in every reachable state. The numbers refer to `docs/PROTOCOL.md`, "Invariants".
 public enum Invariant: String, Hashable, Sendable {
-    /// I1: a ballot carries one version, over all messages and voters.
+    /// I1: a ballot carries one version, across all messages and voters.
     case oneVersionPerBallot
     /// Rule 5: a node never uses a round twice.
     case freshRounds
-    /// I2: `promised` and the accepted ballot of a running voter never go down.
+    /// I2: a running voter's promised and accepted ballots never decrease.
     case monotone
-    /// I3: of two chosen versions one descends from the other.
+    /// I3: of any two chosen versions, one descends from the other.
     case oneChain
     /// I4: whatever is proposed or accepted above a chosen ballot descends from its version.
     case chosenForEver
-    /// I6: what a reply promises or shows would survive a crash at the moment when it leaves.
+    /// I6: whatever a reply promises or reveals would survive a crash at the moment it is sent.
     case durableBeforeSend
-    /// Rule 29: the base of a chosen version, and of what enters a history, was chosen itself.
+    /// Rule 29: the base of a chosen version, and of any version added to a history, was itself chosen.
     case baseWasChosen
-    /// An answer names a version that a quorum accepted.
+    /// A response returns a version that a quorum accepted.
     case answerWasChosen
-    /// No two answers ever given contradict each other: one's version descends from the other's.
+    /// No two responses contradict each other: one's version descends from the other's.
     case answersAgree
-    /// I11: an answer is at least as new as every answer given before its operation began.
+    /// I11: a response is at least as new as every response given before its operation began.
     case answerIsFresh
-    /// The production code itself said `.conflict` or `.violated`.
+    /// The production code never reports `.conflict` or `.violated`.
     case noAlarm
 }
 
-/// A broken invariant, in words.
+/// A violated invariant, with an explanation.
 struct Finding: Hashable {
     let invariant: Invariant
     let explanation: String

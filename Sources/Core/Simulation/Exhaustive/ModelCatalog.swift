@@ -1,17 +1,17 @@
 import Paxos
 
-/// The numbers of all versions, proposals, requests and replies that came up in a check, and what the checker asks
-/// about them often.
+/// Assigns numbers to the versions, proposals, requests and replies seen during a check, and caches frequently used
+/// facts about them.
 struct ModelCatalog {
-    /// A ballot squeezed into one word of the same order: round, node, step.
+    /// A ballot packed into one word that sorts the same way: by round, node and step.
     typealias Rank = UInt32
 
-    /// What the wire needs to know about a request without unpacking it.
+    /// Facts about a request that are available without unpacking it.
     struct RequestFacts {
         let isAccept: Bool
         let operation: UInt32
         let rank: Rank
-        /// What an ACCEPT asks for; 0 for a PREPARE.
+        /// The proposal in an ACCEPT, or 0 for a PREPARE.
         let proposal: UInt32
     }
 
@@ -20,7 +20,7 @@ struct ModelCatalog {
     private(set) var replies = Interner<ModelReply>()
     private(set) var replyOperations: [UInt32] = []
 
-    /// Version number 0 stands for the untouched register.
+    /// Version number 0 stands for a register that was never written.
     private var versions: [Version?] = [nil]
     private var bases: [UInt32] = [0]
     private var versionNumbers: [ValueHash: UInt32] = [.none: 0]
@@ -101,7 +101,7 @@ struct ModelCatalog {
         return version == ancestor
     }
 
-    // MARK: - Words
+    // MARK: - Descriptions
 
     func text(version number: UInt32) -> String { ModelCatalog.text(versions[Int(number)]) }
 

@@ -1,8 +1,8 @@
 import Paxos
 
-/// What an operation sends to every voter. Once sent it stays on the wire.
+/// A message that an operation sends to every voter. Once sent, it stays on the wire.
 ///
-/// READ is not among them: while a quorum read runs, every voter may answer it.
+/// READ has no case here, because every voter can reply at any time while a quorum read is running.
 enum ModelRequest: Hashable {
     case prepare(operation: Int, Ballot)
     case accept(operation: Int, Ballot, Version)
@@ -20,7 +20,7 @@ enum ModelRequest: Hashable {
     }
 }
 
-/// What a voter answers to one operation.
+/// A voter's reply to one operation.
 enum ModelReply: Hashable {
     case promise(operation: Int, Ballot, Accepted?)
     case accepted(operation: Int, Ballot)

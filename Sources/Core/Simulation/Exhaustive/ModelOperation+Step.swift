@@ -43,7 +43,7 @@ extension ModelOperation {
         if model.placement == .apart {
             rounds.observe(round)
             round = rounds.next()
-            // Durable at once: nodes that are apart do not crash.
+            // Durable immediately, because nodes with `.apart` placement never crash.
             _ = rounds.cover(round)
         }
         let ballot = Ballot(epoch: 1, round: round, node: model.node(of: index))
@@ -83,7 +83,7 @@ extension ModelOperation {
         }
     }
 
-    /// Proposes the second update on the first one.
+    /// Proposes the second update on top of the first.
     private mutating func goOn(
         from own: Accepted,
         _ model: RegisterModel,
@@ -132,7 +132,7 @@ extension ModelOperation {
 
     // MARK: - Planted bugs
 
-    /// A new attempt that skips what the protocol demands of one, if that is the planted bug.
+    /// Starts an attempt that skips a required protocol step, if that is the planted bug.
     private mutating func cheatingAttempt(
         _ model: RegisterModel,
         _ catalog: inout ModelCatalog
@@ -162,7 +162,7 @@ extension ModelOperation {
         }
     }
 
-    /// What happens instead of settling a found version, if that is the planted bug.
+    /// Skips settling a version found in phase 1, if that is the planted bug.
     private mutating func cheatOnUnsettled(
         _ ballot: Ballot,
         found: Version,

@@ -1,26 +1,26 @@
 import Paxos
 
-/// One client's operation, at the node that runs it: a production proposer, and a quorum read in front for reads.
+/// A client operation on the node that runs it: a production proposer, preceded by a quorum read if it is a read.
 struct ModelOperation: Hashable {
     enum Stage: Hashable {
-        /// Not begun, or its node restarted and the client has not asked again yet.
+        /// Not started yet, or its node restarted and the client has not retried.
         case waiting
         case reading(QuorumRead)
         case proposing
-        /// Answered, or nobody is left to answer.
+        /// Answered, or abandoned after a crash.
         case ended
     }
 
     let index: Int
     var stage: Stage = .waiting
     var proposer: Proposer
-    /// Only when placed apart; otherwise the voter's rounds serve.
+    /// Used only with `.apart` placement. Otherwise the operation uses its voter's rounds.
     var rounds = RoundBound(durable: 0)
     var attemptsLeft: Int
     var isBegun = false
-    /// Its first update is done; only for `.appendTwice`.
+    /// Whether the first update of an `.appendTwice` is done.
     var isSecond = false
-    /// The newest version that an answer had named before this operation began: its own must not be older.
+    /// The newest version that any response had returned before this operation began. Its own result must not be older.
     var known: UInt32 = 0
     /// Only for `PlantedBug.readMaximum`.
     var highestRead: Accepted?
@@ -31,7 +31,7 @@ struct ModelOperation: Hashable {
         self.attemptsLeft = model.operations[index].attempts
     }
 
-    /// Ends it; all that no longer matters is the same for all ended operations.
+    /// Ends the operation and resets its other fields, so that all ended operations have the same state.
     mutating func end(_ model: RegisterModel) {
         self = ModelOperation(index: index, model: model)
         stage = .ended
@@ -45,15 +45,15 @@ enum OperationInput: Hashable {
     case reply(UInt32, voter: Int)
     /// A quorum read begins.
     case beginRead(known: UInt32)
-    /// An attempt begins. `round` is its round when placed together, otherwise one that it has to exceed.
+    /// An attempt begins. With `.together` placement it uses `round`. Otherwise it must exceed `round`.
     case attempt(round: UInt32, known: UInt32)
     /// The node crashes.
     case crash
 
-    /// No round that a model uses is that high.
+    /// A round higher than any that a model uses.
     static let highestRound: UInt32 = 0x3FFF
 
-    /// A different number for each input.
+    /// A unique number for each input.
     var code: UInt32 {
         switch self {
         case .reply(let reply, let voter): UInt32(voter) << 24 | reply
@@ -64,16 +64,16 @@ enum OperationInput: Hashable {
     }
 }
 
-/// What an operation's step asks of the rest of the model.
+/// The effect of an operation's step on the rest of the model.
 enum OperationEffect: Hashable {
     case none
     /// This request goes to all voters.
     case send(UInt32)
     /// The client is told that the register is at this version.
     case answer(UInt32)
-    /// The client is told so about its first update, and this request for the second goes to all voters.
+    /// The client is told the version of its first update, and the request for the second update goes to all voters.
     case answerAndSend(UInt32, UInt32)
-    /// The quorum read has a quorum of replies that do not agree yet: a full round may begin.
+    /// A quorum has replied to the read without agreeing, so a full round can begin.
     case mayFallBack
     /// A new attempt may begin above this round.
     case mayRetry(above: UInt32)
@@ -83,9 +83,10 @@ enum OperationEffect: Hashable {
 extension RegisterModel {
     var quorum: Quorum { Quorum(voters: (1...UInt16(voters)).map { NodeID($0) }) }
 
-    /// The change that an operation makes in its present attempt.
+    /// Returns the change that an operation makes in its current attempt.
     ///
-    /// Contents are unique per attempt; with equal ones a simulator of gryadka missed its own bug.
+    /// Each attempt writes unique content. A simulator for gryadka missed a bug because its attempts wrote equal
+    /// content.
     func change(of operation: Int, attempt: Int, isSecond: Bool = false) -> (Version?) -> Version? {
         let mark = [UInt8(operation) | (isSecond ? 0x80 : 0), UInt8(attempt)]
         return switch operations[operation].kind {
@@ -94,7 +95,7 @@ extension RegisterModel {
         case .append, .appendTwice:
             { base in
                 let content = base?.content ?? []
-                // Its own mark is there when an earlier attempt was chosen after all: done, not to be done twice.
+                // The mark is already present if an earlier attempt was chosen after all. Don't apply the change twice.
                 let isDone = stride(from: 0, to: content.count, by: 2).contains { content[$0] == mark[0] }
                 return isDone ? nil : .modeled(after: base, content: content + mark)
             }

@@ -1,10 +1,11 @@
 /// One state of the whole model: a number for each of its parts, in 64 bytes.
 ///
-/// The parts are interned, so two states are equal exactly when their words are. Slots: the voters, the operations,
-/// the wire, the ledger of chosen versions, the newest version that an answer named, the crashes left.
+/// The parts are interned, so two states are equal exactly when their words are equal. The slots hold the voters, the
+/// operations, the wire, the ledger of chosen versions, the newest version returned to a client, and the number of
+/// crashes left.
 typealias ModelState = SIMD16<UInt32>
 
-/// Which word of a `ModelState` is what.
+/// The position of each part in a `ModelState`.
 struct ModelLayout {
     let voters: Int
     let operations: Int

@@ -1,11 +1,11 @@
-/// What happened between two states, in numbers; `RegisterSpace.text` puts it into words.
+/// A compact record of a transition between two states. `RegisterSpace.text` turns it into a description.
 enum ModelStep {
     enum OperationEvent {
         case begins
         case timesOut
         case fallsBack
         case retries
-        /// Replies came in, and nothing follows yet.
+        /// Replies arrived but have not triggered an action yet.
         case listens
         case sends(UInt32)
         case answers(UInt32)
@@ -14,11 +14,11 @@ enum ModelStep {
     case operation(Int, OperationEvent)
     case voter(Int, VoterInput)
 
-    /// Where each voter of a sorted state stood before the sorting.
+    /// The position that each voter of a sorted state had before sorting.
     typealias Order = SIMD8<UInt8>
 }
 
 extension ModelStep.Order {
-    /// Nothing moved.
+    /// The identity order.
     static let unsorted = ModelStep.Order(0, 1, 2, 3, 4, 5, 6, 7)
 }

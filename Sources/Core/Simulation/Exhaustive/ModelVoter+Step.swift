@@ -34,7 +34,7 @@ extension ModelVoter {
         case .forgetVote(let proposal):
             votes.remove(proposal)
         }
-        // Without crashes nobody can tell a late write from a late message.
+        // Without crashes, a late write is indistinguishable from a late message.
         if model.crashes == 0 { sync(&effect, model, &catalog) }
         if model.checks == .all { checkMonotone(since: before, &effect) }
         return effect
@@ -88,11 +88,11 @@ extension ModelVoter {
         }
     }
 
-    /// Brings the bound above a promised ballot.
+    /// Raises the round bound to cover a promised ballot.
     ///
-    /// - Returns: Whether the PROMISE has to wait for the writes under way.
+    /// - Returns: Whether the PROMISE must wait for pending writes.
     private mutating func cover(_ ballot: Ballot, _ model: RegisterModel) -> Bool {
-        // Apart from the operations, nobody uses this node's rounds, and it never restarts.
+        // With `.apart` placement, no operation uses this node's rounds and the node never restarts.
         guard model.placement == .together else { return true }
         rounds.observe(ballot.round)
         guard model.bug != .promiseUncovered else { return false }
@@ -101,12 +101,12 @@ extension ModelVoter {
     }
 
     private mutating func adopt(_ proposal: UInt32, _ effect: inout VoterEffect, _ catalog: inout ModelCatalog) {
-        guard let chosen = catalog.proposal(proposal) else { preconditionFailure("nothing was never chosen") }
+        guard let chosen = catalog.proposal(proposal) else { preconditionFailure("proposal 0 is never chosen") }
         switch acceptor.adopt(chosen: chosen) {
         case nil: break
         case .write(let settledBase): effect.settledBase = catalog.number(of: settledBase)
         case .conflict:
-            let explanation = "a voter was to adopt another version under \(chosen.ballot) and stopped"
+            let explanation = "a voter stopped when asked to adopt a second version under \(chosen.ballot)"
             effect.finding = Finding(.noAlarm, explanation)
         case .repeated, .refused:
             effect.finding = Finding(.noAlarm, "adoption gave an answer meant for ACCEPT")
@@ -194,7 +194,7 @@ extension ModelVoter {
             case .refused: true
             }
         guard !wouldHold else { return }
-        let explanation = "\(ModelCatalog.text(reply)) leaves, and a crash now would undo it"
+        let explanation = "\(ModelCatalog.text(reply)) is sent, but a crash now would undo it"
         effect.finding = Finding(.durableBeforeSend, explanation)
     }
 
@@ -210,7 +210,7 @@ extension ModelVoter {
 }
 
 extension RegisterModel {
-    /// Whose ballots an operation uses.
+    /// Returns the node whose ballots an operation uses.
     func node(of operation: Int) -> NodeID {
         if bug == .ballotsWithoutNode { return NodeID(1) }
         return NodeID(UInt16(placement == .together ? operation % voters : operation) + 1)

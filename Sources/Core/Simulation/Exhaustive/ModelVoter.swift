@@ -1,14 +1,14 @@
 import Paxos
 
-/// One voter of the model: a production acceptor over a disk, and what it has sent.
+/// A voter in the model: a production acceptor, its disk, and the replies that it has sent.
 struct ModelVoter: Hashable {
-    /// What a crash leaves.
+    /// The state that survives a crash.
     struct Disk: Hashable {
         var accepted: Accepted?
         var bound: UInt64
     }
 
-    /// Sent when all writes that were begun before are durable.
+    /// Messages that are held until all earlier writes are durable.
     struct Held: Hashable {
         var replies = NumberSet()
         var requests = NumberSet()
@@ -20,12 +20,12 @@ struct ModelVoter: Hashable {
     var held = Held()
     /// Replies on the wire.
     var replies = NumberSet()
-    /// Proposals that this voter accepted durably, ever. Those that no longer matter are forgotten.
+    /// Every proposal that this voter has durably accepted, except those that no longer matter.
     var votes = NumberSet()
     var unsyncedVotes = NumberSet()
     /// The operations that run here, one bit each.
     var residents: UInt32
-    /// The highest round that an operation here put on the wire; not a part of the node, so a crash leaves it.
+    /// The highest round that an operation on this node has sent. It belongs to the checker, so it survives a crash.
     var sentRound: UInt64 = 0
 
     init(residents: UInt32) {
@@ -38,7 +38,7 @@ struct ModelVoter: Hashable {
     /// Whether memory is ahead of the disk.
     var isUnsynced: Bool { disk.bound != rounds.bound || disk.accepted != acceptor.accepted }
 
-    /// The acceptor that a restart would make of the disk now.
+    /// Returns the acceptor that a restart would recover from the disk now.
     func restartedAcceptor(bug: PlantedBug?) -> Acceptor {
         let promised = bug == .promiseForgotten ? Ballot.zero : .floor(epoch: 1, round: disk.bound)
         return Acceptor(accepted: disk.accepted, promised: promised)
@@ -47,7 +47,7 @@ struct ModelVoter: Hashable {
 
 /// Something that happens to a voter.
 enum VoterInput: Hashable {
-    /// Which answers the sender still waits for; others need not be kept.
+    /// The replies that the sender is still waiting for. Other replies can be discarded.
     enum Awaited: UInt32, Hashable {
         case nothing
         case consent
@@ -56,12 +56,12 @@ enum VoterInput: Hashable {
 
     case request(UInt32, awaited: Awaited)
     case read(operation: UInt32)
-    /// The proposal was chosen, says a peer.
+    /// A peer reports that the proposal was chosen.
     case adopt(proposal: UInt32)
-    /// An operation of this node begins an attempt, after it met the round `seen`.
+    /// An operation on this node begins an attempt after seeing round `seen`.
     case takeRound(operation: UInt32, seen: UInt32)
     case sync
-    /// What is not durable now will not be before the voter crashes.
+    /// Pending writes will not become durable before the voter crashes.
     case doom
     case crash
     /// Bookkeeping: this operation no longer waits for anything that was sent before.
@@ -69,7 +69,7 @@ enum VoterInput: Hashable {
     /// Bookkeeping: this proposal is chosen already, or never will be.
     case forgetVote(proposal: UInt32)
 
-    /// A request or a read, from its code.
+    /// Decodes a request or a read from its `code`.
     init(answerable code: UInt32) {
         let number = code & (1 << 28 - 1)
         if let awaited = Awaited(rawValue: code >> 28) {
@@ -79,7 +79,7 @@ enum VoterInput: Hashable {
         }
     }
 
-    /// A different number for each input.
+    /// A unique number for each input.
     var code: UInt32 {
         switch self {
         case .request(let request, let awaited): awaited.rawValue << 28 | request
@@ -95,13 +95,13 @@ enum VoterInput: Hashable {
     }
 }
 
-/// What a voter's step does to the rest of the model.
+/// The effect of a voter's step on the rest of the model.
 struct VoterEffect: Hashable {
     /// Proposals that have this voter's durable vote from now on.
     var votes: [UInt32] = []
     /// Requests that went onto the wire.
     var sent: [UInt32] = []
-    /// A version that went into the history as chosen; 0 for none.
+    /// A version that was added to the history as chosen, or 0 for none.
     var settledBase: UInt32 = 0
     /// The round that was taken; 0 for none.
     var round: UInt64 = 0

@@ -56,12 +56,12 @@ public struct RangeCheck {
         Ballot(epoch: 1, round: UInt64(claim + 1), node: NodeID(UInt16(40 + claim)))
     }
 
-    /// What a claim proposes for a register by itself.
+    /// Returns the version that a claim proposes for an empty register.
     private func version(_ claim: Int) -> Version {
         Version(number: 1, base: .none, content: [UInt8(claim)], hash: ValueHash(high: 1, low: UInt64(claim) + 1))
     }
 
-    /// What a claim has sent ACCEPT for.
+    /// Returns the version that a claim has sent ACCEPT for, if any.
     private func proposed(_ claim: Int, _ register: Int, _ state: RangeState) -> Version? {
         switch (model.claims[claim], state.progress[claim]) {
         case (.range, _): state.used[claim] & 1 << UInt8(register) == 0 ? nil : version(claim)
@@ -167,7 +167,7 @@ public struct RangeCheck {
             next.progress[claim] = .told
             add(next, from: number, step)
             if counterexample == nil, found.map({ !chosen(register, state).contains($0.version) }) ?? true {
-                fail(numbers[next] ?? 0, "claim \(claim) is told of a holder that nobody has chosen")
+                fail(numbers[next] ?? 0, "claim \(claim) is told of a holder that was never chosen")
             }
         default:
             fail(number, "claim \(claim) is stopped by \(action)")

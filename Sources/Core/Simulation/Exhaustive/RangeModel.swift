@@ -1,15 +1,17 @@
 import Paxos
 
-/// Two registers of one range, and nodes that claim them: each by its own two phases, or both under a promise of the range.
+/// Models two registers in one range. A node claims either one register with the usual two phases, or both registers
+/// under a range promise.
 ///
-/// Runs the production `Acceptor` and `Proposer`; rules R1 to R4 of `Replica+Ranges` and `RangeRights` are written here once
-/// more, small enough to try every order. A proposer never loses a right here, so that it may use it as late as it likes.
+/// The model runs the production `Acceptor` and `Proposer`. It restates rules R1 to R4 of `Replica+Ranges` and
+/// `RangeRights` in a form small enough to explore every order. A proposer never gives up a range promise here, so it
+/// can use the promise arbitrarily late.
 public struct RangeModel: Sendable {
-    /// What a node wants; the later in the list, the higher its ballot.
+    /// A node's claim. Claims later in the list have higher ballots.
     public enum Claim: Hashable, Sendable {
-        /// The range first, then both registers under the same ballot.
+        /// Requests the range, then claims both registers under the same ballot.
         case range
-        /// One register, 0 or 1, by its own two phases.
+        /// Claims register 0 or 1 with the usual two phases.
         case alone(Int)
     }
 
@@ -26,15 +28,16 @@ public struct RangeModel: Sendable {
     }
 }
 
-/// A state of a `RangeModel`. As in `EpochState` no messages are in it: progress says what may arrive anywhere at any time.
+/// A state of a `RangeModel`. Like `EpochState`, it holds no messages: each claim's progress implies which messages can
+/// arrive anywhere at any time.
 struct RangeState: Hashable {
     struct Voter: Hashable {
-        /// By register.
+        /// One acceptor per register.
         var acceptors = [Acceptor](
             repeating: Acceptor(accepted: nil, promised: .zero),
             count: RangeModel.registers
         )
-        /// What it promised for the range.
+        /// The ballot promised for the range.
         var range = Ballot.zero
     }
 
@@ -43,25 +46,25 @@ struct RangeState: Hashable {
         let accepted: Accepted?
     }
 
-    /// The registers that a promise of the range does not cover, one bit each.
+    /// The registers that a range promise does not cover, one bit each.
     typealias Touched = UInt8
 
     enum Progress: Hashable {
         /// Ascending by node; fewer than a quorum.
         case preparing([Promise])
         case asking(NodeSet, Touched)
-        /// A quorum promised the range; what is touched, or was used, is out of reach.
+        /// A quorum promised the range. The promise can't be used for registers that are touched or already claimed.
         case held(Touched)
-        /// Only of a claim alone.
+        /// Only for `Claim.alone`.
         case accepting(Version)
-        /// It was told who holds the number.
+        /// The claim was told who holds the number.
         case told
     }
 
     var voters: [Voter]
     var progress: [Progress]
-    /// Who voted, by claim and register.
+    /// The nodes that voted, indexed by claim and register.
     var votes: [[NodeSet]]
-    /// What was proposed under a promise of the range, by claim: one bit for each register.
+    /// For each claim, the registers that it proposed under a range promise, one bit each.
     var used: [Touched]
 }

@@ -1,17 +1,17 @@
 /// What an exhaustive check explores: one register, its voters, the clients' operations and the faults.
 ///
-/// The network may deliver every message at any time, any number of times, in any order, or never; that needs no
-/// setting. A voter may be asked to adopt any version that was chosen, at any time.
+/// The network can always deliver any message at any time, in any order, any number of times, or never. A voter can be
+/// asked to adopt any chosen version at any time.
 public struct RegisterModel: Sendable {
-    /// What one client wants. It ends with an answer, or stays unknown.
+    /// One client's request. It either gets a response or its outcome stays unknown.
     public struct Operation: Hashable, Sendable {
         public enum Kind: Hashable, Sendable {
-            /// Writes a value of its own if the register is empty, otherwise leaves it: an allocation.
+            /// An allocation: writes a unique value if the register is empty, and otherwise changes nothing.
             case claim
-            /// Always writes a successor: an update.
+            /// An update: always writes a new version.
             case append
-            /// An update, and another one on it as soon as it is chosen, without a phase 1. That it might as well begin later
-            /// makes no difference: its ACCEPT, which says nothing new then, may be late.
+            /// An update, followed by a second one that skips phase 1 as soon as the first is chosen. Starting the
+            /// second one later adds no new outcomes, because its ACCEPT can be delayed anyway.
             case appendTwice
             /// A quorum read, then full rounds with the identity change when the voters disagree.
             case read
@@ -38,41 +38,43 @@ public struct RegisterModel: Sendable {
 
     /// Where operations run.
     public enum Placement: Hashable, Sendable {
-        /// Each at a node of its own whose voter is none of these: voters are interchangeable, which is cheap.
+        /// Each operation runs on its own node, separate from the voters. This is cheap, because voters are
+        /// interchangeable.
         case apart
-        /// Operation i at voter i modulo their count: it shares the voter's rounds and dies with it.
+        /// Operation i runs on voter i modulo the voter count. It shares that voter's rounds and crashes with it.
         case together
     }
 
-    /// What is compared in every state. Alarms of the production code are always reported.
+    /// The invariants to check in every state. Violations that the production code detects are always reported.
     public enum Checks: Hashable, Sendable {
         /// Everything in `Invariant`.
         case all
-        /// Only what clients see: a violation is then real harm, not just a broken rule inside.
+        /// Only what clients can observe, so that a violation means real harm and not just a broken internal rule.
         case answers
     }
 
-    /// Ways to explore fewer states that leave every outcome reachable; `ExhaustiveCheckTests` compares them with none.
+    /// State-space reductions that keep every outcome reachable. Tests compare them with an unreduced search.
     public struct Reductions: OptionSet, Sendable {
         public let rawValue: UInt8
 
         public init(rawValue: UInt8) { self.rawValue = rawValue }
 
-        /// Replies reach an operation only just before the one that makes it act. Earlier delivery would change
-        /// nothing that anybody else can see.
+        /// Replies are delivered together, just before the one that makes the operation act. Delivering them earlier
+        /// would have no visible effect.
         public static let fusedReplies = Reductions(rawValue: 1)
-        /// Voters in the same state are exchanged. Needs `fusedReplies`: no operation may remember who voted.
+        /// Voters in the same state are interchangeable. Requires `fusedReplies`, because no operation may remember who
+        /// voted.
         public static let symmetricVoters = Reductions(rawValue: 2)
-        /// Messages that can't change any state any more are dropped. Needs unique ballots and kept promises, so it is
-        /// switched off while a bug is planted.
+        /// Messages that can no longer change any state are dropped. This relies on unique ballots and kept promises,
+        /// so it is disabled when a bug is planted.
         public static let deadMessages = Reductions(rawValue: 4)
 
-        /// A voter answers at once what it can answer without changing. An answer may still arrive late or never, so
-        /// to have sent it takes nothing away.
+        /// A voter immediately sends every reply that doesn't change its state. No outcome is lost, because the reply
+        /// can still arrive late or never.
         public static let eagerAnswers = Reductions(rawValue: 8)
 
-        /// A write is durable at once, or not before its voter crashes: a later one could not be told from later
-        /// messages.
+        /// A write becomes durable either immediately or not before its voter crashes. A late sync would be
+        /// indistinguishable from late messages.
         public static let promptSyncs = Reductions(rawValue: 16)
 
         public static let all: Reductions = [
@@ -82,10 +84,10 @@ public struct RegisterModel: Sendable {
 
     public var voters: Int
     public var operations: [Operation]
-    /// How many times voters may crash and restart, all together. Needs `.together`.
+    /// The total number of times that voters can crash and restart. Requires `.together`.
     public var crashes: Int
     public var placement: Placement
-    /// Whether voters catch up with chosen versions outside of the votes.
+    /// Whether voters can catch up by adopting chosen versions without voting.
     public var adoptsChosen: Bool
     public var bug: PlantedBug?
     public var checks: Checks

@@ -1,8 +1,8 @@
 import Paxos
 
-/// What is left of a state when everything that reductions change is taken away: what voters hold, how far operations
-/// are, what was chosen and answered. The messages under way are not part of it, nor, where voters crash, what is only in
-/// a voter's memory.
+/// The part of a state that reductions must preserve: what voters hold, how far operations have progressed, and what
+/// was chosen and returned. It excludes messages in flight and, in models with crashes, state that is only in a voter's
+/// memory.
 public struct RegisterOutcome: Hashable, Sendable {
     private let hash: ValueHash
 

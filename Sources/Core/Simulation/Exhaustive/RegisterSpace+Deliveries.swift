@@ -1,7 +1,7 @@
 extension RegisterSpace {
     /// The ways in which an operation may act on the replies that are on the wire.
     ///
-    /// - Returns: Places in `deliveryTable`, whose voters are places in `order`.
+    /// - Returns: A range of indexes into `deliveryTable`, whose voter numbers are indexes into `order`.
     mutating func deliveries(to operation: Int, in state: ModelState) -> (range: Range<Int>, order: ModelStep.Order) {
         var found = SIMD8<UInt32>()
         var order = ModelStep.Order.unsorted
@@ -32,7 +32,7 @@ extension RegisterSpace {
         var seen: Set<StepTable.Result> = []
         var found: [DeliveryTable.Delivery] = []
 
-        /// - Returns: Whether no other order led to the same.
+        /// - Returns: Whether this is the first order to produce the result.
         mutating func isNew(_ result: StepTable.Result) -> Bool {
             seen.insert(result).inserted
         }
@@ -58,7 +58,7 @@ extension RegisterSpace {
         switch operationEffects[result.effect] {
         case .none: explore(&search, from: result.state)
         case .mayFallBack, .mayRetry:
-            // The next attempt starts afresh: who answered this one makes no difference to it.
+            // The next attempt starts from scratch, so it doesn't matter which voters replied to this one.
             if operationFacts[Int(result.state)].hasAttempts {
                 let fresh = operationStep(result.state, .attempt(round: OperationInput.highestRound, known: 0))
                 if search.isNew(StepTable.Result(state: fresh.state, effect: result.effect)) {

@@ -1,18 +1,18 @@
 import Paxos
 
 extension RegisterSpace {
-    /// Makes all steps that lead out of a state, into `expansion`.
+    /// Computes every step out of a state and stores the result in `expansion`.
     ///
     /// - Parameters:
-    ///   - state: One that `firstState` or this method made.
-    ///   - names: The voter behind each place, when the steps are wanted in words.
+    ///   - state: A state produced by `firstState` or by this method.
+    ///   - names: The voter at each position. Pass this to get a description of each step.
     mutating func expand(_ state: ModelState, names: [Int]? = nil) {
         self.names = names
         expansion.reset()
         for operation in model.operations.indices { expandOperation(operation, of: state) }
         let isSymmetric = model.reductions.contains(.symmetricVoters)
         for voter in 0..<layout.voters {
-            // The neighbour in the same state has taken the same steps.
+            // The previous voter is in the same state, so it has already produced the same steps.
             if isSymmetric, voter > 0, state[voter] == state[voter - 1] { continue }
             expandVoter(voter, of: state)
         }
@@ -29,7 +29,7 @@ extension RegisterSpace {
         finding = nil
     }
 
-    // MARK: - Words
+    // MARK: - Descriptions
 
     private func text(_ step: ModelStep, to after: ModelState, names: [Int]) -> String {
         switch step {
@@ -54,7 +54,7 @@ extension RegisterSpace {
         let ballot = operation.proposer.ballot.map { " \($0)" } ?? ""
         return switch event {
         case .begins: operation.proposer.ballot == nil ? "begins to READ" : "begins with ballot\(ballot)"
-        case .timesOut: "waits too long and goes on with ballot\(ballot)"
+        case .timesOut: "times out and retries with ballot\(ballot)"
         case .fallsBack: "falls back to a full round with ballot\(ballot)"
         case .retries: "begins again with ballot\(ballot)"
         case .listens: "waits"

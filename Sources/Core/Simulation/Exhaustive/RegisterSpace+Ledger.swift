@@ -1,4 +1,4 @@
-// What an observer who sees everything writes down, and compares with the invariants.
+// Records votes, chosen versions and responses as an omniscient observer, and checks them against the invariants.
 extension RegisterSpace {
     /// Keeps the first finding of a step.
     mutating func report(_ found: Finding) {
@@ -11,7 +11,7 @@ extension RegisterSpace {
 
     // MARK: - Votes
 
-    /// A voter holds a proposal durably, so it may be chosen now.
+    /// Records that a voter has durably accepted a proposal, which may make it chosen.
     mutating func voted(_ proposal: UInt32, in state: inout ModelState) {
         checkProposal(proposal, in: state)
         if sets[state[layout.ledger]].contains(proposal) {
@@ -32,7 +32,7 @@ extension RegisterSpace {
         }
     }
 
-    /// I1 and I4 for a proposal that is sent or accepted.
+    /// Checks I1 and I4 for a proposal that is sent or accepted.
     mutating func checkProposal(_ proposal: UInt32, in state: ModelState) {
         guard model.checks == .all else { return }
         let version = catalog.version(ofProposal: proposal)
@@ -48,7 +48,7 @@ extension RegisterSpace {
         }
     }
 
-    /// I3, I4 and the chain of bases for a proposal that has just been chosen.
+    /// Checks I3, I4 and the chain of bases for a proposal that has just been chosen.
     private mutating func checkChosen(_ proposal: UInt32, in state: ModelState) {
         let version = catalog.version(ofProposal: proposal)
         let rank = catalog.rank(ofProposal: proposal)
@@ -73,7 +73,7 @@ extension RegisterSpace {
         }
     }
 
-    /// A voter put a version into its history.
+    /// Checks a version that a voter added to its history.
     mutating func checkHistory(_ version: UInt32, in state: ModelState) {
         guard model.checks == .all, !isChosen(version, in: state) else { return }
         report(.baseWasChosen, "\(catalog.text(version: version)) went into a history and was never chosen")
@@ -83,7 +83,7 @@ extension RegisterSpace {
         sets[state[layout.ledger]].numbers.contains { catalog.version(ofProposal: $0) == version }
     }
 
-    /// A proposal that is on the wire or held by a voter.
+    /// Finds a matching proposal that is on the wire or held by a voter.
     private func firstProposal(in state: ModelState, where isSought: (UInt32) -> Bool) -> UInt32? {
         for request in sets[state[layout.wire]].numbers {
             let sent = catalog.requestFacts[Int(request)].proposal
@@ -98,7 +98,7 @@ extension RegisterSpace {
 
     // MARK: - Answers
 
-    /// A client hears that the register is at `version`.
+    /// Checks a response that tells a client the register is at `version`.
     mutating func answered(_ version: UInt32, to operation: Int, from before: ModelState, in state: inout ModelState) {
         var name: String {
             "\(model.operations[operation].kind) \(operation + 1) hears \(catalog.text(version: version))"

@@ -1,5 +1,5 @@
 extension RegisterSpace {
-    /// Whatever an operation can do next.
+    /// Emits every step that an operation can take next.
     mutating func expandOperation(_ operation: Int, of state: ModelState) {
         let facts = facts(of: operation, in: state)
         switch facts.stage {
@@ -12,7 +12,7 @@ extension RegisterSpace {
             }
             return
         case .preparing, .accepting, .idle:
-            // A wait that is too long may end at any time.
+            // An attempt can time out at any moment.
             if facts.hasAttempts {
                 attempt(operation, above: 0, as: state[layout.operation(operation)], of: state, .timesOut)
             }
@@ -73,7 +73,7 @@ extension RegisterSpace {
         }
     }
 
-    /// Begins an attempt of an operation that is in state `number` by now.
+    /// Begins a new attempt for an operation whose current state is `number`.
     private mutating func attempt(
         _ operation: Int,
         above seen: UInt32,
@@ -93,7 +93,7 @@ extension RegisterSpace {
         let result = operationStep(number, .attempt(round: round, known: known))
         next[layout.operation(operation)] = result.state
         if case .send(let request) = operationEffects[result.effect] {
-            // Placed together, the node sends PREPARE when its round is durable.
+            // With `.together` placement, the node sends PREPARE once its round is durable.
             let isSentByNode = home != nil && !catalog.requestFacts[Int(request)].isAccept
             if !isSentByNode { send(request, &next) }
         }
@@ -106,7 +106,7 @@ extension RegisterSpace {
         }
     }
 
-    /// The voter that an operation runs at, `nil` when placed apart.
+    /// Returns the voter that an operation runs on, or `nil` with `.apart` placement.
     private func home(of operation: Int, in state: ModelState) -> Int? {
         (0..<layout.voters).first { voterFacts[Int(state[$0])].residents & 1 << UInt32(operation) != 0 }
     }

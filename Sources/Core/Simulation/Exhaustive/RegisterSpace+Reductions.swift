@@ -1,12 +1,12 @@
 extension RegisterSpace {
-    /// Whether answers to a request may still change its operation.
+    /// Whether replies to a request can still affect its operation.
     func isActive(_ request: UInt32, in state: ModelState) -> Bool {
         let request = catalog.requestFacts[Int(request)]
         let operation = facts(of: Int(request.operation), in: state)
         return operation.rank == request.rank && operation.stage == (request.isAccept ? .accepting : .preparing)
     }
 
-    /// An operation went on to another phase: production code ignores all replies to the one before.
+    /// Drops the replies to an operation that has moved to another phase. Production code ignores them.
     mutating func forgetReplies(to operation: Int, in state: inout ModelState) {
         guard model.reductions.contains(.deadMessages) else { return }
         let bit: UInt32 = 1 << UInt32(operation)
@@ -15,10 +15,10 @@ extension RegisterSpace {
         }
     }
 
-    /// Takes requests off the wire that can't change any voter or operation any more.
+    /// Drops requests that can no longer affect any voter or operation.
     ///
-    /// Promises and accepted ballots only rise (`Invariant.monotone`), so a request that every voter would refuse or
-    /// repeat now is refused or repeated for ever. A proposal that lost its ACCEPT so gains no votes any more.
+    /// Promised and accepted ballots never decrease (`Invariant.monotone`), so a request that every voter would now
+    /// refuse or treat as a duplicate stays that way. Once its ACCEPT is dropped, a proposal gains no more votes.
     mutating func dropDeadRequests(from state: inout ModelState) {
         guard model.reductions.contains(.deadMessages) else { return }
         for request in sets[state[layout.wire]].numbers where !isActive(request, in: state) {
@@ -39,7 +39,7 @@ extension RegisterSpace {
         return !voter.isUnsynced && (request.rank < voter.promised || request.rank <= voter.accepted)
     }
 
-    /// Lets every voter send the answers that cost it nothing.
+    /// Makes every voter send the replies that don't change its state.
     mutating func answerEagerly(in state: inout ModelState) {
         guard model.reductions.contains(.eagerAnswers) else { return }
         var inputs: UInt32 = 0
@@ -54,9 +54,9 @@ extension RegisterSpace {
         for voter in 0..<layout.voters { state[voter] = answerStep(state[voter], inputs: inputs) }
     }
 
-    /// Sorts the voters: which of them is which makes no difference, as long as nobody else remembers one by name.
+    /// Sorts the voters. Their identities don't matter as long as no other part of the state refers to one by name.
     ///
-    /// - Returns: The place where each voter was before.
+    /// - Returns: The previous position of each voter.
     mutating func sortVoters(of state: inout ModelState) -> ModelStep.Order {
         var order = ModelStep.Order.unsorted
         guard model.reductions.contains(.symmetricVoters) else { return order }

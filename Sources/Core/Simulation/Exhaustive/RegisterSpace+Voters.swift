@@ -1,5 +1,5 @@
 extension RegisterSpace {
-    /// Whatever can happen at a voter next.
+    /// Emits every step that a voter can take next.
     mutating func expandVoter(_ voter: Int, of state: ModelState) {
         for request in sets[state[layout.wire]].numbers {
             expand(state, voter, .request(request, awaited: awaited(request, in: state)))
@@ -11,7 +11,7 @@ extension RegisterSpace {
         guard model.crashes > 0 else { return }
         let isUnsynced = voterFacts[Int(state[voter])].isUnsynced
         if model.reductions.contains(.promptSyncs) {
-            // Every crash that is left may be owed to a doomed voter already.
+            // Doomed voters may already account for all the remaining crashes.
             if isUnsynced || mayDoom(in: state) { expandCrash(voter, of: state) }
         } else {
             if isUnsynced { expand(state, voter, .sync) }
@@ -23,28 +23,28 @@ extension RegisterSpace {
         operationFacts[Int(state[layout.operation(operation)])]
     }
 
-    /// Makes a step of a voter, with all that follows from it.
+    /// Applies a voter's step and all its consequences.
     ///
-    /// - Returns: The step's own effect, by number.
+    /// - Returns: The number of the step's direct effect.
     @discardableResult
     mutating func apply(_ input: VoterInput, to voter: Int, of state: inout ModelState) -> UInt32 {
         let result = voterStep(state[voter], input)
         state[voter] = result.state
         if result.effect != 0 { carryOut(voterEffects[result.effect], at: voter, of: &state) }
-        // After the last crash nobody can tell a late write from a late message.
+        // After the last crash, a late write is indistinguishable from a late message.
         if model.crashes > 0, state[layout.crashesLeft] == 0, voterFacts[Int(result.state)].isUnsynced {
             apply(.sync, to: voter, of: &state)
         }
         return result.effect
     }
 
-    /// Emits a step of a voter, with the choices for its disk.
+    /// Emits a voter's step once for each possible fate of its pending writes.
     ///
     /// - Parameters:
-    ///   - state: After the step.
-    ///   - step: What happened.
-    ///   - voter: Whose disk is meant.
-    ///   - wasDoomed: Whether the voter was ahead of its disk before the step.
+    ///   - state: The state after the step.
+    ///   - step: The step taken.
+    ///   - voter: The voter whose writes are pending.
+    ///   - wasDoomed: Whether the voter already had unsynced writes before the step.
     mutating func emit(_ state: ModelState, _ step: ModelStep, of voter: Int, wasDoomed: Bool) {
         guard model.crashes > 0, model.reductions.contains(.promptSyncs), voterFacts[Int(state[voter])].isUnsynced
         else { return emit(state, step) }
@@ -59,7 +59,7 @@ extension RegisterSpace {
         emit(synced, step)
     }
 
-    /// Whether one more voter may crash than have to.
+    /// Whether a crash is left beyond those reserved for doomed voters.
     private func mayDoom(in state: ModelState, before voter: Int = -1) -> Bool {
         var doomed: UInt32 = 0
         for other in 0..<layout.voters where other != voter && voterFacts[Int(state[other])].isUnsynced { doomed += 1 }
@@ -74,7 +74,7 @@ extension RegisterSpace {
         emit(next, .voter(voter, input), of: voter, wasDoomed: voterFacts[Int(state[voter])].isUnsynced)
     }
 
-    /// Which answers to a request may still change its operation.
+    /// Returns which replies to a request can still affect its operation.
     func awaited(_ request: UInt32, in state: ModelState) -> VoterInput.Awaited {
         guard model.reductions.contains(.deadMessages) else { return .everything }
         guard isActive(request, in: state) else { return .nothing }

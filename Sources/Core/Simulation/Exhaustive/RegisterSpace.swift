@@ -1,14 +1,14 @@
 import Paxos
 
-/// All states of a `RegisterModel` that can be reached from the first one, made on demand.
+/// The reachable states of a `RegisterModel`, generated on demand.
 ///
 ///     state  --(an operation begins, retries, or acts on replies)-->
 ///            --(a voter takes a request, adopts, syncs, crashes)  -->  state'
 ///
-/// A state is a few numbers; behind each stands a value that holds production types. A step looks up what the
-/// production function did for (value, input), and calls it on the first time only.
+/// A state is a few numbers, each of which identifies an interned value built from production types. Steps are
+/// memoized: the production function runs only once for each (value, input) pair.
 struct RegisterSpace {
-    /// What the search asks about a voter often.
+    /// Cached facts about a voter state.
     struct VoterFacts {
         /// No ballot below it will ever get a vote, not even after a crash.
         let promised: ModelCatalog.Rank
@@ -18,13 +18,13 @@ struct RegisterSpace {
         let residents: UInt32
         let isUnsynced: Bool
         let hasVotes: Bool
-        /// The same for voters that differ in nothing but what they have sent.
+        /// Equal for voter states that differ only in the replies they have sent.
         let core: UInt32
-        /// The operations that it has sent, or holds, a reply for, one bit each.
+        /// The operations for which the voter has sent or is holding a reply, one bit each.
         let addressees: UInt32
     }
 
-    /// What the search asks about an operation often.
+    /// Cached facts about an operation state.
     struct OperationFacts {
         enum Stage: UInt8 {
             case waiting, reading, preparing, accepting, idle, ended
@@ -49,7 +49,7 @@ struct RegisterSpace {
     var voterEffects = Interner<VoterEffect>()
     private var voterCores = Interner<ModelVoter>()
     private var voterSteps = StepTable()
-    /// (voter, set of inputs) -> voter after it answered those that it can answer without changing.
+    /// Maps (voter, set of inputs) to the voter after it has sent every reply that doesn't change its state.
     private var answerSteps = StepTable()
 
     var operations = Interner<ModelOperation>()
@@ -57,17 +57,17 @@ struct RegisterSpace {
     var operationEffects = Interner<OperationEffect>()
     private var operationSteps = StepTable()
 
-    /// The sets that stand on wires and in ledgers.
+    /// The sets used for wires and ledgers.
     var sets = Interner<NumberSet>()
     private var setSteps = StepTable()
 
-    /// The first broken invariant of the step that is being made.
+    /// The first violation found in the current step.
     var finding: Finding?
-    /// What `expand` found.
+    /// The result of `expand`.
     var expansion = Expansion()
-    /// What `expand` was asked for.
+    /// The `names` argument of the current `expand` call.
     var names: [Int]?
-    /// The replies that an operation has just acted on; for words only.
+    /// The replies that an operation has just acted on. Used only for descriptions.
     var heard: [(voter: Int, reply: UInt32)] = []
 
     init(model: RegisterModel) {
@@ -79,7 +79,7 @@ struct RegisterSpace {
         _ = sets.intern(NumberSet())
     }
 
-    /// Nobody has done anything.
+    /// Returns the initial state.
     mutating func firstState() -> ModelState {
         var state = ModelState()
         for voter in 0..<layout.voters {
@@ -100,7 +100,7 @@ struct RegisterSpace {
 
     // MARK: - Steps by number
 
-    /// What `input` does to voter state `number`.
+    /// Returns the result of applying `input` to voter state `number`.
     mutating func voterStep(_ number: UInt32, _ input: VoterInput) -> StepTable.Result {
         let code = input.code
         if let known = voterSteps.find(state: number, input: code) { return known }
@@ -111,21 +111,22 @@ struct RegisterSpace {
         return result
     }
 
-    /// What voter state `number` becomes by answering all `inputs`, a set of codes, that it can without changing.
+    /// Returns voter state `number` after it replies to each of `inputs` (a set of codes) that doesn't change its
+    /// state.
     mutating func answerStep(_ number: UInt32, inputs: UInt32) -> UInt32 {
         if let known = answerSteps.find(state: number, input: inputs) { return known.state }
         var answered = number
         for code in sets[inputs].numbers {
             let result = voterStep(answered, VoterInput(answerable: code))
             let isAnswerOnly = voterFacts[Int(result.state)].core == voterFacts[Int(answered)].core
-            // An effect would be a finding: it is left to the step that is made in the open.
+            // An effect here would be a violation. Leave it to an explicit step, which reports it.
             if isAnswerOnly, result.effect == 0 { answered = result.state }
         }
         answerSteps.insert(state: number, input: inputs, StepTable.Result(state: answered, effect: 0))
         return answered
     }
 
-    /// What `input` does to operation state `number`.
+    /// Returns the result of applying `input` to operation state `number`.
     mutating func operationStep(_ number: UInt32, _ input: OperationInput) -> StepTable.Result {
         let code = input.code
         if let known = operationSteps.find(state: number, input: code) { return known }
@@ -139,7 +140,7 @@ struct RegisterSpace {
         return result
     }
 
-    /// The number of the set with `member` put in or taken out.
+    /// Returns the number of the set with `member` added or removed.
     mutating func set(_ number: UInt32, _ isMember: Bool, _ member: UInt32) -> UInt32 {
         let code = member << 1 | (isMember ? 1 : 0)
         if let known = setSteps.find(state: number, input: code) { return known.state }

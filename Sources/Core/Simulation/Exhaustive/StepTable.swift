@@ -1,7 +1,7 @@
-/// Remembers what a production function did: (state, input) -> (state, effect), all by number.
+/// Memoizes a production function as a map from (state, input) to (state, effect), using interned numbers.
 ///
-/// Production functions are pure, so each is called once for each pair it ever meets, and looked up here afterwards.
-/// Open addressing with linear probing.
+/// Production functions are pure, so each is called only once per pair. The table uses open addressing with linear
+/// probing.
 struct StepTable {
     struct Result: Hashable {
         let state: UInt32
@@ -23,7 +23,7 @@ struct StepTable {
         return Result(state: UInt32(truncatingIfNeeded: slot.y >> 32), effect: UInt32(truncatingIfNeeded: slot.y))
     }
 
-    /// Adds a pair that `find` did not know.
+    /// Adds a pair that is not in the table yet.
     mutating func insert(state: UInt32, input: UInt32, _ result: Result) {
         if count * 2 >= slots.count { grow() }
         put(UInt64(state) << 32 | UInt64(input), UInt64(result.state) << 32 | UInt64(result.effect))

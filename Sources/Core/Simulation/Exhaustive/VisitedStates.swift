@@ -1,11 +1,11 @@
 /// Every state seen, with the one it was first reached from.
 ///
-/// Holds the states themselves rather than fingerprints, so two states can't be mistaken for one another.
+/// Stores complete states, not fingerprints, so a hash collision can't hide a state.
 struct VisitedStates {
     private(set) var states: [ModelState] = []
-    /// The number of each state's parent; its own for the first one.
+    /// The number of each state's parent. The initial state is its own parent.
     private(set) var parents: [UInt32] = []
-    /// Tag and number + 1 of a state, 0 when empty. Open addressing.
+    /// An open-addressing table. Each slot holds a hash tag and the state's number plus 1, or 0 if empty.
     private var slots: [UInt64] = Array(repeating: 0, count: 1 << 12)
 
     var count: Int { states.count }
@@ -26,7 +26,7 @@ struct VisitedStates {
         return true
     }
 
-    /// The numbers of the states from the first one to this one.
+    /// Returns the numbers of the states on the path from the initial state to `last`.
     func path(to last: Int) -> [Int] {
         var path = [last]
         while let first = path.last, Int(parents[first]) != first { path.append(Int(parents[first])) }

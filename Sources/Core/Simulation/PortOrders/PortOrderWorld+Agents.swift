@@ -1,9 +1,9 @@
 import Numbering
 import Replication
 
-/// Who does what in the life of a port order.
+/// The agents that act on a port order.
 extension PortOrderWorld {
-    /// What a node's clock says, or a clock that is right.
+    /// Returns a command context whose time comes from a skewed clock, or from an accurate one if `skewed` is false.
     private mutating func context(_ caller: Caller? = nil, skewed: Bool = true) -> CommandContext {
         requests += 1
         let error = skewed ? Int64(random.draw(below: 2 * Self.skew)) - Int64(Self.skew) : 0
@@ -50,7 +50,8 @@ extension PortOrderWorld {
         orderVersion = 1
     }
 
-    /// The numbers have one PIN, of which one was replaced meanwhile, and the gaining carrier shows it.
+    /// Gives the numbers one shared PIN, which the gaining carrier presents. One number's PIN may have been replaced
+    /// since.
     private mutating func showPIN(_ place: inout PlacePortOrder) {
         place.pin = PortOrderPIN(hash: [7], coolsUntil: now)
         let other = random.draw(below: 2 * numbers.count)
@@ -61,7 +62,7 @@ extension PortOrderWorld {
         }
     }
 
-    /// Somebody begins something.
+    /// Starts a random agent.
     mutating func begin() {
         switch random.draw(below: 10) {
         case 0..<5: work(skewed: true)
@@ -72,12 +73,12 @@ extension PortOrderWorld {
         }
     }
 
-    /// The order as a majority has it, as commands on numbers see it.
+    /// Returns the order as a quorum read would, which is how commands on numbers see it.
     private func readOrder() -> PortOrderRecord? {
         bug == .timeAlone ? order?.settled(at: now) : order
     }
 
-    /// A node looks at the order, and does what there is to do.
+    /// A node reads the order and starts whatever work is pending.
     mutating func work(skewed: Bool) {
         guard let order else { return }
         let context = context(skewed: skewed)
@@ -110,7 +111,8 @@ extension PortOrderWorld {
                 ChangePortOrder(
                     context: context(Self.carrier(isLosing ? Self.losing : Self.gaining)),
                     step: step,
-                    // Of a whole order seldom more than one thing happens.
+                    // Mostly affect only some numbers, because an action on the whole order usually ends the
+                    // interesting part of a run.
                     numbers: isWhole ? nil : step == .approve ? some : some ?? [random.pick(numbers).number],
                     policy: Self.policy,
                     calendar: Self.calendar
@@ -128,7 +130,7 @@ extension PortOrderWorld {
 
     // MARK: - Steps
 
-    /// Somebody's next change takes effect.
+    /// Applies an agent's next change.
     mutating func step(_ place: Int) {
         let agent = agents.remove(at: place)
         switch agent {
@@ -143,7 +145,7 @@ extension PortOrderWorld {
                         .decide(current: order, version: orderVersion)
                 )
             }
-            // By the clock of the node that looked.
+            // Use the clock of the node that read the order.
             var settle = SettleNumber(context: context, order: seen)
             settle.context.now = time
             write(settle.decide(current: numbers[next], version: 2), to: next)
@@ -199,7 +201,7 @@ extension PortOrderWorld {
 
     private mutating func write(_ decision: Decision<NumberRecord>, to index: Int) {
         guard case .write(let next) = decision else { return }
-        // A number that was bound and is not any more went where its order sent it, whatever else happened to it at once.
+        // A number that is no longer bound has been settled by its order, whatever else the same write did to it.
         if numbers[index].boundOrder != nil, next.boundOrder == nil {
             let isHandedOver = next.port?.gaining == Self.third
             let hasMoved = next.portedFrom == (isHandedOver ? Self.gaining : Self.losing)

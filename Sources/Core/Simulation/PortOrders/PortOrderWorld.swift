@@ -1,20 +1,20 @@
 import Numbering
 import Replication
 
-/// One port order's life, with production's commands: nodes, desks and subscribers at work at the same time, with clocks that
-/// differ, answers that get lost, and commands that take effect long after they were sent.
+/// Simulates the lifecycle of one port order using the production commands. Nodes, porting desks and subscribers act
+/// concurrently, with skewed clocks, lost responses, and commands that take effect long after they were sent.
 ///
-/// Registers are taken for what the rest of the simulator shows them to be: a command decides on the latest version, in one
-/// step, at some time after it was sent, or never. Whoever reads an order decides by what he read, however old it is by then.
-/// Everything follows from the seed.
+/// Registers are assumed to behave as the rest of the simulator verifies: a command is applied atomically to the latest
+/// version at some time after it was sent, or never. An agent that reads the order acts on what it read, however stale
+/// that has become. The seed determines the whole run.
 public struct PortOrderWorld {
-    /// A known mistake, to show that the check would see it.
+    /// A known bug, injected to prove that the check detects it.
     public enum Bug: String, CaseIterable, Sendable {
-        /// An agreed order whose time has come moves numbers before anybody wrote down that it is closed.
+        /// An approved order ports its numbers on the due date, before it has been recorded as closed.
         case timeAlone
-        /// A number leaves the order before the order says so.
+        /// A number is unbound from the order before the order records that.
         case freedFirst
-        /// Commands on numbers do not look at the order.
+        /// Commands on numbers ignore the order.
         case unguarded
     }
 
@@ -25,7 +25,7 @@ public struct PortOrderWorld {
     var order: PortOrderRecord?
     var orderVersion: UInt64 = 0
     var numbers: [NumberRecord]
-    /// What became of each number, once the order had no say in it any more.
+    /// The outcome for each number, once it is no longer bound to the order.
     var endings: [Ending?]
     var agents: [Agent] = []
     var requests = 0
@@ -35,19 +35,19 @@ public struct PortOrderWorld {
         case stayed
     }
 
-    /// Somebody with several steps before him, of which each is one change of a register.
+    /// An actor with steps left to take. Each step changes one register.
     enum Agent {
-        /// Binds the numbers of an order, then has the losing carrier asked.
+        /// Binds the numbers to an order, then sends the order to the losing carrier for approval.
         case binder(BindNumber, next: Int, unbound: [String: [TelephoneNumber]])
-        /// Has the numbers say what an order did to them, then notes that all do.
+        /// Writes the order's outcome to each number, then records in the order that this is done.
         case tidier(PortOrderRecord, version: UInt64, next: Int, at: Timestamp)
         case change(ChangePortOrder)
         case advance(AdvancePortOrder)
-        /// A command on one number, by the order as it was when its sender looked.
+        /// A command on one number, based on the order as its sender last read it.
         case command(Int, NumberTask, under: PortOrderRecord?, at: Timestamp)
     }
 
-    /// What is done to a number besides.
+    /// Other commands that can be run on a number.
     enum NumberTask: CaseIterable {
         case suspend
         case resume
@@ -61,7 +61,7 @@ public struct PortOrderWorld {
     static let third = PortOrderWorld.ocn("6529")
     static let policy = PortingPolicy()
     static let calendar = BusinessCalendar(zone: .utc)
-    /// How far clocks can be off, in milliseconds, either way.
+    /// The maximum clock error in either direction, in milliseconds.
     static let skew = 20_000
     /// Monday, 2026-02-02.
     static let start = Timestamp(millisecondsSinceEpoch: 1_770_019_200_000)
@@ -71,9 +71,9 @@ public struct PortOrderWorld {
         return ocn
     }
 
-    /// Runs a seed to its end.
+    /// Runs one seed to completion.
     ///
-    /// - Returns: the rule that did not hold; `nil` when all did.
+    /// - Returns: The violation found, or `nil` if all invariants held.
     public static func run(seed: UInt64, bug: Bug? = nil) -> Violation? {
         var world = PortOrderWorld(seed: seed, bug: bug)
         return world.run()
@@ -114,19 +114,19 @@ public struct PortOrderWorld {
     private mutating func run() -> Violation? {
         place()
         for _ in 0..<400 {
-            // Mostly little happens in little time, and now and then a day goes by, or the order's time comes.
+            // Most steps are short, but occasionally an hour passes or the clock jumps to the order's closing time.
             let pause: Int64 = random.pick([0, 1, 500, 500, 20_000, 20_000, 3_600_000])
             now = now.adding(milliseconds: pause)
             if let order, order.state == .approved, random.chance(0.05) { now = max(now, order.closesAt) }
             if !agents.isEmpty, random.chance(0.75) { step(random.draw(below: agents.count)) } else { begin() }
-            // Whoever was at it is gone, in the midst of it.
+            // An agent dies partway through its work.
             if !agents.isEmpty, random.chance(0.02) { agents.remove(at: random.draw(below: agents.count)) }
             if let violation = violation() { return violation }
         }
         return finish()
     }
 
-    /// All faults are over, and the time of everything comes.
+    /// Ends all faults and advances time past every deadline.
     private mutating func finish() -> Violation? {
         while !agents.isEmpty { step(random.draw(below: agents.count)) }
         now = now.adding(days: 400)
@@ -144,7 +144,7 @@ public struct PortOrderWorld {
         return nil
     }
 
-    /// What every node sees at any time: all numbers in a closed order move, and none that is not in it.
+    /// Checks what must hold at all times: every number in a closed order is ported, and no other number is.
     private func violation() -> Violation? {
         guard let order else { return nil }
         let isClosed = order.state == .moving || order.state == .completed
@@ -155,12 +155,12 @@ public struct PortOrderWorld {
                 return Violation(
                     "I18",
                     key: index,
-                    "\(record.number) moved, and its order can still leave others behind"
+                    "\(record.number) was ported outside a closed order"
                 )
             case .stayed where isClosed && isIn:
-                return Violation("I18", key: index, "\(record.number) stayed, and others of its order move")
+                return Violation("I18", key: index, "\(record.number) was not ported with the rest of its order")
             case nil where isClosed && isIn && record.boundOrder == nil:
-                return Violation("I18", key: index, "\(record.number) is not bound to the order that is to move it")
+                return Violation("I18", key: index, "\(record.number) is not bound to the order that must port it")
             default: break
             }
         }

@@ -1,6 +1,6 @@
 import Paxos
 
-/// A directed schedule as a text, with the transcript that it is expected to have.
+/// A scripted sequence of events, written as text together with its expected transcript.
 ///
 ///     # Comments and empty lines stay where they are.
 ///     nodes 3
@@ -8,35 +8,35 @@ import Paxos
 ///     wait 20
 ///         indented lines are the transcript of the step above
 ///
-/// Read by people in review, replayed by tests; `ScenarioRunner` makes the transcript anew.
+/// Reviewers read scenarios and tests replay them. `ScenarioRunner` regenerates the transcript.
 public struct Scenario: Sendable {
-    /// What a line that is not a transcript says.
+    /// One command in a scenario.
     enum Step: Hashable, Sendable {
         case nodes(Int)
         case registers(Int)
         case seed(UInt64)
         case plant(PlantedBug)
-        /// One request of a new client.
+        /// Sends one request from a new client.
         case ask(NumberCommand.Kind, key: Int, node: NodeID, holder: UInt64)
-        /// The same request again, perhaps at another node.
+        /// Resends a request, possibly to another node.
         case retry(request: Int, node: NodeID)
         case wait(milliseconds: UInt64)
         case cut(from: NodeID, to: NodeID?, bothWays: Bool)
         case mend
-        /// Messages of this kind are lost on the way, until `deliver`.
+        /// Drops messages of this kind until the next `deliver`.
         case drop(kind: String, from: NodeID?, to: NodeID?)
         case deliver
         case crash(NodeID)
         case restart(NodeID)
-        /// Keeps a copy of a node's disk.
+        /// Saves a copy of a node's disk.
         case save(NodeID)
-        /// The node dies and comes back with that copy.
+        /// Crashes the node and restarts it from the saved copy.
         case restore(NodeID)
         case pause(NodeID, milliseconds: UInt64)
     }
 
     enum Line: Sendable {
-        /// Kept as it is.
+        /// A comment or blank line, which is copied unchanged.
         case text(String)
         case step(Step, text: String)
     }
@@ -48,7 +48,7 @@ public struct Scenario: Sendable {
         var lines: [Line] = []
         for (index, raw) in text.split(separator: "\n", omittingEmptySubsequences: false).enumerated() {
             let line = String(raw)
-            // A transcript, made anew.
+            // Skip transcript lines, which are regenerated.
             if line.hasPrefix("    ") { continue }
             if line.isEmpty || line.hasPrefix("#") {
                 lines.append(.text(line))
@@ -109,7 +109,7 @@ public struct Scenario: Sendable {
     }
 }
 
-/// A line of a scenario that says nothing known.
+/// An invalid line in a scenario.
 public struct ScenarioError: Error, CustomStringConvertible, Sendable {
     public let line: Int
     public let text: String

@@ -1,16 +1,16 @@
 import Paxos
 import Replication
 
-/// Plays a scenario in a calm world and writes down what happens.
+/// Runs a scenario with no random faults and records a transcript.
 public struct ScenarioRunner {
     private var world: World
     private var isStarted = false
     private var options = SimulationOptions(calmSeed: 1)
     private var transcript: [String] = []
 
-    /// - Parameter text: A scenario with its transcript, an old one, or none.
-    /// - Returns: The scenario with the transcript of this run. The same text if the transcript was right.
-    /// - Throws: `ScenarioError` for a line that is not understood.
+    /// - Parameter text: A scenario. Its transcript can be current, outdated or missing.
+    /// - Returns: The scenario with this run's transcript. It equals `text` if the transcript was current.
+    /// - Throws: `ScenarioError` if a line is invalid.
     public static func run(_ text: String) throws(ScenarioError) -> String {
         let scenario = try Scenario(parsing: text)
         var runner = ScenarioRunner()
@@ -51,7 +51,7 @@ public struct ScenarioRunner {
                 isStarted = true
                 world = World(options, keepsTrace: true)
                 world.startAll()
-                // Until the nodes know each other.
+                // Give the nodes time to connect.
                 world.advance(by: 300_000)
                 _ = world.trace.takeLines()
             }
@@ -68,14 +68,14 @@ public struct ScenarioRunner {
         guard isStarted, world.violations.isEmpty else { return }
         world.checkHistories()
         guard !world.violations.isEmpty else { return }
-        // Before the last line break, as part of the last step.
+        // Insert before the final newline, as part of the last step.
         let end = transcript.last == "" ? transcript.count - 1 : transcript.count
         transcript.insert(contentsOf: world.violations.map { "    violated \($0)" }, at: end)
     }
 }
 
 extension World {
-    /// One step of a scenario.
+    /// Runs one step of a scenario.
     mutating func play(_ step: Scenario.Step) {
         switch step {
         case .nodes, .registers, .seed, .plant:
@@ -137,11 +137,11 @@ extension World {
     }
 }
 
-/// Messages that a scenario makes the network lose.
+/// A scenario's rule for dropping messages.
 struct MessageDrop {
     /// The first word of the message in a trace, such as `ACCEPT`.
     let kind: String
-    /// `nil`: all.
+    /// `nil` matches every node.
     let from: NodeID?
     let to: NodeID?
 

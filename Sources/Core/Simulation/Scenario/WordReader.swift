@@ -12,7 +12,7 @@ struct WordReader {
 
     func number(_ index: Int) -> UInt64? { word(index).flatMap { UInt64($0) } }
 
-    /// `n1` and so on.
+    /// Parses a node name such as `n1`.
     func node(_ index: Int) -> NodeID? {
         guard let word = word(index), word.hasPrefix("n"), let number = UInt64(word.dropFirst()), number <= 7 else {
             return nil
@@ -20,7 +20,7 @@ struct WordReader {
         return NodeID(checking: number)
     }
 
-    /// A node, or `all`.
+    /// Parses a node name or `all`.
     func nodeOrAny(_ index: Int) -> (node: NodeID?, isAny: Bool)? {
         if word(index) == "all" { return (nil, true) }
         return node(index).map { ($0, false) }

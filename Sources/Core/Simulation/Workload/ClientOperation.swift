@@ -1,15 +1,15 @@
 import Paxos
 
-/// One request of a simulated client, from its first attempt to its end.
+/// A simulated client's request, from its first attempt to its completion.
 struct ClientOperation {
-    /// How it ended, as far as the client knows.
+    /// The outcome as the client sees it.
     enum Result: Hashable {
         case open
-        /// It made a version; `nil` where the version must be looked up in the chain.
+        /// The request wrote a version. If `version` is `nil`, it has to be looked up in the chain.
         case tookEffect(version: UInt64?)
-        /// A read, or a refusal by what this version says: 0 is the untouched register.
+        /// A read of this version, or a rejection based on it. 0 means that the register was never written.
         case saw(version: UInt64)
-        /// The client gave up not knowing.
+        /// The client gave up without learning the outcome.
         case unknown
         /// No attempt can have taken effect.
         case refused
@@ -31,14 +31,14 @@ struct ClientOperation {
     var attempts = 0
     /// Attempts that a node may still be working on.
     var running = 0
-    /// When the last attempt began, no other one could take effect any more.
+    /// Whether every earlier attempt had already finished when the last one began.
     var isAlone = false
-    /// An attempt ended without a certain answer.
+    /// Whether an attempt ended with an unknown outcome.
     var isInDoubt = false
-    /// Rejected, and no other attempt could take effect any more since before it was asked: it never may.
+    /// Whether the request was rejected with no other attempt still running, in which case it must never take effect.
     var isFinal = false
 
-    /// What the request does to a version.
+    /// Returns the result of applying the request to a version.
     func decision(on base: Version?, value: UInt64) -> NumberCommand.Decision {
         command(value: value, expiresAt: nil).decide(on: base)
     }

@@ -1,6 +1,6 @@
-/// The content of a simulated register: what a production record has that matters to consensus.
+/// The content of a simulated register: the parts of a production record that matter to consensus.
 struct HeldNumber: Hashable {
-    /// How many request ids a record remembers.
+    /// How many request IDs a record remembers.
     static let remembered = 8
 
     /// 0 while the number is free.
@@ -9,17 +9,17 @@ struct HeldNumber: Hashable {
     var allocation: UInt64
     /// Unique to one attempt of one request.
     var value: UInt64
-    /// The request that set the porting PIN, which stands for it; 0 while there is none.
+    /// The ID of the request that set the porting PIN, which doubles as the PIN. 0 if there is no PIN.
     var pin: UInt64
-    /// Wrong PINs since the PIN was set; with five, none is tried any more.
+    /// The number of wrong PINs since the PIN was set. After five, no more attempts are allowed.
     var wrongPINs: UInt64
     /// Whether the holder forbids porting.
     var isLocked: Bool
-    /// The requests that made the last versions, oldest first, at most 8.
+    /// The requests that wrote the latest versions, oldest first. Holds at most 8.
     var ring: [UInt64]
 
     static let untouched = HeldNumber(holder: 0, allocation: 0, value: 0, ring: [])
-    /// Wrong PINs until porting is locked.
+    /// The number of wrong PINs after which porting is blocked.
     static let wrongPINLimit: UInt64 = 5
 
     init(
@@ -40,7 +40,7 @@ struct HeldNumber: Hashable {
         self.ring = ring
     }
 
-    /// `nil` unless the bytes were made by `encoded`.
+    /// Decodes the output of `encoded`. Returns `nil` for any other bytes.
     init?(_ bytes: [UInt8]) {
         guard bytes.count >= 40, bytes.count % 8 == 0 else { return nil }
         func word(_ index: Int) -> UInt64 {

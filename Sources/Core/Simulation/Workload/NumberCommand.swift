@@ -1,39 +1,39 @@
 import Paxos
 import Replication
 
-/// What a simulated client wants of a number, with the rules of production's commands: a request finds itself in the
-/// record before anything else is asked (rule 27).
+/// A simulated client's command on a number. As in production, a command first checks whether the record already
+/// contains its request ID (rule 27).
 struct NumberCommand: Hashable, Sendable {
     enum Kind: Hashable, Sendable {
         /// Allocate the number, if it is free.
         case claim
-        /// Change something about a number that one holds.
+        /// Update a number that the client holds.
         case update
         case release
-        /// Set a porting PIN in place of another one.
+        /// Set or replace the porting PIN.
         case setPIN
-        /// Take a number over from another holder by its PIN; a wrong one is counted.
+        /// Port a number from another holder using its PIN. Wrong PINs are counted.
         case port(pin: UInt64)
         /// Forbid porting, which clears the PIN.
         case lock
         case unlock
-        /// Linearizable.
+        /// A linearizable read.
         case read
-        /// Of the node's own store, perhaps behind.
+        /// A read from the node's own store, which may be stale.
         case localRead
     }
 
     let kind: Kind
-    /// Who holds the number afterwards; several clients may act for one holder.
+    /// The holder that the client acts for. Several clients can act for one holder.
     let holder: UInt64
-    /// The client's name for the request; the same at each attempt.
+    /// The client's request ID, which is the same for every attempt.
     let request: UInt64
     /// Unique to the attempt.
     let value: UInt64
-    /// A repeated request is not tried on a version from this number on: the ring may have forgotten it.
+    /// The request is not applied to this version number or later, because the record may have forgotten its ID by
+    /// then.
     let expiresAt: UInt64?
 
-    /// Whether it is about porting.
     var isOfPorting: Bool {
         switch kind {
         case .setPIN, .port, .lock, .unlock: true
@@ -43,11 +43,11 @@ struct NumberCommand: Hashable, Sendable {
 
     enum Decision: Hashable {
         case write(HeldNumber)
-        /// The request took effect before.
+        /// The request has already taken effect.
         case repeated
-        /// Taken, or not the holder.
+        /// The command is not allowed, for example because the number is taken or the client is not the holder.
         case rejected
-        /// Whether the request took effect can't be told any more.
+        /// It is no longer possible to tell whether the request took effect.
         case expired
     }
 

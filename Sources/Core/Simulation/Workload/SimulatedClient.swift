@@ -1,9 +1,9 @@
-/// A client: one request at a time, repeated at another node until it is answered or given up.
+/// A client that sends one request at a time, and retries it on other nodes until it gets a response or gives up.
 struct SimulatedClient {
     let holder: UInt64
-    /// The index of its operation under way.
+    /// The index of the operation in progress.
     var operation: Int?
-    /// Tells a timeout of the present attempt from an old one.
+    /// Distinguishes a timeout of the current attempt from one of an earlier attempt.
     var attempt = 0
     var node = 0
 }

@@ -1,7 +1,7 @@
 import Paxos
 import Replication
 
-/// The content of one store, as `StoreWrite` describes it. Registers are numbered, see `KeyTable`.
+/// The contents of one store, as written by `StoreWrite`. Registers are indexed through `KeyTable`.
 struct DiskImage {
     struct FeedRow: Hashable {
         let sequence: UInt64
@@ -11,9 +11,10 @@ struct DiskImage {
     }
 
     private(set) var registers: [StoredRegister?]
-    /// Ascending; one row for each register that was ever accepted.
+    /// One row for each register that has an acceptance, in ascending sequence order.
     private(set) var feed: [FeedRow] = []
-    /// For each register its versions by number, less one; `nil` where this store missed one.
+    /// Each register's versions, indexed by version number minus 1. An entry is `nil` if this store missed that
+    /// version.
     private(set) var history: [[Version?]]
     private(set) var cursors: [StoreID: UInt64] = [:]
     private(set) var roundBound: UInt64 = 0
@@ -23,10 +24,10 @@ struct DiskImage {
     private(set) var membership: Membership?
     private(set) var sealed: Membership?
 
-    /// What must not be forgotten.
+    /// The state that the store must never lose.
     var witness: StoreWitness { StoreWitness(feedSequence: lastPosition, roundBound: roundBound) }
 
-    /// A node whose planted bug forgets its bound writes lower ones; the highest stays.
+    /// Set when a planted bug makes the node forget its round bound and write lower ones. The highest bound is kept.
     private let toleratesFallingBound: Bool
 
     init(keys: Int, toleratesFallingBound: Bool = false) {
@@ -37,7 +38,7 @@ struct DiskImage {
 
     var lastPosition: UInt64 { max(feed.last?.sequence ?? 0, settledThrough) }
 
-    /// What a node that starts with this store knows about itself.
+    /// Returns the state that a node recovers when it starts from this store.
     func recovered(_ keys: KeyTable) -> RecoveredState {
         let open = feed.filter { $0.sequence > settledThrough && !$0.isChosen }
         return RecoveredState(
@@ -54,7 +55,7 @@ struct DiskImage {
         )
     }
 
-    /// The version that this store knows to be chosen; what a local read shows.
+    /// Returns the version that this store knows to be chosen, which is what a local read returns.
     func chosen(_ key: Int) -> Accepted? {
         guard let row = registers[key], let index = position(of: row.feedSequence), feed[index].isChosen else {
             return nil
@@ -85,7 +86,7 @@ struct DiskImage {
         return (entries, through)
     }
 
-    /// All rows after a position, settled or not.
+    /// Returns a page of the rows after a position, whether or not they are settled.
     func mergePage(
         after position: UInt64,
         limit: Int,
@@ -105,12 +106,12 @@ struct DiskImage {
 
     // MARK: - Writing
 
-    /// - Returns: What is wrong with the write, `nil` if it fits the store.
+    /// - Returns: A description of why the write is inconsistent with the store, or `nil` if it is valid.
     mutating func apply(_ write: StoreWrite, _ keys: KeyTable) -> String? {
         switch write {
         case .roundBound(let bound):
             guard bound >= roundBound || toleratesFallingBound else {
-                return "the round bound falls from \(roundBound) to \(bound)"
+                return "the round bound decreases from \(roundBound) to \(bound)"
             }
             roundBound = max(roundBound, bound)
             return nil
@@ -118,7 +119,7 @@ struct DiskImage {
             return accept(keys.index(of: key), row, replacing: replacing, settledBase: settledBase)
         case .chosen(let key, let row, _):
             guard let index = position(of: row.feedSequence), registers[keys.index(of: key)] == row else {
-                return "an acceptance is marked chosen that is not the register's"
+                return "the acceptance marked chosen is not the register's current one"
             }
             feed[index].isChosen = true
             return nil
@@ -129,18 +130,18 @@ struct DiskImage {
             return nil
         case .witness(let store, let witness):
             let known = witnesses[store] ?? .none
-            guard !witness.isBehind(known) else { return "the witness of another store falls" }
+            guard !witness.isBehind(known) else { return "the witness of another store decreases" }
             witnesses[store] = witness
             return nil
         case .quarantine:
             isQuarantined = true
             return nil
         case .seal(let membership):
-            guard membership.epoch > sealed?.epoch ?? 0 else { return "a seal falls" }
+            guard membership.epoch > sealed?.epoch ?? 0 else { return "the sealed epoch does not increase" }
             sealed = membership
             return nil
         case .activate(let membership):
-            guard membership == sealed else { return "an epoch is entered that was not sealed for" }
+            guard membership == sealed else { return "an epoch is entered without a matching seal" }
             self.membership = membership
             return nil
         case .settledThrough(let position):
@@ -150,14 +151,14 @@ struct DiskImage {
         }
     }
 
-    /// The row of a register is gone, with its place in the feed.
+    /// Erases a register's row and its feed entry.
     mutating func lose(_ key: Int) {
         guard let row = registers[key] else { return }
         registers[key] = nil
         if let index = position(of: row.feedSequence) { feed.remove(at: index) }
     }
 
-    /// What the store holds, as a neighbour is told of it.
+    /// Returns the register summaries that the store sends to a peer during anti-entropy.
     func summaries(_ keys: KeyTable) -> [RegisterSummary] {
         registers.indices.compactMap { index in
             guard let accepted = registers[index]?.accepted else { return nil }
@@ -201,7 +202,7 @@ struct DiskImage {
         return index >= 0 && feed[index].sequence == sequence ? index : nil
     }
 
-    /// The first row above this position.
+    /// Returns the index of the first row after this position.
     private func firstIndex(after sequence: UInt64) -> Int {
         var low = 0
         var high = feed.count

@@ -1,11 +1,11 @@
-/// What happens next in simulated time, events of one moment in the order in which they were planned.
+/// A priority queue of events in simulated time. Events with the same time run in the order they were scheduled.
 ///
-/// A heap of four children a node: most events are planned for soon, so adding one seldom moves far, and taking one
-/// visits half as many levels as a binary heap would.
+/// This is a 4-ary heap. Most events are scheduled for the near future, so an insertion rarely moves far, and a removal
+/// visits half as many levels as in a binary heap.
 struct EventQueue<Event> {
     private struct Entry {
         let time: UInt64
-        /// The order of planning, then the event's slot.
+        /// The scheduling order in the high bits, and the event's slot in the low bits.
         let mark: UInt64
 
         func precedes(_ other: Entry) -> Bool {
@@ -17,7 +17,7 @@ struct EventQueue<Event> {
 
     private var heap: [Entry] = []
     private var planned: UInt64 = 0
-    // The events lie still beside the heap, so that sifting moves two words and no reference counts.
+    // Events are stored outside the heap, so that sifting moves only two words and does no reference counting.
     private var slots: [Event?] = []
     private var free: [Int] = []
 
@@ -28,7 +28,7 @@ struct EventQueue<Event> {
             slots[slot] = event
         } else {
             slot = slots.count
-            precondition(slot < 1 << EventQueue.slotBits, "a million events wait: the world runs away")
+            precondition(slot < 1 << EventQueue.slotBits, "runaway simulation: a million events are pending")
             slots.append(event)
         }
         let entry = Entry(time: time, mark: planned << EventQueue.slotBits | UInt64(slot))
@@ -44,7 +44,7 @@ struct EventQueue<Event> {
         heap[hole] = entry
     }
 
-    /// The first event, if it is due by then.
+    /// Removes and returns the first event if it is due by `time`.
     mutating func popFirst(notAfter time: UInt64) -> (time: UInt64, event: Event)? {
         guard let first = heap.first, first.time <= time else { return nil }
         return popFirst()
@@ -57,11 +57,11 @@ struct EventQueue<Event> {
         var event: Event?
         swap(&event, &slots[slot])
         free.append(slot)
-        guard let event else { preconditionFailure("a planned event lies in its slot") }
+        guard let event else { preconditionFailure("a scheduled event is missing from its slot") }
         return (first.time, event)
     }
 
-    /// Finds the place of an entry that takes the first one's.
+    /// Sifts down an entry that replaces the root.
     private mutating func sift(_ entry: Entry) {
         heap.withUnsafeMutableBufferPointer { heap in
             var hole = 0

@@ -1,65 +1,65 @@
-/// What the world does to the nodes. The letters are those of `docs/TESTING.md`, "Faults".
+/// The faults that the simulator injects. The numbers refer to `docs/TESTING.md`, "Faults".
 public enum FaultKind: String, Hashable, Sendable, CaseIterable {
-    /// F1
+    /// F1: a message is lost.
     case loss
-    /// F2: a second copy, soon.
+    /// F2: a message is delivered twice in quick succession.
     case duplicate
-    /// F2: a second copy, seconds later, also after a restart of either node.
+    /// F2: a message is delivered again seconds later, even after either node has restarted.
     case lateReplay
-    /// F3: a message that overtakes others.
+    /// F3: messages arrive out of order.
     case reorder
-    /// F3: a link that holds everything back for a while.
+    /// F3: a link delays all messages for a while.
     case clog
-    /// F4
+    /// F4: the network is partitioned.
     case partition
     /// F4: messages of one kind are lost for a while, from one node or from all.
     case kindLoss
-    /// F4: a connection that breaks and comes back.
+    /// F4: a connection breaks and is reestablished.
     case linkFlap
-    /// F5, F6: a node stops; what was not synced is lost, all of it or what came after some batch.
+    /// F5, F6: a node crashes and loses its unsynced writes, either all of them or those after some batch.
     case crash
-    /// F5, F6: all nodes stop at once.
+    /// F5, F6: all nodes crash at once.
     case powerFailure
-    /// F10: the end of the log can't be read, and recovery goes on without it.
+    /// F10: the tail of the log is unreadable, and recovery continues without it.
     case logTailLoss
-    /// F11: the machine comes back with an older copy of its disk, or an empty one under the same name.
+    /// F11: a node restarts under the same identity with an empty disk or an older copy of its disk.
     case diskRollback
-    /// F11: an older copy of a node's disk is started on another machine, while the node itself lives on.
+    /// F11: another machine starts from an older copy of a node's disk while the node is still running.
     case diskClone
-    /// F7
+    /// F7: a node is paused.
     case pause
-    /// F8
+    /// F8: a disk is slow.
     case slowDisk
-    /// F12
+    /// F12: a monotonic clock jumps forward.
     case clockJump
     /// F12: a wall clock is set wrong, or drifts.
     case wrongClock
-    /// F14: the answer to a client is lost.
+    /// F14: a response to a client is lost.
     case replyLoss
-    /// F13: an operator asks for another membership, perhaps two at once.
+    /// F13: an operator requests a membership change, or two operators do so at once.
     case membershipChange
-    /// F9: a sync fails; the store is not opened again.
+    /// F9: a sync fails, and the store is never reopened.
     case syncError
-    /// F9, F10: a row of the store can't be read for a while, as its checksum says.
+    /// F9, F10: a row fails its checksum and is unreadable for a while.
     case readError
-    /// F9: the disk has no room left for a while.
+    /// F9: the disk is full for a while.
     case diskFull
-    /// F10: a write that a sync called a success is not there after a restart.
+    /// F10: a successfully synced write is missing after a restart.
     case lostWrite
-    /// F8, F15: each link gets another speed, so that quorums form of other nodes, also of the slowest.
+    /// F8, F15: each link gets a different speed, so that different nodes form the quorums, including the slowest.
     case slowLinks
-    /// F14: all clients claim another number of one range at the same instant, at as many nodes as there are.
+    /// F14: all clients claim different numbers in one range at the same instant, spread across all nodes.
     case rangeRush
-    /// F16: a message of a kind that an older node does not know is lost there.
+    /// F16: an older node drops a message of a kind that it does not know.
     case unknownMessage
-    /// F15: a voter refuses without a reason.
+    /// F15: a voter refuses a request for no reason.
     case forcedRefusal
 
     /// The position in `FaultCounts`.
     var index: Int { FaultKind.allCases.firstIndex(of: self) ?? 0 }
 }
 
-/// How often each fault struck.
+/// How many times each fault was injected.
 public struct FaultCounts: Hashable, Sendable, CustomStringConvertible {
     private var counts = [Int](repeating: 0, count: FaultKind.allCases.count)
 

@@ -1,6 +1,6 @@
 import Replication
 
-/// The registers of a run, numbered, so that the checkers index arrays.
+/// Numbers the registers of a run, so that the checkers can use arrays.
 struct KeyTable {
     private let keys: [RegisterKey]
 
@@ -11,8 +11,9 @@ struct KeyTable {
     private static let epochs = 200
 
     /// - Parameters:
-    ///   - count: At most 9,000.
-    ///   - areBlocks: Thousands-blocks instead of numbers, and a whole code in place of each fourth; at most 1,000 then.
+    ///   - count: The number of registers, at most 9,000.
+    ///   - areBlocks: Whether to use thousands-blocks instead of numbers, with a CO code in place of every fourth
+    ///     block. This limits `count` to 1,000.
     init(count: Int, areBlocks: Bool) {
         precondition(count <= (areBlocks ? 1 : 9) * KeyTable.first, "the last digits number the registers")
         self.count = count
@@ -23,15 +24,16 @@ struct KeyTable {
         keys = numbers + (0..<KeyTable.epochs).map { Membership.key(KeyTable.firstEpoch + UInt32($0)) }
     }
 
-    /// How many numbers there are; the registers of epochs come after them.
+    /// The count of number or block registers. The epoch registers follow them.
     let count: Int
 
-    /// Numbers and epochs.
+    /// The count of all registers, including those of epochs.
     var total: Int { keys.count }
 
     subscript(index: Int) -> RegisterKey { keys[index] }
 
-    /// From the last four digits: hashing the key for every message would take longer than the rest of its check.
+    /// Derives the index from the last four digits. Hashing the key of every message would cost more than checking the
+    /// message.
     func index(of key: RegisterKey) -> Int {
         if key.kind == "e" { return index(ofEpoch: key) }
         var number = 0

@@ -2,7 +2,7 @@ import Paxos
 import Replication
 
 extension PeerMessage {
-    /// The register that it is about.
+    /// The register that the message refers to.
     var key: RegisterKey? {
         switch self {
         case .prepare(let key, _), .promise(let key, _, _), .accept(let key, _), .accepted(let key, _),
@@ -17,7 +17,7 @@ extension PeerMessage {
         }
     }
 
-    /// Says something that only a store may say that has forgotten nothing.
+    /// Whether only a store that has lost no data may send this message.
     var isOfVoter: Bool {
         switch self {
         case .promise, .accepted, .readReply, .prepare, .accept, .prepareRange, .promiseRange, .mergePage: true
@@ -27,7 +27,7 @@ extension PeerMessage {
         }
     }
 
-    /// The epoch whose voter it speaks for; `nil` for what is no voter's answer.
+    /// The epoch in which the sender is acting as a voter, or `nil` if the message is not a voter's reply.
     var voterEpoch: UInt32? {
         switch self {
         case .promise(_, let ballot, _), .accepted(_, let ballot), .promiseRange(_, let ballot, _): ballot.epoch
@@ -36,10 +36,10 @@ extension PeerMessage {
         }
     }
 
-    /// How many kinds of messages decide anything or keep nodes in step.
+    /// The number of message kinds used for consensus and replication.
     static let kinds: UInt8 = 19
 
-    /// Below `kinds`; `nil` for what the simulator's nodes do not send.
+    /// A number below `kinds`, or `nil` for messages that simulated nodes never send.
     var kind: UInt8? {
         switch self {
         case .prepare: 0
@@ -65,7 +65,7 @@ extension PeerMessage {
         }
     }
 
-    /// A few bits of what matters, for the trace's hash.
+    /// A digest of the main fields, for the trace hash.
     var digest: UInt64 {
         switch self {
         case .prepare(_, let ballot): 1 << 60 ^ ballot.digest
@@ -95,7 +95,7 @@ extension PeerMessage {
         }
     }
 
-    /// In a few words.
+    /// A short description for traces.
     var summary: String {
         switch self {
         case .prepare(let key, let ballot): "PREPARE \(key) \(ballot)"
@@ -152,7 +152,7 @@ extension Outcome {
         }
     }
 
-    /// In a few words.
+    /// A short description for traces.
     var summary: String {
         switch self {
         case .chosen(let accepted): "chosen \(text(accepted))"

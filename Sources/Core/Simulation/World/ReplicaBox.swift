@@ -1,6 +1,6 @@
 import Replication
 
-/// Holds a replica, which can't be copied, where its owner has to be.
+/// Boxes a noncopyable replica so that a copyable type can hold it.
 package final class ReplicaBox {
     package var core: Replica
 

@@ -2,12 +2,12 @@ import Replication
 
 /// A node's clocks: a monotonic one, which may jump forward, and a wall clock, which may be wrong. In microseconds.
 struct SimulatedClock {
-    /// When simulated worlds begin, as wall clocks count: since 1970.
+    /// The wall clock time at which every simulation starts, in microseconds since 1970.
     private static let beginning: Int64 = 1_800_000_000_000_000
 
     /// How far the monotonic clock is ahead of simulated time.
     private(set) var offset: UInt64
-    /// How far the wall clock was ahead of the true time when it was set, and by how much a second that grows.
+    /// How far ahead of true time the wall clock was when it was set. `drift` is how much that grows per second.
     private var error: Int64 = 0
     private var drift: Int64 = 0
     private var setAt: UInt64 = 0
@@ -31,6 +31,6 @@ struct SimulatedClock {
 
     func wallReading(at time: UInt64) -> UInt64 { SimulatedClock.trueReading(at: time, ahead: error(at: time)) }
 
-    /// What a right clock shows, or one that is ahead of it by so much.
+    /// Returns the reading of an accurate clock, or of one that is fast by `ahead`.
     static func trueReading(at time: UInt64, ahead: Int64 = 0) -> UInt64 { UInt64(beginning + Int64(time) + ahead) }
 }

@@ -5,8 +5,8 @@ import Replication
 ///
 ///     enqueue --> queued --(disk idle)--> in flight --(after a while)--> visible, and synced if any write asks for it
 ///
-/// A crash loses what is queued, perhaps what is in flight, and the newest batches that no sync covers. Batches are
-/// atomic and survive in their order.
+/// A crash loses the queued writes, and can lose the batch in flight and the newest unsynced batches. Batches are
+/// atomic and survive in order.
 final class SimulatedDisk: StoreReader {
     struct Batch {
         var writes: [StoreWrite]
@@ -17,23 +17,23 @@ final class SimulatedDisk: StoreReader {
     let keys: KeyTable
     /// What readers see.
     private(set) var visible: DiskImage
-    /// What survives a crash for certain.
+    /// The contents that are guaranteed to survive a crash.
     private(set) var synced: DiskImage
-    /// Visible, but lost in a crash, unless a later batch was synced.
+    /// Batches that are visible but can be lost in a crash until a later batch is synced.
     private(set) var unsynced: [Batch] = []
     private(set) var inFlight: Batch?
     private var queued = Batch(writes: [], through: 0)
-    /// Planted: writes show before the sync.
+    /// Planted bug: writes are visible before they are synced.
     private let acknowledgesBeforeSync: Bool
-    /// Planted: no register of a range counts as touched.
+    /// Planted bug: no register in a range is reported as touched.
     private let forgetsTouched: Bool
-    /// What was synced when an older copy took its place.
+    /// The witness of the synced state that was lost when an older copy replaced it.
     private(set) var forgotten = StoreWitness.none
-    /// A register whose row can't be read; nothing that is said instead of it may be used.
+    /// A register whose row is unreadable. The node must not use the result of reading it.
     var unreadable: Int?
-    /// Somebody asked for it.
+    /// Whether the node has tried to read the unreadable row.
     private var hasFailedRead = false
-    /// The first write that did not fit, for the report.
+    /// A description of the first inconsistent write, for the report.
     private(set) var damage: String?
 
     init(keys: KeyTable, bug: PlantedBug?) {
@@ -59,14 +59,14 @@ final class SimulatedDisk: StoreReader {
         return RangeMap(of: rows.map { keys[$0] }, in: range)
     }
 
-    /// The registers of a range that have a row, or have one on its way to the disk.
+    /// Returns the registers in a range that have a row or a pending write.
     func written(in range: RegisterRange) -> RangeMap {
         var map = touched(in: range)
         for case .accept(let key, _, _, _) in underWay { map.formUnion(RangeMap(of: [key], in: range)) }
         return map
     }
 
-    /// What the witness will be when all that is on its way has arrived.
+    /// The witness that the store will have once all pending writes complete.
     var writtenWitness: StoreWitness {
         underWay.reduce(visible.witness) { witness, write in
             switch write {
@@ -86,9 +86,9 @@ final class SimulatedDisk: StoreReader {
         if acknowledgesBeforeSync { show(writes) }
     }
 
-    /// Takes all that is queued, if the disk is idle.
+    /// Starts writing all queued writes as one batch, if the disk is idle.
     ///
-    /// - Returns: Whether a batch is on its way now that has to be finished later, and whether it syncs.
+    /// - Returns: Whether a batch was started, which the caller must `finish` later, and whether that batch syncs.
     func start() -> (isStarted: Bool, syncs: Bool) {
         guard inFlight == nil, !queued.writes.isEmpty else { return (false, false) }
         let batch = queued
@@ -97,10 +97,10 @@ final class SimulatedDisk: StoreReader {
         return (true, batch.mustSync)
     }
 
-    /// The batch in flight has arrived.
+    /// Completes the batch in flight.
     ///
-    /// - Parameter isSyncIgnored: Planted: its sync failed, and nobody cares.
-    /// - Returns: Its last commit, and the batches that this made safe.
+    /// - Parameter isSyncIgnored: Whether the sync failed and a planted bug ignores the failure.
+    /// - Returns: The batch's last commit, and the batches that are now durable.
     func finish(isSyncIgnored: Bool = false) -> (through: UInt64, madeSafe: [Batch]) {
         guard let batch = inFlight else { preconditionFailure("nothing was in flight") }
         inFlight = nil
@@ -113,7 +113,7 @@ final class SimulatedDisk: StoreReader {
         return (batch.through, safe)
     }
 
-    /// Loses everything that is not synced, but for the first `kept` batches.
+    /// Discards all unsynced batches except the first `kept`.
     ///
     /// - Returns: The batches that survived although no sync covered them.
     func crash(keeping kept: Int) -> [Batch] {
@@ -134,23 +134,23 @@ final class SimulatedDisk: StoreReader {
         return hasFailedRead
     }
 
-    /// The acceptance of a register is gone, as if it had never been written; the node is down.
+    /// Erases a register's acceptance as if it had never been written. The node must be down.
     func lose(_ key: Int) {
         synced.lose(key)
         visible = synced
     }
 
-    /// What a disk of this node that was just formatted would hold.
+    /// Returns the contents of a freshly formatted disk.
     func emptied() -> DiskImage { DiskImage(keys: keys.total) }
 
-    /// An older copy takes the place of everything; the node is down.
+    /// Replaces the contents with an older copy. The node must be down.
     func restore(_ image: DiskImage) {
         forgotten = forgotten.merged(with: synced.witness)
         synced = image
         visible = image
     }
 
-    /// Others may have heard of this much of the store, from another machine.
+    /// Records that peers may have seen this witness from another machine running the same store.
     func heardElsewhere(_ witness: StoreWitness) {
         forgotten = forgotten.merged(with: witness)
     }

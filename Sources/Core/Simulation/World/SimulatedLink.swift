@@ -1,6 +1,6 @@
 import Replication
 
-/// Messages of one kind, which are lost for a while.
+/// A fault that drops messages of one kind for a while.
 struct LostKind {
     let kind: UInt8
     /// The sender's index; `nil` for all.
@@ -12,23 +12,23 @@ struct LostKind {
     }
 }
 
-/// The way from one node to another. In order while nothing is wrong, as a TCP connection is.
+/// A one-way link between two nodes. Like a TCP connection, it delivers in order unless a fault is active.
 struct SimulatedLink {
-    /// Nothing passes.
+    /// Whether the link is blocked.
     var isCut = false
     /// Messages take this many times as long as usual.
     var slowness: UInt64 = 1
     /// Nothing arrives before this time.
     var cloggedUntil: UInt64 = 0
-    /// When the last message in order arrives.
+    /// The arrival time of the last in-order message.
     var lastArrival: UInt64 = 0
-    /// Counts connections; what was in flight in an earlier one is gone, but for late copies.
+    /// The connection's generation. Messages in flight on an earlier connection are lost, except for late replays.
     var connection: UInt64 = 0
-    /// What waits for a cut to end, where the connection outlives it.
+    /// Messages waiting for a partition to end, if connections survive partitions.
     var stalled: [ReplicaInput] = []
-    /// The sending replica was told that messages can leave.
+    /// Whether the sending replica has been told that the link is up.
     var isUp = false
 
-    /// What waits for the end of a cut, at most; beyond that the newest are lost.
+    /// The maximum number of stalled messages. Newer ones are dropped.
     static let stalledLimit = 4_096
 }

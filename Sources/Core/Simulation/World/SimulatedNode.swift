@@ -1,63 +1,65 @@
 import Paxos
 import Replication
 
-/// One node: a production replica with a made-up disk, clock and inbox around it.
+/// A production replica with a simulated disk, clock and inbox.
 struct SimulatedNode {
     let id: NodeID
     let store: StoreID
     let disk: SimulatedDisk
-    /// Another machine with a copy of the disk, or the original of this one. One of both has the node's address.
+    /// This machine's clone or original. Only one of the two has the node's address at a time.
     var twin: SimulatedTwin?
     var clock: SimulatedClock
     /// `nil` while the node is down.
     var replica: ReplicaBox?
-    /// Whether there is a replica; asked so often that looking at the replica itself would cost time.
+    /// Whether `replica` is set. Cached because it is checked very often.
     var isUp = false
-    /// Proposes instead of the replica, where a proposer's bug is planted.
+    /// Proposes in place of the replica when a proposer bug is planted.
     var rogue: RogueProposer?
-    /// Counts starts; what belongs to an earlier run is ignored.
+    /// Incremented at each start. Events from an earlier incarnation are ignored.
     var incarnation: UInt64 = 0
-    /// What waits for the next turn of the node's one thread.
+    /// Inputs waiting for the next turn of the node's event loop.
     var inbox: [ReplicaInput] = []
-    /// What waits to leave with other messages.
+    /// Outgoing messages waiting to be batched.
     var batches = PeerBatches()
     var isTurnPlanned = false
     var pausedUntil: UInt64 = 0
     /// Every sync takes this many times as long until `slowUntil`.
     var diskSlowness: UInt64 = 1
     var slowUntil: UInt64 = 0
-    /// Clients' requests that this run of the node works on, by its request number.
+    /// The client requests in progress in this incarnation, keyed by the node's request number.
     var tickets: [UInt64: WorldEvent.Attempt] = [:]
     var nextRequest: UInt64 = 0
-    /// The store has forgotten votes or promises that others may know of: an older copy took its place.
+    /// Whether the store has lost votes or promises that peers may know about, such as after a restore from an older
+    /// copy.
     var isAmnesiac = false
-    /// It lacks the last batches that were synced, as its witness beside the database can tell.
+    /// Whether the store lost its last synced batches, which the witness file next to the database can detect.
     var hasLostTail = false
-    /// A sync failed: the store is marked, and never opened again.
+    /// Whether a sync has failed. The store is then marked and never reopened.
     var isBroken = false
     /// The next sync fails.
     var syncFails = false
-    /// Its disk has no room for new changes.
+    /// Whether the disk is full.
     var isFull = false
-    /// A machine that no operator has set up yet is no node.
+    /// False for a spare machine that no operator has set up as a node yet.
     var isInstalled = true
-    /// What its operator wrote into its configuration; `nil` for the nodes of the first epoch.
+    /// The membership in the node's configuration file, or `nil` for the nodes of the first epoch.
     var bootstrap: Membership?
-    /// Operators' requests that this run of the node works on.
+    /// The operator requests in progress in this incarnation.
     var operatorRequests: Set<UInt64> = []
-    /// Requests that are asked again after the end, under these numbers.
+    /// The request numbers of the retries sent by an `Inquiry`.
     var inquiries: Set<UInt64> = []
-    /// Reads that mend a difference from a neighbour, by register.
+    /// The anti-entropy reads in progress, as a map from request number to register.
     var repairs: [UInt64: Int] = [:]
     /// Only for `PlantedBug.unknownTakenForRefused`: requests that ended here without a certain answer.
     var takenForRefused: Set<Int> = []
-    /// The epoch that it has sealed the earlier ones for: as written, and as no crash can undo.
+    /// The epoch before which the node has sealed all others. `writtenSeal` is the latest written, and `safeSeal` the
+    /// latest durable.
     var writtenSeal: UInt32 = 0
     var safeSeal: UInt32 = 0
-    /// The last epoch that it answered in as a voter.
+    /// The last epoch in which the node replied as a voter.
     var lastEpoch: UInt32 = 1
     /// Only for `PlantedBug.mergeBeforeSeal`.
     var olderImage: DiskImage?
-    /// Not to be healed: the cluster must do without it.
+    /// Whether the node stays down during the healing phase, so that the cluster must manage without it.
     var staysDown = false
 }

@@ -1,10 +1,9 @@
 import Paxos
 import Replication
 
-/// A hash over all events of a run, and the last of them where somebody will read them.
+/// A hash of all events in a run and, optionally, a record of the most recent ones.
 ///
-/// Keeping events costs as much as a good part of the run, so they are kept only when a seed is run again because it
-/// failed.
+/// Recording events slows a run considerably, so it is enabled only when a failed seed is rerun.
 struct Trace {
     private let keepsEvents: Bool
     private var events: [(time: UInt64, event: TraceEvent)] = []
@@ -22,7 +21,7 @@ struct Trace {
         if keepsEvents { keep(event, at: time) }
     }
 
-    /// Messages arrive. The hash knows what is in them since they were sent.
+    /// Records the arrival of messages. Their contents were already hashed when they were sent.
     mutating func recordArrival(from: NodeID, to: NodeID, _ inputs: [ReplicaInput], at time: UInt64) {
         combine(UInt64(from.rawValue) << 4 ^ UInt64(to.rawValue) << 10 ^ UInt64(inputs.count) << 20, at: time)
         guard keepsEvents else { return }
@@ -43,7 +42,7 @@ struct Trace {
         }
     }
 
-    /// The last lines that have to do with a register, or all if none is named.
+    /// Returns the last lines that concern a register, or the last lines overall if `key` is `nil`.
     func tail(_ key: RegisterKey?, lines: Int) -> [String] {
         let ordered = events[oldest...] + events[..<oldest]
         let fitting = ordered.filter { one in
@@ -53,7 +52,7 @@ struct Trace {
         return fitting.suffix(lines).map { Trace.line($0.event, at: $0.time) }
     }
 
-    /// Everything since the last call, but for heartbeats and syncs.
+    /// Returns all lines since the last call, except heartbeats and syncs.
     mutating func takeLines() -> [String] {
         defer { (events, oldest) = ([], 0) }
         return (events[oldest...] + events[..<oldest]).filter { !$0.event.isNoise }

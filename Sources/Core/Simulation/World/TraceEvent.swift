@@ -1,7 +1,7 @@
 import Paxos
 import Replication
 
-/// One line of a trace; kept as it happened and put into words only when somebody wants to read it.
+/// One event in a trace. It is formatted as text only on demand.
 enum TraceEvent {
     case sent(from: NodeID, to: NodeID, PeerMessage)
     case received(from: NodeID, to: NodeID, PeerMessage)
@@ -16,7 +16,7 @@ enum TraceEvent {
     case asked(client: Int, NodeID, RegisterKey, NumberCommand)
     case ended(client: Int, NodeID, RegisterKey, Outcome)
 
-    /// The register that it is about; `nil` if it is about nodes.
+    /// The register that the event concerns, or `nil` if it concerns only nodes.
     var key: RegisterKey? {
         switch self {
         case .sent(_, _, let message), .received(_, _, let message), .lost(_, _, let message): message.key
@@ -25,7 +25,7 @@ enum TraceEvent {
         }
     }
 
-    /// Heartbeats and syncs come so often that they hide the rest.
+    /// Heartbeats and syncs are so frequent that they would drown out the other events.
     var isNoise: Bool {
         switch self {
         case .sent(_, _, .heartbeat), .received(_, _, .heartbeat), .lost(_, _, .heartbeat), .synced: true
@@ -33,7 +33,7 @@ enum TraceEvent {
         }
     }
 
-    /// A few bits of everything, for the trace's hash.
+    /// A digest of the event, for the trace hash.
     var digest: UInt64 {
         switch self {
         case .sent(let from, let to, let message): 1 ^ pair(from, to) ^ message.digest

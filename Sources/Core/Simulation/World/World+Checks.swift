@@ -1,7 +1,7 @@
 import Paxos
 import Replication
 
-/// The rules that are checked at every step, with knowledge of everything.
+/// The invariants that are checked at every step, with full knowledge of the cluster.
 extension World {
     mutating func violate(_ violation: Violation?) {
         guard let violation, violations.isEmpty else { return }
@@ -15,7 +15,7 @@ extension World {
         violate(Violation(violation.invariant, key: key, "\(nodes[node].id) on \(keys[key]): \(violation.text)"))
     }
 
-    /// A message leaves a node.
+    /// Checks a message that a node is sending.
     mutating func check(_ message: PeerMessage, from node: Int) {
         if nodes[node].isAmnesiac, message.isOfVoter {
             violate(
@@ -60,7 +60,7 @@ extension World {
         }
     }
 
-    /// Nobody answers as a voter in an epoch where it has no vote, or in one that it has left for a later one (I5).
+    /// Checks that a node does not reply as a voter in an epoch where it has no vote, or in one that it has left (I5).
     private mutating func checkEpoch(_ epoch: UInt32, of message: PeerMessage, by node: Int) {
         let id = nodes[node].id
         if quorum(of: epoch).map({ !$0.isVoter(id) }) ?? true {
@@ -72,8 +72,8 @@ extension World {
         nodes[node].lastEpoch = max(nodes[node].lastEpoch, epoch)
     }
 
-    /// Nobody is told of more than a disk holds for good (I7): neither by the node itself nor by those who heard of it.
-    /// Whoever believed more would put a healthy store into quarantine after its next crash.
+    /// Checks that a heartbeat reports only durable state (I7), both for the sender's store and for the stores it has
+    /// seen. A peer that believed more would quarantine a healthy store after its next crash.
     private mutating func checkWitnesses(_ heartbeat: Heartbeat, _ node: Int) {
         if let said = heartbeat.witness { checkWitness(said, of: node, by: node) }
         for other in nodes.indices {
@@ -93,15 +93,15 @@ extension World {
         )
     }
 
-    /// A page of the own feed ends at a position that no crash takes back (I7), else the reader would pass over what
-    /// comes to stand there.
+    /// Checks that a feed page ends at a durable position (I7). Otherwise the reader would skip the entries that reuse
+    /// those positions after a crash.
     private mutating func checkPosition(_ next: UInt64, _ node: Int) {
         let synced = nodes[node].disk.synced.lastPosition
         guard next > synced, !nodes[node].isAmnesiac else { return }
         violate(Violation("I7", "\(nodes[node].id) shows its feed up to \(next); synced is \(synced)"))
     }
 
-    /// A promise of a range is one for each of its registers that it does not except.
+    /// Checks a range promise as a promise for each register that it covers.
     private mutating func checkPromise(of range: RegisterRange, _ ballot: Ballot, _ touched: RangeMap, _ node: Int) {
         let synced = nodes[node].disk.synced
         for key in 0..<keys.count {
@@ -121,20 +121,20 @@ extension World {
         violate(Violation("I9", "its feed names \(entry.ballot), which is not chosen"), key, node)
     }
 
-    /// Shows something as chosen, to a peer or a client.
+    /// Checks a version that a node presents as chosen to a peer or a client.
     mutating func checkShown(_ accepted: Accepted, _ key: Int, _ node: Int) {
         guard !chains[key].isChosen(accepted) else { return }
         violate(Violation("I9", "shows \(accepted.ballot), which is not chosen"), key, node)
     }
 
-    /// A node hands a write to its disk.
+    /// Checks a write that a node submits to its disk.
     mutating func check(_ write: StoreWrite, by node: Int) {
         switch write {
         case .accept(let key, let row, _, let settledBase):
             let key = keys.index(of: key)
             violate(chains[key].sawProposal(row.accepted), key, node)
             let isChosen = chains[key].isChosen(row.accepted)
-            // What a node takes over after it sealed is no vote.
+            // A version merged after sealing does not count as a vote.
             let isMerged = row.accepted.ballot.epoch < nodes[node].writtenSeal
             violate(votes[node][key].wrote(row.accepted.ballot, isChosen: isChosen || isMerged), key, node)
             if let settledBase { checkPast(settledBase, key, node) }
@@ -148,7 +148,7 @@ extension World {
             nodes[node].writtenSeal = membership.epoch
         case .settledThrough:
             guard options.plantedBug == .mergeBeforeSeal, nodes[node].replica?.core.status.next == nil else { break }
-            // What a merge is shown: up to a twentieth of a second older than the seal.
+            // Save the stale image that merges will read. It is up to 50 ms older than the seal.
             nodes[node].olderImage = nodes[node].disk.visible
         case .roundBound, .cursor, .witness, .quarantine, .activate:
             break
@@ -160,14 +160,14 @@ extension World {
         violate(Violation("I9", "puts version \(version.number) into the history, which is not chosen"), key, node)
     }
 
-    /// A batch will survive every crash from now on.
+    /// Records that a batch has become durable.
     mutating func noteSafe(_ node: Int, _ batch: SimulatedDisk.Batch) {
         for write in batch.writes {
             if case .seal(let membership) = write { nodes[node].safeSeal = membership.epoch }
             guard case .accept(let name, let row, _, _) = write else { continue }
             let key = keys.index(of: name)
             let ballot = row.accepted.ballot
-            // What a node takes over after it sealed is no vote.
+            // A version merged after sealing does not count as a vote.
             let quorum = ballot.epoch < nodes[node].safeSeal ? nil : quorum(of: ballot.epoch)
             violate(chains[key].voted(nodes[node].id, row.accepted, quorum), key, node)
             if key >= keys.count { noteChosen(name) }

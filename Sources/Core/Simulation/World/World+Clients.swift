@@ -1,7 +1,7 @@
 import Paxos
 import Replication
 
-/// What clients do: one request at a time, repeated under the same id until it has an answer.
+/// Simulated clients. Each sends one request at a time and retries it with the same ID until it gets a response.
 extension World {
     mutating func think(_ client: Int) {
         guard !isHealing, !options.isScripted else { return }
@@ -14,7 +14,8 @@ extension World {
         }
     }
 
-    /// A client begins a request: what it wants, or whatever fits what its node shows, at this node or any.
+    /// Starts a request. If `wanted` is `nil`, picks a command that suits the node's view of the number. If `place` is
+    /// `nil`, picks a random node.
     mutating func begin(_ client: Int, _ key: Int, _ wanted: NumberCommand.Kind?, at place: Int? = nil) {
         let node = place ?? drawNode()
         clients[client].node = node
@@ -46,9 +47,9 @@ extension World {
         return random.pick([.claim, .claim, .read, .read, .localRead, .update, .release])
     }
 
-    /// Something about porting, by draws of its own; `nil` for anything else.
+    /// Picks a porting command using a separate random stream, or returns `nil` to let the caller pick another command.
     ///
-    /// A client that wants another's number shows the PIN that its node knows, which may have been replaced, or a guess.
+    /// A client that ports a number in presents either a guess or the PIN that its node knows, which may be outdated.
     private mutating func choosePort(_ client: Int, _ seen: Version?) -> NumberCommand.Kind? {
         guard portRandom.chance(0.5), let number = seen.flatMap({ HeldNumber($0.content) }), number.holder != 0 else {
             return nil
@@ -59,7 +60,7 @@ extension World {
         return portRandom.pick([.setPIN, .setPIN, .setPIN, .lock, .unlock, .unlock])
     }
 
-    /// A client whose request ended sends it once more, under the same id.
+    /// Resends a completed request with the same ID.
     mutating func askAgain(_ operation: Int, at node: Int) {
         let client = operations[operation].client
         operations[operation].result = .open
@@ -76,8 +77,9 @@ extension World {
         operations[operation].isAlone = operations[operation].running == 0
         operations[operation].running += 1
         operations[operation].attempted = now
-        // The first attempt expires too: it may wait at a node while a repetition takes effect at another one, until the
-        // record has forgotten that. A product's record remembers ten minutes; the world knows the present version instead.
+        // The first attempt expires too. It can be stuck on one node while a retry takes effect on another, until the
+        // record has forgotten the request ID. Production records remember IDs for ten minutes. The simulator uses the
+        // current version number instead.
         let isRepeated = operations[operation].attempts > 1
         let seen =
             isRepeated ? operations[operation].seenVersion : UInt64(chains[operations[operation].key].chain.count)
@@ -93,7 +95,7 @@ extension World {
         )
         plan(.ask(attempt), after: random.wait(mean: 100))
         let patience = options.requestTimeout + 100_000
-        // Some are impatient, and ask elsewhere while the first node is still at it.
+        // Some clients time out early and retry elsewhere while the first node is still working.
         let isImpatient = random.chance(0.1) && !options.isScripted
         plan(.lostPatience(attempt), after: isImpatient ? patience / 4 : patience)
     }
@@ -130,7 +132,7 @@ extension World {
         }
     }
 
-    /// A node is done with an attempt.
+    /// Handles a node's completion of an attempt.
     mutating func ended(_ request: UInt64, _ outcome: Outcome, _ node: Int) {
         if nodes[node].operatorRequests.remove(request) != nil { return }
         if let key = nodes[node].repairs.removeValue(forKey: request) { return repaired(key, outcome, node) }
@@ -153,7 +155,7 @@ extension World {
         plan(.answer(attempt, answer), after: random.wait(mean: 100))
     }
 
-    /// What a node makes of an outcome, from the version that it names.
+    /// Derives the node's response from an outcome and the version in it.
     private mutating func interpret(
         _ outcome: Outcome,
         of attempt: WorldEvent.Attempt,
@@ -173,7 +175,7 @@ extension World {
             case .rejected: return .saw(version: version)
             case .expired: return .expired
             case .write:
-                violate(Violation("I10", key: key, "\(nodes[node].id) leaves version \(version), which had to change"))
+                violate(Violation("I10", key: key, "\(nodes[node].id) wrongly left version \(version) unchanged"))
                 return .unknown
             }
         case .refused: return .refused
@@ -188,7 +190,7 @@ extension World {
         case .tookEffect(let version):
             end(operation, .tookEffect(version: version))
         case .saw(let version):
-            // What ended while the answer was on its way may have taken effect.
+            // Another attempt that ended while this response was in transit may have taken effect.
             operations[operation].isFinal = operations[operation].isAlone
             end(operation, .saw(version: version))
         case .expired:
@@ -209,7 +211,7 @@ extension World {
         tryAgain(attempt)
     }
 
-    /// Not an answer to an attempt that the client has given up.
+    /// Whether this is the client's current attempt, not one that it has abandoned.
     private func isPresent(_ attempt: WorldEvent.Attempt) -> Bool {
         clients[attempt.client].operation == attempt.operation && clients[attempt.client].attempt == attempt.number
     }
@@ -220,7 +222,7 @@ extension World {
             end(operation, operations[operation].isInDoubt ? .unknown : .refused)
             return
         }
-        // The present attempt is over; a late answer to it must not count.
+        // The current attempt is over, so a late response to it must be ignored.
         clients[attempt.client].attempt += 1
         clients[attempt.client].node = drawNode()
         plan(.retry(client: attempt.client, operation: operation), after: random.draw(1_000...100_000))

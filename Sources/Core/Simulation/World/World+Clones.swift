@@ -1,8 +1,8 @@
 import Paxos
 import Replication
 
-/// The one of two machines with the same store that does not have the node's address now. It stands still: whatever it
-/// would say or hear is lost, as that of a process which runs where nobody connects to it.
+/// Of two machines with the same store, the one that currently does not have the node's address. It is frozen and
+/// neither sends nor receives anything, like a process that no peer connects to.
 final class SimulatedTwin {
     var machine: SimulatedNode
     var votes: [VoteChecker]
@@ -13,7 +13,7 @@ final class SimulatedTwin {
     }
 }
 
-/// Disks that are cloned while their node lives on (F11). All draws are from a stream of its own.
+/// Clones the disks of running nodes (F11), using a separate random stream.
 extension World {
     mutating func clone() {
         guard !isHealing else { return }
@@ -23,9 +23,9 @@ extension World {
         plan(.startClone(node: node, copy), after: clones.draw(100_000...5_000_000))
     }
 
-    /// The protocol bears a clone that all others can tell from the original: they have heard of more than it holds. It is one
-    /// of the stores that have forgotten something, and there may be no more of them than the cluster bears: a clone and a
-    /// store that was restored a moment ago would believe each other.
+    /// Starts a clone if the protocol can tolerate it. Every peer must have seen a state newer than the clone's, so
+    /// that it can tell the clone from the original. The clone also counts toward the limit on stores that have lost
+    /// data, because a clone and a freshly restored store would vouch for each other.
     mutating func startClone(_ node: Int, _ image: DiskImage) {
         guard !isHealing, nodes[node].isUp, canForget(node), isKnownToBeOld(image, node),
             !nodes.contains(where: { $0.twin != nil })
@@ -42,14 +42,14 @@ extension World {
         plan(.endClone(node: node), after: 1 + clones.wait(mean: options.cloneTime))
     }
 
-    /// The other one of both gets the address, and with it all connections.
+    /// Moves the node's address, and with it all connections, to the other machine.
     mutating func takeTurns(_ node: Int) {
         guard nodes[node].twin != nil else { return }
         exchange(node)
         plan(.takeTurns(node: node), after: 1 + clones.wait(mean: options.cloneTurn))
     }
 
-    /// The clone is switched off for good; the original goes on.
+    /// Shuts the clone down permanently. The original keeps running.
     mutating func endClone(_ node: Int) {
         guard nodes[node].twin != nil else { return }
         if nodes[node].isAmnesiac {
@@ -89,11 +89,11 @@ extension World {
         }
     }
 
-    /// A node says that another one runs twice. Clocks that jump can make it believe so.
+    /// Handles a node's report that a peer is running twice. Clock jumps can cause false reports.
     mutating func noteClone(_ node: Int, by speaker: Int) {
         record(.noted("hears two of \(nodes[node].id)", nodes[speaker].id))
         clonesNoticed += 1
         guard faults[.diskClone] == 0, !options.plannedFaults.contains(.clockJump) else { return }
-        violate(Violation("I5", "\(nodes[speaker].id) takes a restart of \(nodes[node].id) for a second process"))
+        violate(Violation("I5", "\(nodes[speaker].id) mistakes a restart of \(nodes[node].id) for a second process"))
     }
 }

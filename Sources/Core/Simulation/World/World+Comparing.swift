@@ -1,13 +1,12 @@
 import Paxos
 import Replication
 
-/// Digests: nodes find out that they differ, and what a majority knows better is mended, as production's audit does it.
+/// Anti-entropy, as in production: nodes compare digests and repair differences with quorum reads.
 extension World {
-    /// Between two comparisons of a node, in microseconds.
+    /// The interval between a node's anti-entropy passes, in microseconds.
     private static let auditPause: UInt64 = 5_000_000
 
-    /// A node compares all its registers with those of its partners. What it lacks it reads from a majority, as a client
-    /// would.
+    /// Compares all of a node's registers with its partners', and starts a quorum read for each one where it is behind.
     mutating func compare(_ node: Int) {
         guard options.plantedBug != .lostWriteNotMended else { return }
         if isHealing { plan(.compare(node: node), after: World.auditPause) }
@@ -33,14 +32,14 @@ extension World {
         }
     }
 
-    /// What a majority holds is known.
+    /// Applies the result of a repair read.
     mutating func repaired(_ key: Int, _ outcome: Outcome, _ node: Int) {
         guard case .unchanged(let chosen?) = outcome else { return }
         checkShown(chosen, key, node)
         post(.learned(keys[key], chosen), to: node)
     }
 
-    /// How the digests of these nodes differ from the first one's; `nil` if all are the same (I15).
+    /// Describes how these nodes' digests differ from the first node's, or returns `nil` if all are equal (I15).
     func difference(between members: [SimulatedNode]) -> String? {
         guard let first = members.first else { return nil }
         let pull = SummaryPull(number: 0, after: nil, through: nil, isInFull: false)

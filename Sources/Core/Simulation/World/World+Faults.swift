@@ -1,7 +1,7 @@
 import Paxos
 import Replication
 
-/// The plan of faults: now and then one of those that this seed allows.
+/// The main fault schedule, which periodically injects one of the faults that the seed enables.
 extension World {
     mutating func strike() {
         guard !isHealing else { return }
@@ -12,7 +12,7 @@ extension World {
         switch kind {
         case .crash:
             crash(node)
-            // Some come back so soon that nobody has noticed, and find old messages under way.
+            // Some nodes restart before their peers notice, and receive old messages that are still in flight.
             plan(.restart(node: node), after: random.chance(0.4) ? random.draw(100...2_000) : drawDuration())
         case .powerFailure:
             for node in nodes.indices {
@@ -49,12 +49,13 @@ extension World {
 
     private mutating func drawDuration() -> UInt64 { 1 + random.wait(mean: options.faultTime) }
 
-    /// A node loses the end of its log, or is restored from a copy.
+    /// Makes a node lose the tail of its log, or restores it from a copy.
     ///
-    /// The protocol bears as many of these as it bears lost disks, provided that somebody can notice: the witness beside
-    /// the database for the end of the log; for a copy, all others, so that it does not matter who answers.
+    /// The protocol tolerates as many of these faults as it tolerates lost disks, provided that they can be detected.
+    /// The witness file next to the database detects a lost tail. For a restored copy, every peer must be able to
+    /// detect it, so that it doesn't matter which peers reply.
     mutating func forget(_ node: Int, _ image: DiskImage, isTail: Bool) {
-        // Who is switched off for another one's sake can't be asked.
+        // Skip this while a clone exists, because the frozen machine of the pair can't be consulted.
         guard !isHealing, !options.hasRogues, canForget(node), !nodes.contains(where: { $0.twin != nil }) else {
             return
         }
@@ -71,7 +72,7 @@ extension World {
         plan(.restart(node: node), after: drawDuration())
     }
 
-    /// Whether all others have heard of more than this copy of a node's disk holds, and will after a crash.
+    /// Whether every peer has durably recorded a state of the node's store that is newer than this copy.
     func isKnownToBeOld(_ image: DiskImage, _ node: Int) -> Bool {
         let store = nodes[node].store
         return nodes.indices.allSatisfy { other in
@@ -80,19 +81,20 @@ extension World {
         }
     }
 
-    /// Whether the cluster can bear that this store, too, forgets what it promised and voted.
+    /// Whether the cluster can tolerate this store also losing its promises and votes.
     func canForget(_ node: Int) -> Bool {
         guard !nodes[node].isAmnesiac else { return false }
         return options.hasOperators ? canLose(node) : nodes.count { $0.isAmnesiac } < nodes.count - quorum.size
     }
 
-    /// A copy from when the node was the only voter can't be told by anybody from the present: a limit of the protocol.
+    /// Whether the copy dates from when the node was the only voter. The protocol can't detect that such a copy is
+    /// stale.
     private func isAlone(_ node: Int, _ image: DiskImage) -> Bool {
         let known = image.sealed ?? image.membership ?? nodes[node].bootstrap ?? memberships[0]
         return !isMember(node) || known.quorum.voters.count == 1
     }
 
-    /// Stops some links and lets them go in another order ("swizzle").
+    /// Blocks some links and releases them in a different order ("swizzling").
     private mutating func clog() {
         let isSwizzle = random.chance(0.3)
         for from in nodes.indices {
@@ -112,10 +114,10 @@ extension World {
             record(.cut("partition: \(nodes[one].id) is isolated"))
             cut { $0 == one || $1 == one }
         case 1:
-            record(.cut("partition: nobody hears \(nodes[one].id)"))
+            record(.cut("partition: no one hears \(nodes[one].id)"))
             cut { from, _ in from == one }
         case 2:
-            record(.cut("partition: \(nodes[one].id) hears nobody"))
+            record(.cut("partition: \(nodes[one].id) hears no one"))
             cut { _, to in to == one }
         case 3:
             record(.cut("partition: two sides, \(side)"))

@@ -1,16 +1,16 @@
 import Paxos
 import Replication
 
-/// What nodes pass over in their neighbours' feeds.
+/// Checks the entries that nodes skip in their peers' feeds.
 extension World {
-    /// A node is about to read a page: what it will not look up has to be on its synced disk (I19).
+    /// Checks that every entry a node will skip in this page is already on its synced disk (I19).
     mutating func checkPassing(over entries: [FeedEntry], by node: Int) {
         for entry in entries where nodes[node].replica?.core.passesOver(entry) == true {
             passedOver += 1
             let key = keys.index(of: entry.key)
             let held: Ballot = nodes[node].disk.synced.registers[key]?.accepted.ballot ?? .zero
             guard held < entry.ballot else { continue }
-            violate(Violation("I19", key: key, "\(nodes[node].id) passes over \(entry.ballot), and holds \(held)"))
+            violate(Violation("I19", key: key, "\(nodes[node].id) skips \(entry.ballot) but holds \(held)"))
         }
     }
 

@@ -1,7 +1,7 @@
 import Paxos
 import Replication
 
-/// The end of a run: no more faults, no new requests; then everything has to come to rest.
+/// The healing phase at the end of a run. Faults and new requests stop, and the cluster must converge and become idle.
 extension World {
     mutating func heal() {
         isHealing = true
@@ -9,11 +9,11 @@ extension World {
         partition += 1
         cut { _, _ in false }
         for node in nodes.indices { endClone(node) }
-        // A rogue needs the votes of the others: its own voter does not hear it.
+        // A rogue proposer needs the other nodes' votes, because it sends nothing to its own node's voter.
         if options.healsOnlyQuorum, !options.hasRogues, !options.hasOperators {
             var left = nodes.indices.map { $0 }
             for _ in quorum.size..<nodes.count {
-                // A store that has forgotten something is lost already.
+                // A store that has lost data already counts as a lost node.
                 let amnesiac = left.firstIndex { nodes[$0].isAmnesiac }
                 let lost = left.remove(at: amnesiac ?? random.draw(below: left.count))
                 crash(lost)
@@ -45,28 +45,28 @@ extension World {
         if now < options.duration + World.healingLimit {
             plan(.inspect, after: 100_000)
         } else {
-            // The run must end, also where nobody looks inside.
+            // Report this as a liveness failure, so that the run ends even when internal checks are disabled.
             violate(options.checksHistoriesOnly ? Violation("liveness", violation.text) : violation)
         }
     }
 
-    /// What is not at rest yet.
+    /// Describes the work that is still pending, or returns `nil` if the cluster is idle.
     private func unrest() -> String? {
         if let unrest = wallClockUnrest() { return unrest }
-        if let inquiry, !inquiry.waiting.isEmpty { return "somebody does not say what became of a request" }
+        if let inquiry, !inquiry.waiting.isEmpty { return "a node has not reported a request's outcome" }
         if let busy = clients.firstIndex(where: { $0.operation != nil }) { return "client \(busy) has no answer" }
         let members = nodes.indices.filter { isMember($0) }.map { nodes[$0] }
         for node in members where !node.staysDown && !node.isAmnesiac {
             guard let status = node.replica?.core.status else { return "\(node.id) is down" }
             guard status.membership.epoch == membership.epoch else { return "\(node.id) is not in the last epoch" }
-            if status.requests > 0 { return "\(node.id) has \(status.requests) requests under way" }
+            if status.requests > 0 { return "\(node.id) has \(status.requests) requests in progress" }
             if status.unsettled > 0 { return "\(node.id) has \(status.unsettled) acceptances unsettled" }
-            if node.disk.inFlight != nil { return "\(node.id) writes" }
+            if node.disk.inFlight != nil { return "\(node.id) is still writing" }
         }
         return nil
     }
 
-    /// Where members still differ from each other, or from what was chosen (I15).
+    /// Checks that all members agree with each other and with the chosen versions (I15).
     private func inequality() -> Violation? {
         let members = nodes.filter { membership.member($0.id) != nil && !$0.staysDown && !$0.isAmnesiac }
         for node in members {
@@ -77,7 +77,7 @@ extension World {
         return difference(between: members).map { Violation("I15", $0) }
     }
 
-    /// What clients were told, and what the stores remember, once all is over.
+    /// Checks the client histories and the stores' version histories at the end of a run.
     mutating func checkHistories() {
         var operationsOf: [[ClientOperation]] = Array(repeating: [], count: keys.count)
         for operation in operations { operationsOf[operation.key].append(operation) }

@@ -1,30 +1,31 @@
 import Paxos
 import Replication
 
-/// Rule 28: what became of a request that ended as unknown can be found out, and is the same wherever it is asked (I14).
+/// Checks rule 28 and I14: the outcome of a request that ended as unknown can be determined later, and every node
+/// reports the same outcome.
 ///
-/// When all is at rest, some such requests are sent once more under their ids, one after the other, each at all voters at
-/// the same time.
+/// Once the cluster is idle, some of these requests are resent with their original IDs. They are sent one at a time,
+/// each to all voters at once.
 struct Inquiry {
-    /// What a node makes of a request that it is asked about again.
+    /// A node's response to a resent request.
     enum Reply: String {
-        /// Now or before.
+        /// The request took effect, either now or earlier.
         case tookEffect = "took effect"
         case turnedAway = "was turned away"
-        /// The record has forgotten; whoever asks is told so.
+        /// The record no longer remembers the request, and the client is told so.
         case expired
     }
 
-    /// The operations to ask about; the last one is asked about just now.
+    /// The operations left to check. The last one is in progress.
     var waiting: [Int]
-    /// What the nodes said of that one.
+    /// The responses received so far for the operation in progress.
     var answers: [Reply] = []
     /// How many nodes have not answered.
     var open = 0
 }
 
 extension World {
-    /// Of each register, at most; of all registers, at most.
+    /// The maximum number of requests to resend, per register and in total.
     private static let inquiriesOfRegister = 3
     private static let inquiries = 16
 
@@ -54,7 +55,7 @@ extension World {
         for node in voters { inquire(node) }
     }
 
-    /// Asks one node.
+    /// Resends the current request to one node.
     mutating func inquire(_ node: Int) {
         guard let index = inquiry?.waiting.last else { return }
         guard nodes[node].isUp else { return plan(.inquire(node: node), after: 50_000) }
@@ -72,7 +73,7 @@ extension World {
         operation.command(value: value, expiresAt: operation.seenVersion + UInt64(HeldNumber.remembered))
     }
 
-    /// A node is done with the question.
+    /// Handles a node's completion of a resent request.
     mutating func resolved(_ outcome: Outcome, _ node: Int) {
         guard let index = inquiry?.waiting.last else { return }
         let key = operations[index].key
@@ -87,7 +88,7 @@ extension World {
             case .rejected: answered(.turnedAway)
             case .expired: answered(.expired)
             case .write:
-                violate(Violation("I10", key: key, "\(nodes[node].id) leaves a version that had to change"))
+                violate(Violation("I10", key: key, "\(nodes[node].id) wrongly left a version unchanged"))
             }
         case .refused, .unknown:
             plan(.inquire(node: node), after: 50_000)

@@ -1,7 +1,7 @@
 import Paxos
 import Replication
 
-/// Operators who change the membership at any moment, and what the world knows of the epochs.
+/// Simulated operators that change the membership at any moment, and the simulator's record of the epochs.
 extension World {
     /// The membership that was chosen last.
     var membership: Membership { memberships[memberships.count - 1] }
@@ -13,13 +13,14 @@ extension World {
 
     func isMember(_ node: Int) -> Bool { membership.member(nodes[node].id) != nil }
 
-    /// Most have to do with the members, some with nodes that are gone.
+    /// Picks a random node: usually a member, but occasionally one that is not in the cluster.
     mutating func drawNode() -> Int {
         guard options.hasOperators, random.chance(0.95) else { return random.draw(below: nodes.count) }
         return index(of: random.pick(membership.members).node)
     }
 
-    /// One or two operators, at any nodes, who know what these nodes know.
+    /// Makes one or two operators request a change, each on a random node and based on that node's view of the
+    /// membership.
     mutating func operate() {
         guard !isHealing else { return }
         plan(.operate, after: 1 + operators.wait(mean: options.membershipInterval))
@@ -44,7 +45,7 @@ extension World {
         let learners = known.members.filter { !$0.isVoter }.map(\.node)
         let voters = known.quorum.voters
         if let learner = learners.first, operators.chance(0.8) {
-            // The lost ones are replaced first, the others now and then.
+            // Replace nodes that lost data first, and healthy nodes occasionally.
             let lost = voters.first { nodes[index(of: $0)].isAmnesiac }
             let replaced = lost ?? (operators.chance(0.5) ? operators.pick(voters) : nil)
             return try? known.applying(.promote(learner, replacing: replaced))
@@ -64,7 +65,7 @@ extension World {
         nodes.firstIndex { !$0.isInstalled && $0.id > largest }
     }
 
-    /// A new node starts as its operator sets it up: it knows the members, and itself as a learner.
+    /// Starts a new node the way an operator would configure it: with the current members, and itself as a learner.
     private mutating func install(_ node: Int, into known: Membership, as next: Membership) {
         nodes[node].bootstrap = Membership(
             epoch: known.epoch,
@@ -76,7 +77,8 @@ extension World {
         start(node)
     }
 
-    /// Whether the cluster can live with a membership, lost disks being lost: what a careful operator sees to.
+    /// Whether the cluster would still have a quorum under this membership, given the disks already lost. A careful
+    /// operator checks this.
     func isBearable(_ next: Membership) -> Bool {
         let isHealthy = { (node: NodeID) in !nodes[index(of: node)].isAmnesiac }
         let voters = next.quorum.voters.count(where: isHealthy)
@@ -84,7 +86,7 @@ extension World {
         return voters >= next.quorum.size && previous >= next.previous.count / 2 + 1
     }
 
-    /// Whether another disk may be lost.
+    /// Whether the cluster can tolerate losing this node's disk too.
     func canLose(_ node: Int) -> Bool {
         var after = self
         after.nodes[node].isAmnesiac = true
@@ -94,7 +96,7 @@ extension World {
         }
     }
 
-    /// A register of an epoch has a chosen version.
+    /// Records that an epoch's register has a chosen version.
     mutating func noteChosen(_ key: RegisterKey) {
         guard let version = chains[keys.index(of: key)].chain.last, let next = Membership(content: version.content),
             next.epoch > membership.epoch

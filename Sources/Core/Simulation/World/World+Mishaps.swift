@@ -1,8 +1,8 @@
 import Paxos
 import Replication
 
-/// The second plan of faults: those of disks that a node notices, or should, and some that only make rare orders likely.
-/// All draws are from a stream of its own.
+/// The second fault schedule: disk faults that a node should detect, and faults that make rare event orders more
+/// likely. It uses a separate random stream.
 extension World {
     mutating func mishap() {
         guard !isHealing else { return }
@@ -11,7 +11,7 @@ extension World {
         let kind = mishaps.pick(options.mishapKinds)
         switch kind {
         case .syncError:
-            // More would be lost than the cluster can bear; seldom enough that most of a run has all nodes.
+            // A failed sync removes a node permanently, so keep it rare enough that all nodes are up for most of a run.
             nodes[node].syncFails = mishaps.chance(0.2)
         case .readError:
             nodes[node].disk.unreadable = mishaps.draw(below: keys.total)
@@ -50,7 +50,7 @@ extension World {
         if nodes[node].isUp { post(.resume, to: node) }
     }
 
-    /// Everything that the second plan broke and that can be mended works again.
+    /// Ends every fault from the second schedule that is not permanent.
     mutating func relieveAll() {
         lostKind = nil
         for node in nodes.indices {
@@ -59,7 +59,7 @@ extension World {
             relieve(node, of: .diskFull)
             for to in nodes.indices { links[node][to].slowness = 1 }
         }
-        // An answer to the clone can reach the original, whose feed cursor then passes over what it lacks.
+        // A reply meant for the clone can reach the original, whose feed cursor then skips entries that it lacks.
         if options.hasMishaps && options.mishapKinds.contains(.lostWrite) || options.hasClones {
             for node in nodes.indices { plan(.compare(node: node), after: 4_000_000) }
         }
@@ -67,9 +67,9 @@ extension World {
 
     // MARK: - Disks
 
-    /// A node whose store can't read a row stops, for it can't tell what it voted for; then it is started again.
+    /// Crashes a node that failed to read a row, because it can't know how it voted, and schedules a restart.
     ///
-    /// - Returns: Whether it stopped.
+    /// - Returns: Whether the node stopped.
     mutating func noteFailedRead(_ node: Int) -> Bool {
         guard nodes[node].disk.takeFailedRead(), options.plantedBug != .unreadableTakenForEmpty else { return false }
         faults.note(.readError)
@@ -79,10 +79,9 @@ extension World {
         return true
     }
 
-    /// A node whose sync fails stops, and its store is never opened again: what the disk holds may be less than what it
-    /// shows.
+    /// Stops a node whose sync fails. Its store is never reopened, because the disk may hold less than reads return.
     ///
-    /// - Returns: Whether it stopped.
+    /// - Returns: Whether the sync failed.
     mutating func failSync(_ node: Int) -> Bool {
         guard nodes[node].syncFails, nodes[node].disk.inFlight?.mustSync ?? false else { return false }
         nodes[node].syncFails = false
@@ -102,10 +101,10 @@ extension World {
         return true
     }
 
-    /// A node dies, and one acceptance is not there when it comes back, although its sync was a success.
+    /// Crashes a node and erases one acceptance that it had successfully synced.
     ///
-    /// Nothing in the store tells. The protocol bears it where every other store that votes holds that acceptance or a
-    /// later one: whatever quorum decides next has met it.
+    /// The store can't detect this. The protocol tolerates it if every other voting store holds that acceptance or a
+    /// later one, because the next quorum is then sure to see it.
     private mutating func loseWrite(_ node: Int) {
         guard nodes[node].isUp, !nodes[node].isAmnesiac, !options.hasOperators else { return }
         let image = nodes[node].disk.synced
@@ -119,7 +118,7 @@ extension World {
         guard !candidates.isEmpty else { return }
         let key = mishaps.pick(candidates)
         crash(node)
-        // What survived without a sync may have gone on.
+        // An unsynced batch that survived the crash may have changed the register.
         guard nodes[node].disk.synced.registers[key] == image.registers[key] else {
             return plan(.restart(node: node), after: mishapDuration())
         }
@@ -133,7 +132,7 @@ extension World {
 
     // MARK: - Clients and voters
 
-    /// Every client that has nothing to do claims a number of the range, each another one, at one node after the other.
+    /// Makes every idle client claim a different number in the range, assigning the clients to nodes round-robin.
     private mutating func rush(from node: Int) {
         faults.note(.rangeRush)
         let first = mishaps.draw(below: keys.count)
@@ -142,9 +141,9 @@ extension World {
         }
     }
 
-    /// Does something to a message in a replica's place.
+    /// Intercepts a message and possibly handles it in place of the replica.
     ///
-    /// - Returns: Whether the replica does not see it.
+    /// - Returns: Whether the message was consumed, so that the replica must not see it.
     mutating func meddle(with input: ReplicaInput, _ node: Int) -> Bool {
         guard case .received(let message, let sender) = input else { return false }
         if options.plantedBug == .rangePromiseForgotten { return promiseAndForget(message, to: sender, node) }
@@ -170,9 +169,9 @@ extension World {
         Ballot(epoch: ballot.epoch, round: ballot.round + 1, rawNode: ballot.node)
     }
 
-    // MARK: - Planted
+    // MARK: - Planted bugs
 
-    /// Promises a range in the replica's place, which then knows nothing of it.
+    /// Promises a range on the replica's behalf without telling the replica.
     private mutating func promiseAndForget(_ message: PeerMessage, to sender: NodeID, _ node: Int) -> Bool {
         guard case .prepareRange(let range, let ballot) = message, nodes[node].replica?.core.status.standing == .voting,
             ballot.round <= nodes[node].disk.synced.roundBound
@@ -185,7 +184,7 @@ extension World {
         return true
     }
 
-    /// A heartbeat that witnesses what is on its way to the disk.
+    /// Rewrites a heartbeat so that its witness includes pending writes.
     func boast(_ message: PeerMessage, _ node: Int) -> PeerMessage {
         guard case .heartbeat(let heartbeat) = message, heartbeat.witness != nil else { return message }
         return .heartbeat(

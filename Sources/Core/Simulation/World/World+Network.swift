@@ -1,23 +1,24 @@
 import Paxos
 import Replication
 
-/// How messages get from node to node, or don't.
+/// The simulated network.
 extension World {
     func index(of node: NodeID) -> Int { Int(node.rawValue) - 1 }
 
-    /// Puts a message into the batch that leaves the node next.
+    /// Adds a message to the node's next outgoing batch.
     mutating func stage(_ message: PeerMessage, from node: Int, to: Int) {
         stage(checked: checked(message, from: node), from: node, to: to)
     }
 
-    /// A message as it leaves a replica, with what a planted bug makes of it.
+    /// Applies any planted bug to an outgoing message, then checks the message.
     private mutating func checked(_ message: PeerMessage, from node: Int) -> PeerMessage {
         let message = options.plantedBug == .witnessNotSynced ? boast(message, node) : message
         check(message, from: node)
         return message
     }
 
-    /// As production's driver does it: what can wait may stay until a tick, and is lost with its node.
+    /// Batches messages as the production driver does. A message that isn't urgent can wait until the next tick, and is
+    /// lost if the node crashes.
     mutating func sendInBatches(_ sends: [Effects.Send], from node: Int, isTick: Bool) {
         let sends = sends.map { Effects.Send(to: $0.to, message: checked($0.message, from: node), canWait: $0.canWait) }
         var due: [(messages: [PeerMessage], to: NodeID)] = []
@@ -42,7 +43,7 @@ extension World {
         outgoing[to].append(.received(message, from: nodes[node].id))
     }
 
-    /// Sends what was staged: what leaves a node in one turn travels together, as in one frame.
+    /// Sends the staged messages. Messages from one turn travel together, as in a single frame.
     mutating func flush(from node: Int) {
         for to in outgoing.indices where !outgoing[to].isEmpty {
             var batch: [ReplicaInput] = []
@@ -83,7 +84,7 @@ extension World {
         if !inOrder.isEmpty { deliver(inOrder, from: from, to: to) }
     }
 
-    /// As a connection does it: after all that was sent before.
+    /// Delivers a batch in order, after everything sent earlier on the connection.
     private mutating func deliver(_ batch: [ReplicaInput], from: Int, to: Int) {
         let mean = options.delay * links[from][to].slowness
         let delay = options.linkDelays.isEmpty ? random.wait(mean: mean) : options.linkDelays[from][to]
@@ -114,7 +115,7 @@ extension World {
 
     // MARK: - Connections
 
-    /// Tells a node what became of its link to another one.
+    /// Notifies a node if the state of its link to a peer has changed.
     mutating func noticeLink(from: Int, to: Int) {
         let isBroken = links[from][to].isCut && options.noticesBrokenLinks
         let isUp = nodes[from].isUp && nodes[to].isUp && !isBroken
@@ -133,14 +134,14 @@ extension World {
         post(isUp ? .linkUp(nodes[to].id) : .linkDown(nodes[to].id), to: from)
     }
 
-    /// A connection breaks and is made again.
+    /// Breaks a connection and schedules its reconnection.
     mutating func flap(from: Int, to: Int) {
         guard links[from][to].isUp else { return }
         setLink(from: from, to: to, isUp: false)
         plan(.noticeLink(from: from, to: to), after: random.draw(10...options.noticeTime))
     }
 
-    /// Makes exactly these links dead, by sender and receiver.
+    /// Blocks exactly the links for which `isCut(sender, receiver)` is true.
     mutating func cut(_ isCut: (Int, Int) -> Bool) {
         for from in nodes.indices {
             for to in nodes.indices where to != from {

@@ -1,7 +1,7 @@
 import Paxos
 import Replication
 
-/// What production's driver does around a replica: inbox, turns, effects, disk.
+/// Simulates the production driver around a replica: its inbox, event loop, effects and disk.
 extension World {
     mutating func start(_ node: Int) {
         nodes[node].incarnation += 1
@@ -10,7 +10,7 @@ extension World {
         let image = nodes[node].disk.visible
         var recovered = image.recovered(keys)
         if options.plantedBug == .promiseForgotten || options.plantedBug == .roundUncovered { recovered.roundBound = 0 }
-        // What the store's own witness beside the database says when it is opened.
+        // In production, the witness file next to the database detects this when the store is opened.
         if nodes[node].hasLostTail, options.plantedBug != .tailLossUnnoticed { recovered.isQuarantined = true }
         var configuration = ReplicaConfiguration(
             node: nodes[node].id,
@@ -41,7 +41,7 @@ extension World {
         }
     }
 
-    /// Only for `PlantedBug.promiseForgotten`: the node starts without its bound and yet uses no round again.
+    /// Only for `PlantedBug.promiseForgotten`: keeps a node that starts without its round bound from reusing a round.
     private mutating func tellRound(_ round: UInt64, to node: Int) {
         let neighbour = (node + 1) % nodes.count
         let heartbeat = Heartbeat(
@@ -59,7 +59,7 @@ extension World {
         post(.received(.heartbeat(heartbeat), from: nodes[neighbour].id), to: node)
     }
 
-    /// How versions are hashed in simulated worlds.
+    /// The version hash used in simulations.
     static func hash(_ number: UInt64, _ base: ValueHash, _ content: [UInt8]) -> ValueHash {
         var hash = ModelHash(seed: number)
         hash.combine(base.high)
@@ -74,7 +74,7 @@ extension World {
         return Version(number: number, base: baseHash, content: content, hash: hash(number, baseHash, content))
     }
 
-    /// The machine stops: what is not synced is lost, all of it or from some batch on.
+    /// Crashes a node. It loses its unsynced writes, either all of them or those after some batch.
     mutating func crash(_ node: Int) {
         guard nodes[node].isUp else { return }
         let open = nodes[node].disk.openBatches
@@ -87,7 +87,7 @@ extension World {
         record(.crashed(nodes[node].id, batchesKept: kept, of: open))
         for batch in nodes[node].disk.crash(keeping: kept) { noteSafe(node, batch) }
         checkDisk(node)
-        // In the order of their numbers, not of their hashes.
+        // Sorted, so that the order does not depend on hash values.
         for request in nodes[node].tickets.keys.sorted() {
             guard let attempt = nodes[node].tickets[request] else { continue }
             operations[attempt.operation].running -= 1
@@ -114,7 +114,7 @@ extension World {
         start(node)
     }
 
-    /// Hands an input to a node, which sees to it in its next turn.
+    /// Queues an input for the node's next turn.
     mutating func post(_ input: ReplicaInput, to node: Int) {
         nodes[node].inbox.append(input)
         planTurn(node)
@@ -145,7 +145,7 @@ extension World {
         work(node)
     }
 
-    /// Takes everything in the inbox, then carries out what follows, as production's driver does.
+    /// Processes the whole inbox and then performs the resulting effects, as the production driver does.
     private mutating func work(_ node: Int) {
         guard !nodes[node].inbox.isEmpty else { return }
         let moment = nodes[node].clock.reading(at: now)
@@ -203,7 +203,7 @@ extension World {
         }
     }
 
-    /// Only for bugs that let a node vote whose store has forgotten something.
+    /// Only for planted bugs that let a node vote after its store has lost data.
     private static func hideWitnesses(_ input: ReplicaInput) -> ReplicaInput {
         guard case .received(.heartbeat(let heartbeat), let sender) = input else { return input }
         let blind = Heartbeat(

@@ -1,9 +1,9 @@
 import Paxos
 import Replication
 
-/// Wall clocks that are wrong (F12), and what must not come of it. All draws are from a stream of their own.
+/// Injects wall clock faults (F12) and checks that they do no harm, using a separate random stream.
 ///
-/// Those of a minority jump and drift, by days too; the others are right but for half a second.
+/// A minority of the clocks drift and jump, sometimes by days. The others are accurate to within half a second.
 extension World {
     private static let inaccuracy: Int64 = 500_000
 
@@ -20,7 +20,7 @@ extension World {
         (node + nodes.count - firstWrongClock) % nodes.count >= nodes.count - quorum.size
     }
 
-    /// Somebody sets a clock: wrong, or right for a while.
+    /// Sets one of the faulty clocks, either to a wrong time or temporarily to the right one.
     mutating func setWallClock() {
         guard !isHealing else { return }
         plan(.setWallClock, after: 1 + wallClocks.draw(0...(options.wallClockInterval * 2)))
@@ -35,23 +35,23 @@ extension World {
         record(.noted("has its wall clock set", nodes[node].id))
     }
 
-    /// I17: whatever a node would end now by its time is not early by more than the bound.
+    /// Checks I17: a node would not process an expiration early by more than the allowed bound.
     mutating func checkTime(_ node: Int) {
         guard let time = nodes[node].replica?.core.time, time.isCertain else { return }
         let limit = SimulatedClock.trueReading(at: now, ahead: ClockComparison.bound + World.inaccuracy * 2)
         let reading = time.reading(at: nodes[node].clock.reading(at: now))
         guard reading > limit else { return }
         let early = reading - SimulatedClock.trueReading(at: now)
-        violate(Violation("I17", "\(nodes[node].id) would end what is due \(early / 1_000) ms later"))
+        violate(Violation("I17", "\(nodes[node].id) would process expirations \(early / 1_000) ms early"))
     }
 
-    /// A node says that a clock is off.
+    /// Handles a node's report that a clock is skewed.
     mutating func noteWrongClock(_ node: Int, by speaker: Int) {
         guard hasRightClock(node) else { return }
-        violate(Violation("I17", "\(nodes[speaker].id) says that \(nodes[node].id)'s clock is off, and it is right"))
+        violate(Violation("I17", "\(nodes[speaker].id) wrongly reports that \(nodes[node].id)'s clock is skewed"))
     }
 
-    /// Which clock is not judged as it should be, when all nodes can speak.
+    /// Describes a clock that the nodes have not yet judged correctly. Applies only when all nodes are up.
     func wallClockUnrest() -> String? {
         guard options.hasWallClocks, nodes.allSatisfy(\.isUp) else { return nil }
         for node in nodes.indices {
@@ -61,7 +61,7 @@ extension World {
                 guard isCertain else { return "\(id) does not trust its clock" }
             } else if abs(nodes[node].clock.error(at: now)) > ClockComparison.bound * 2 {
                 let blind = nodes.first { !($0.replica?.core.status.clocks[id]?.isOff ?? false) }
-                if let blind { return "\(blind.id) does not say that \(id)'s clock is off" }
+                if let blind { return "\(blind.id) does not report that \(id)'s clock is skewed" }
             }
         }
         return nil

@@ -5,27 +5,28 @@ import Replication
 struct World {
     let options: SimulationOptions
     let keys: KeyTable
-    /// Of the first epoch.
+    /// The quorum of the first epoch.
     let quorum: Quorum
     var random: SplitMix64
-    /// For what clients want of ports, so that worlds without ports stay as they were.
+    /// The random stream for porting commands. Each feature has its own stream, so that it doesn't affect runs without
+    /// it.
     var portRandom: SplitMix64
-    /// Of operators alone, so that worlds without them stay what they were.
+    /// The random stream for operators.
     var operators: SplitMix64
-    /// One for each epoch that was chosen.
+    /// The membership of each chosen epoch.
     var memberships: [Membership]
-    /// Of the second plan of faults alone, for the same reason.
+    /// The random stream for the second fault schedule.
     var mishaps: SplitMix64
-    /// Of cloned disks alone.
+    /// The random stream for cloned disks.
     var clones: SplitMix64
-    /// Of wall clocks alone.
+    /// The random stream for wall clocks.
     var wallClocks: SplitMix64
-    /// The first of those nodes whose wall clocks are wrong.
+    /// The index of the first node with a faulty wall clock.
     var firstWrongClock = 0
-    /// How often a node said that another one runs twice.
+    /// How many times a node reported that a peer was running twice.
     var clonesNoticed = 0
     var passedOver = 0
-    /// What operators asked for.
+    /// The memberships that operators have requested.
     var proposed: [Membership] = []
 
     var now: UInt64 = 0
@@ -33,19 +34,19 @@ struct World {
     var trace: Trace
 
     var nodes: [SimulatedNode] = []
-    /// By sender, then receiver.
+    /// Indexed by sender, then receiver.
     var links: [[SimulatedLink]]
-    /// By receiver: what leaves the node that is working just now.
+    /// The messages staged by the node that is currently running, indexed by receiver.
     var outgoing: [[ReplicaInput]]
     var clients: [SimulatedClient] = []
     var operations: [ClientOperation] = []
     var lastValue: UInt64 = 0
-    /// The values of attempts that were refused; no version may ever have one.
+    /// The values of refused attempts, which no version may contain.
     var refusedValues: Set<UInt64> = []
 
-    /// By register.
+    /// Indexed by register.
     var chains: [ChainChecker]
-    /// By node, then register.
+    /// Indexed by node, then register.
     var votes: [[VoteChecker]]
     var violations: [Violation] = []
 
@@ -56,17 +57,17 @@ struct World {
     var lostKind: LostKind?
     var partition: UInt64 = 0
     var isHealing = false
-    /// What is asked again after the end; `nil` before.
+    /// The final check of requests with unknown outcomes, or `nil` until it starts.
     var inquiry: Inquiry?
     var isAtRest = false
     var messages = 0
 
-    /// How long a healed cluster may take to come to rest, in microseconds.
+    /// How long the cluster may take to become idle after all faults end, in microseconds.
     static let healingLimit: UInt64 = 120_000_000
 
     /// - Parameters:
-    ///   - options: What the seed decided.
-    ///   - keepsTrace: Keeps the events themselves, not just their hash; costs time.
+    ///   - options: The parameters of the run.
+    ///   - keepsTrace: Whether to record the events as well as their hash. This slows the run.
     init(_ options: SimulationOptions, keepsTrace: Bool = false) {
         self.options = options
         trace = Trace(keepsEvents: keepsTrace)

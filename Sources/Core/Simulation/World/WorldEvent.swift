@@ -1,58 +1,58 @@
 import Paxos
 import Replication
 
-/// What can happen next in a simulated world. Nodes and clients go by their index.
+/// An event in the simulation. Nodes and clients are identified by index.
 enum WorldEvent {
     case tick(node: Int, incarnation: UInt64)
-    /// A node works on its inbox.
+    /// A node processes its inbox.
     case turn(node: Int, incarnation: UInt64)
-    /// - Parameter connection: The connection that it came over; `nil` for a copy that outlives connections.
+    /// A batch of messages arrives over `connection`, which is `nil` for a late replay that outlives its connection.
     case arrive(from: Int, to: Int, connection: UInt64?, [ReplicaInput])
     case synced(node: Int, incarnation: UInt64)
     case readFeed(node: Int, incarnation: UInt64, Effects.FeedRequest)
-    /// A node finds out whether it can reach another one.
+    /// A node learns whether it can reach a peer.
     case noticeLink(from: Int, to: Int)
 
     case think(client: Int)
     /// A request reaches a node.
     case ask(Attempt)
     case answer(Attempt, Reply)
-    /// The client waits no longer.
+    /// The client times out.
     case lostPatience(Attempt)
     case retry(client: Int, operation: Int)
 
     /// Operators change the membership.
     case operate
 
-    /// The plan's next fault.
+    /// The next fault in the main schedule.
     case fault
-    /// The next fault of the second plan.
+    /// The next fault in the second schedule.
     case mishap
-    /// What a mishap did to a node's disk is over: it can be read again, it has room.
+    /// A read error or full disk ends.
     case relief(node: Int, FaultKind)
-    /// Somebody sets a node's wall clock.
+    /// A node's wall clock is set.
     case setWallClock
-    /// A node compares its registers with those of the others.
+    /// A node runs an anti-entropy pass.
     case compare(node: Int)
     case endPartition(generation: UInt64)
     case restart(node: Int)
-    /// A node dies, and comes back with this older content of its disk, if that is a fault the cluster can bear.
+    /// A node crashes and restarts from this older copy of its disk, if the cluster can tolerate that.
     case forget(node: Int, Copy, isTail: Bool)
-    /// The next copy of a disk is made, to be started beside its node.
+    /// A running node's disk is copied, to be started as a clone.
     case clone
-    /// A copy of a node's disk is started on another machine, if that is a fault the cluster can bear.
+    /// Another machine starts from a copy of a node's disk, if the cluster can tolerate that.
     case startClone(node: Int, Copy)
-    /// The address of a node that was cloned goes to the other one of both.
+    /// A cloned node's address moves between the clone and the original.
     case takeTurns(node: Int)
-    /// The clone is found and switched off.
+    /// The clone is shut down.
     case endClone(node: Int)
     case heal
-    /// A node is asked again about a request that ended unknown.
+    /// A request with an unknown outcome is resent to a node.
     case inquire(node: Int)
-    /// Looks whether everything has come to rest after healing.
+    /// Checks whether the cluster has become idle in the healing phase.
     case inspect
 
-    /// The content of a disk at some time before.
+    /// An earlier snapshot of a disk.
     final class Copy {
         let image: DiskImage
 
@@ -61,7 +61,7 @@ enum WorldEvent {
         }
     }
 
-    /// One try of one request at one node. Shared, so that events stay small.
+    /// One attempt of a request on one node. It is a class so that events stay small.
     final class Attempt: Sendable {
         let client: Int
         let operation: Int
@@ -78,14 +78,14 @@ enum WorldEvent {
         }
     }
 
-    /// What a client hears.
+    /// The response that a client receives.
     enum Reply: Hashable {
         case tookEffect(version: UInt64?)
         case saw(version: UInt64)
         /// This attempt has not taken effect and never will.
         case refused
         case unknown
-        /// Whether an earlier attempt took effect can't be told any more.
+        /// It is no longer possible to tell whether an earlier attempt took effect.
         case expired
     }
 }
