@@ -2,11 +2,11 @@ import ArgumentParser
 
 /// `e164 bench`.
 ///
-/// Has no options of its own: those that a subcommand has as well would never reach it.
+/// This command has no options of its own, because it would shadow subcommand options with the same name.
 package struct BenchCommand: AsyncParsableCommand {
     package static let configuration = CommandConfiguration(
         commandName: "bench",
-        abstract: "Measure a cluster, a node with many records, or a node's parts.",
+        abstract: "Benchmark a cluster, a node with many records, or one component of a node.",
         subcommands: [
             BenchLoad.self, BenchSearch.self, BenchPages.self, BenchENUM.self, BenchScale.self, BenchDistance.self,
             BenchContention.self, BenchPortOrder.self, BenchFill.self, BenchStore.self, BenchTransport.self,

@@ -3,7 +3,8 @@ import Formats
 import Foundation
 import RegistryClient
 
-/// A table of measurements, in whichever format was asked for; the first column is a text, and so is what is no figure.
+/// A table of measurements that can be printed in any output format. In JSON, the first column and all nonnumeric cells
+/// are strings.
 package struct MeasuredTable {
     let columns: [String]
     let rows: [[String]]
@@ -29,14 +30,14 @@ package struct MeasuredTable {
         PrintedRows(columns: columns, rows: rows).write(as: format, json: json)
     }
 
-    /// A quantile of times in ascending order, in milliseconds as they are printed; 0 of none.
+    /// Formats a quantile of sorted times in milliseconds. An empty list gives 0.
     static func quantile(_ part: Double, of times: [Duration]) -> String {
         String(format: "%.3f", times.quantile(part) / .milliseconds(1))
     }
 }
 
 extension [Duration] {
-    /// Of times in ascending order; zero of none.
+    /// Returns a quantile of times sorted in ascending order, or zero if there are none.
     func quantile(_ part: Double) -> Duration {
         isEmpty ? .zero : self[Swift.min(count - 1, Int(Double(count) * part))]
     }

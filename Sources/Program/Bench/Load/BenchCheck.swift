@@ -3,18 +3,18 @@ import Formats
 import Numbering
 import RegistryClient
 
-/// Reads back what a benchmark was told is done, from every node.
+/// Verifies on every node the writes that were acknowledged during a benchmark.
 struct BenchCheck {
     struct Verdict: Sendable {
-        /// Numbers that were read back at every node.
+        /// How many numbers were read back from every node.
         var checked = 0
-        /// At some node: acknowledged and not there.
+        /// How often an acknowledged number was missing on a node.
         var missing = 0
-        /// At some node: there, but with another holder or value.
+        /// How often a node had a number with the wrong holder or value.
         var wrong = 0
-        /// In the history of a number: not exactly one allocation, or of another request.
+        /// How many numbers were acknowledged twice, or lack a verified history with exactly one allocation.
         var doubled = 0
-        /// The first findings, for people.
+        /// Descriptions of the first problems found.
         var findings: [String] = []
 
         var isGood: Bool { missing == 0 && wrong == 0 && doubled == 0 }
@@ -28,11 +28,11 @@ struct BenchCheck {
     let sequence: NumberSequence
     let ocn: String
     let areaCodes: [String]
-    /// How long a node may take until it knows everything.
+    /// How long a node may take to catch up.
     let bound: Duration
-    /// Numbers whose history is looked at.
+    /// The size of the sample of numbers whose history is checked.
     static let historySample = 500
-    /// One read at one node, how often and how long.
+    /// The number of attempts for each read from a node, and the timeout of each attempt.
     private static let attempts = 5
     private static let attemptTimeout: Duration = .seconds(20)
 
@@ -56,7 +56,7 @@ struct BenchCheck {
 
     // MARK: - Holders
 
-    /// All holdings of the OCN as one node has them, page by page; then one by one what was not among them.
+    /// Pages through the OCN's numbers on one node, then reads each number that the list did not include.
     private func check(
         _ numbers: Set<UInt64>,
         at node: Int,
@@ -75,7 +75,7 @@ struct BenchCheck {
                     if item["state"] != "assigned" || item["ocn"]?.text != ocn {
                         verdict.wrong += 1
                         verdict.find(
-                            "+\(number) at \(name(node)): \(item["state"]?.text ?? "") of \(item["ocn"]?.text ?? "")"
+                            "+\(number) on \(name(node)): \(item["state"]?.text ?? ""), OCN \(item["ocn"]?.text ?? "")"
                         )
                     }
                 }
@@ -95,7 +95,7 @@ struct BenchCheck {
         return try await read(request, at: node)
     }
 
-    /// Asks one node, and again when it is too busy to answer: it just had a lot to do.
+    /// Reads from one node. Retries, because the node may still be busy after the load.
     private func read(_ request: ClientRequest, at node: Int) async throws(ClientError) -> JSONValue {
         var request = request
         request.attemptTimeout = BenchCheck.attemptTimeout
@@ -108,7 +108,7 @@ struct BenchCheck {
 
     private func name(_ node: Int) -> String { client.configuration.nodes[node] }
 
-    /// Reads one number at one node until it is as it must be, or the time is over.
+    /// Polls a number on one node until it has the expected value or the deadline passes.
     private func wait(
         for number: UInt64,
         at node: Int,
@@ -123,10 +123,12 @@ struct BenchCheck {
             guard ContinuousClock.now < deadline else {
                 if record["state"] == "available" {
                     verdict.missing += 1
-                    verdict.find("+\(number) is missing at \(name(node))")
+                    verdict.find("+\(number) is missing on \(name(node))")
                 } else {
                     verdict.wrong += 1
-                    verdict.find("+\(number) at \(name(node)) is not as acknowledged: \(RecordPrinter.text(record))")
+                    verdict.find(
+                        "+\(number) on \(name(node)) differs from the acknowledged write: \(RecordPrinter.text(record))"
+                    )
                 }
                 return
             }
@@ -153,7 +155,7 @@ struct BenchCheck {
 
     // MARK: - History
 
-    /// That a number was given out once, by a request of this run: a sample, spread over all.
+    /// Checks that each number in an evenly spread sample was allocated exactly once.
     private func checkHistories(_ allocated: [UInt64], _ verdict: inout Verdict) async throws {
         let step = max(1, allocated.count / BenchCheck.historySample)
         for place in stride(from: 0, to: allocated.count, by: step) {
@@ -163,7 +165,7 @@ struct BenchCheck {
             if allocations.count != 1 || history["verified"]?.bool != true {
                 verdict.doubled += 1
                 verdict.find(
-                    "+\(number) was allocated \(allocations.count) times, \(history["flaw"]?.text ?? "chain whole")"
+                    "+\(number) was allocated \(allocations.count) times, \(history["flaw"]?.text ?? "history intact")"
                 )
             }
         }

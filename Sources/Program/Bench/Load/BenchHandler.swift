@@ -3,18 +3,18 @@ import Histogram
 import NIOCore
 import RegistryClient
 
-/// What a connection has in hand and has done. It goes on over another connection when this one breaks.
+/// The state and results of one simulated client. It moves to a new connection when its connection breaks.
 struct BenchLane: Sendable {
     let index: Int
     var tally = BenchTally()
-    /// Sent and not answered.
+    /// The request that is waiting for a response.
     var pending: BenchOperation?
-    /// When it was first sent.
+    /// When `pending` was first sent.
     var start = NIODeadline.uptimeNanoseconds(0)
     var isDone = false
 }
 
-/// One connection of a benchmark: the next request goes out when the answer to the last has come.
+/// Drives one benchmark connection, sending the next request as soon as the previous response arrives.
 final class BenchHandler: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
@@ -48,7 +48,7 @@ final class BenchHandler: ChannelInboundHandler {
         do {
             while let response = try BenchResponse.take(from: &input) {
                 guard answered(response) else {
-                    // This node can't serve now: the operation goes to another one.
+                    // This node is unavailable, so retry the operation on another one.
                     context.close(promise: nil)
                     return
                 }
@@ -89,9 +89,9 @@ final class BenchHandler: ChannelInboundHandler {
         context.writeAndFlush(wrapOutboundOut(output), promise: nil)
     }
 
-    // MARK: - Answers
+    // MARK: - Responses
 
-    /// Takes an answer into account. False when the operation must be tried elsewhere.
+    /// Records a response. Returns false if the operation must be retried on another node.
     private func answered(_ response: BenchResponse) -> Bool {
         guard let operation = lane.pending else { return true }
         guard response.status < 500, response.status != 429 else {
@@ -125,9 +125,9 @@ final class BenchHandler: ChannelInboundHandler {
         Problem(ClientResponse(status: response.status, body: Array(response.body))).code
     }
 
-    /// False when the outcome of some numbers is not known: the order is asked for again.
+    /// Records a bulk order's response. Returns false if some outcomes are unknown, so that the order must be resent.
     private func orderAnswered(_ response: BenchResponse, first: UInt64, count: Int) -> Bool {
-        // Nearly always everything was done, and the counts near the beginning say so.
+        // Usually every number succeeded, which the counts near the start of the body show without parsing it.
         let beginning = String(decoding: response.body.prefix(300), as: UTF8.self)
         if beginning.contains("\"done\":\(count),") {
             lane.tally.allocated += first..<(first + UInt64(count))

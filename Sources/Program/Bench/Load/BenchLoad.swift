@@ -9,12 +9,11 @@ import RegistryClient
 struct BenchLoad: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "load",
-        abstract: "Load a cluster, measure it, and check that nothing acknowledged is missing.",
+        abstract: "Run a load test against a cluster and verify every acknowledged write.",
         discussion: """
-            Takes numbers for good, so use a trial cluster. Each connection sends its next request when the last was \
-            answered; a request that gets lost is sent to another node under the same request id. Afterwards all \
-            acknowledged numbers are read back from every node. The exit status is 1 when one is missing, wrong or \
-            doubled.
+            This permanently allocates numbers, so use a test cluster. Each connection sends one request at a time. A \
+            lost request is retried on another node with the same request ID. After the run, every acknowledged number \
+            is read back from every node. The exit status is 1 if any number is missing, wrong or allocated twice.
 
             Examples:
               e164 bench load --demo e164-demo --workload allocate --connections 64 --duration 10s
@@ -22,64 +21,71 @@ struct BenchLoad: AsyncParsableCommand {
             """
     )
 
-    @Option(help: "allocate, bulk, update, read or mixed.")
+    @Option(help: "The workload: allocate, bulk, update, read or mixed.")
     var workload: BenchWorkload = .allocate
 
-    @Option(help: "Connections at the same time, spread over all nodes.")
+    @Option(help: "The number of concurrent connections, spread across all nodes.")
     var connections = 64
 
-    @Option(help: ArgumentHelp("How long, as 10s or 2m.", valueName: "time"))
+    @Option(help: ArgumentHelp("How long to run, such as 10s or 2m. [default: 10s]", valueName: "time"))
     var duration: String?
 
-    @Option(help: ArgumentHelp("How many requests, instead of a time.", valueName: "count"))
+    @Option(help: ArgumentHelp("Stop after this many requests instead of after a duration.", valueName: "count"))
     var operations: Int?
 
-    @Option(help: ArgumentHelp("Numbers of one order, with bulk.", valueName: "count"))
+    @Option(help: ArgumentHelp("How many numbers each order has in the bulk workload.", valueName: "count"))
     var batch = 1_000
 
     @Option(
         name: .customLong("area-code"),
         help: ArgumentHelp(
-            "Take numbers in this area code. Repeat it for several. [default: open ones in which nobody holds a block]",
+            "Allocate numbers in this area code. Can be repeated. [default: open area codes with no assigned blocks]",
             valueName: "code"
         )
     )
     var areaCodes: [String] = []
 
     @Option(
-        help: ArgumentHelp("Take numbers for this carrier. For the API key's carrier if missing.", valueName: "ocn")
+        help: ArgumentHelp("Allocate numbers for this carrier. [default: the API key's carrier]", valueName: "ocn")
     )
     var ocn: String?
 
-    @Option(help: ArgumentHelp("Numbers to take beforehand, with update, read and mixed.", valueName: "count"))
+    @Option(
+        help: ArgumentHelp(
+            "How many numbers to allocate first for the update, read and mixed workloads.",
+            valueName: "count"
+        )
+    )
     var prepare = 10_000
 
-    @Flag(help: "Read from one node without asking a majority.")
+    @Flag(help: "Read from the node's local replica instead of from a quorum.")
     var local = false
 
-    @Flag(help: "Do not read back what was acknowledged.")
+    @Flag(help: "Skip verifying the acknowledged writes.")
     var noCheck = false
 
-    @Option(help: ArgumentHelp("How long a node may take until it knows everything.", valueName: "seconds"))
+    @Option(help: ArgumentHelp("How long to wait for all nodes to catch up during verification.", valueName: "seconds"))
     var bound = 60.0
 
-    @Option(help: "How the report is printed: table, json or csv.")
+    @Option(help: "The output format: table, json or csv.")
     var format: OutputFormat = .table
 
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
     func validate() throws {
-        guard (1...10_000).contains(connections) else { throw ValidationError("--connections must be 1 to 10000") }
-        guard (1...10_000).contains(batch) else { throw ValidationError("--batch must be 1 to 10000") }
-        guard (1...1_000_000).contains(prepare) else { throw ValidationError("--prepare must be 1 to 1000000") }
+        guard (1...10_000).contains(connections) else { throw ValidationError("--connections must be from 1 to 10000") }
+        guard (1...10_000).contains(batch) else { throw ValidationError("--batch must be from 1 to 10000") }
+        guard (1...1_000_000).contains(prepare) else { throw ValidationError("--prepare must be from 1 to 1000000") }
         guard duration == nil || operations == nil else {
-            throw ValidationError("Say --duration or --operations, not both")
+            throw ValidationError("Specify either --duration or --operations, not both")
         }
         guard (operations ?? 1) > 0 else { throw ValidationError("--operations must be at least 1") }
-        guard duration == nil || time != nil else { throw ValidationError("--duration is a time as 10s, 500ms or 2m") }
+        guard duration == nil || time != nil else {
+            throw ValidationError("--duration must be a time such as 10s, 500ms or 2m")
+        }
     }
 
-    /// `nil` when operations are counted.
+    /// The duration of the run, or `nil` if it is limited by `--operations`.
     private var time: Duration? {
         guard operations == nil else { return nil }
         let text = duration ?? "10s"
@@ -95,7 +101,7 @@ struct BenchLoad: AsyncParsableCommand {
             ProcessInfo.processInfo.environment["E164_API_KEY"] == nil,
             let demo = try? DemoFile.load(from: options.demo ?? DemoFile.defaultDirectory)
         {
-            // A demo's carrier is who would take numbers.
+            // In a demo, allocate as the first carrier.
             options.carrier = demo.carriers.first?.ocn
         }
         try await options.run { client in
@@ -116,7 +122,7 @@ struct BenchLoad: AsyncParsableCommand {
         let holder = try await setup.holder()
         let prepared = UInt64(workload.needsNumbers ? max(prepare, connections) : 0)
         if prepared > 0 {
-            Terminal.say("Takes \(ProgressText.grouped(Int(prepared))) numbers beforehand.")
+            Terminal.say("Allocating \(ProgressText.grouped(Int(prepared))) numbers to prepare the workload.")
             try await setup.take(Int(prepared))
         }
         let plan = BenchPlan(
@@ -138,7 +144,7 @@ struct BenchLoad: AsyncParsableCommand {
             elapsed: elapsed
         )
         if !noCheck {
-            Terminal.say("Reads everything back.")
+            Terminal.say("Verifying the acknowledged writes on every node.")
             let check = BenchCheck(
                 client: client,
                 sequence: sequence,
@@ -151,7 +157,7 @@ struct BenchLoad: AsyncParsableCommand {
         return report
     }
 
-    /// Tells every second how far it is, on a terminal.
+    /// Prints the request rate every second when running in a terminal.
     private static func watch(_ plan: BenchPlan) async {
         guard Terminal.isInteractive else { return }
         var before: UInt64 = 0

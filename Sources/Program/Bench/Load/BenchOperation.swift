@@ -1,9 +1,9 @@
 /// One request of a benchmark.
 struct BenchOperation: Hashable, Sendable {
     enum Kind: Hashable, Sendable {
-        /// Takes the number at a place of the sequence.
+        /// Allocates the number at this index in the sequence.
         case allocate(UInt64)
-        /// Takes so many numbers from a place of the sequence on.
+        /// Allocates `count` numbers, starting at this index in the sequence.
         case bulk(UInt64, count: Int)
         /// Sets the caller name of a number to a counter's value.
         case update(UInt64, value: UInt64)
@@ -11,9 +11,9 @@ struct BenchOperation: Hashable, Sendable {
     }
 
     var kind: Kind
-    /// Counts requests; names the request together with the run.
+    /// The request's serial number. Together with the run's name, it forms the request ID.
     var serial: UInt64
 
-    /// Numbers that it is about.
+    /// How many numbers the request affects.
     var numberCount: Int { if case .bulk(_, let count) = kind { count } else { 1 } }
 }

@@ -2,29 +2,29 @@ import ArgumentParser
 import Replication
 import Synchronization
 
-/// What a benchmark does.
+/// The kind of requests that a load test sends.
 enum BenchWorkload: String, CaseIterable, ExpressibleByArgument {
-    /// One number a request.
+    /// Allocates one number per request.
     case allocate
-    /// Orders of many numbers.
+    /// Allocates many numbers per request, as bulk orders.
     case bulk
-    /// Changes a field of numbers that were taken beforehand.
+    /// Updates a field of numbers that were allocated in advance.
     case update
-    /// Reads numbers that were taken beforehand.
+    /// Reads numbers that were allocated in advance.
     case read
-    /// Seven reads, two updates and one allocation in ten.
+    /// 70% reads, 20% updates and 10% allocations.
     case mixed
 
-    /// Whether numbers must be there before it starts.
+    /// Whether numbers must be allocated before the run starts.
     var needsNumbers: Bool { self == .update || self == .read || self == .mixed }
 }
 
-/// Hands out operations to all connections until there are enough or the time is over.
+/// Hands out operations to all connections until the operation limit or the time limit is reached.
 final class BenchPlan: Sendable {
     let workload: BenchWorkload
     let batch: Int
     let connections: Int
-    /// Numbers that were taken beforehand: places 0 up to this.
+    /// How many numbers were allocated in advance. They are the first ones in the sequence.
     let prepared: UInt64
     private let operationLimit: UInt64
     private let next = Atomic<UInt64>(0)
@@ -38,15 +38,14 @@ final class BenchPlan: Sendable {
         self.operationLimit = operationLimit ?? .max
     }
 
-    /// No operation is handed out from now on.
+    /// Stops handing out operations.
     func stop() { isOver.store(true, ordering: .relaxed) }
 
     /// Operations handed out so far.
     var handedOut: UInt64 { min(next.load(ordering: .relaxed), operationLimit) }
 
-    /// The next operation; `nil` when there is none.
-    ///
-    /// * `connection`: updates of a number all go over one connection, so that their order is known.
+    /// Returns the next operation for a connection, or `nil` if the run is over. All updates of a number go to the same
+    /// connection, so that their order is known.
     func operation(connection: Int) -> BenchOperation? {
         guard !isOver.load(ordering: .relaxed) else { return nil }
         let serial = next.wrappingAdd(1, ordering: .relaxed).oldValue

@@ -9,17 +9,17 @@ import RegistryClient
 struct BenchPortOrder: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "port-order",
-        abstract: "Measure a port order: its check, its placing, its approval, and how long it is written down.",
+        abstract: "Measure how long a port order takes to check, place, approve and complete.",
         discussion: """
-            Takes numbers for good, so use a trial cluster, with a key of a system administrator. An order is closed for a minute
-            before its numbers move, so this takes some minutes.
+            This permanently allocates numbers, so use a test cluster and a system administrator's API key. The run \
+            takes several minutes, because an order closes one minute before its numbers are ported.
 
             Example:
               e164 bench port-order --from 9104 --to 073H --demo e164-demo
             """
     )
 
-    @Option(help: "Numbers of the order.")
+    @Option(help: "How many numbers to port.")
     var count = 20_000
 
     @Option(help: ArgumentHelp("The losing carrier.", valueName: "ocn"))
@@ -28,14 +28,14 @@ struct BenchPortOrder: AsyncParsableCommand {
     @Option(help: ArgumentHelp("The gaining carrier.", valueName: "ocn"))
     var to: String
 
-    @Option(help: "How the report is printed: table, json or csv.")
+    @Option(help: "The output format: table, json or csv.")
     var format: OutputFormat = .table
 
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
     func validate() throws {
         guard (1...PortOrderRecord.maximumCount).contains(count) else {
-            throw ValidationError("--count must be 1 to \(PortOrderRecord.maximumCount)")
+            throw ValidationError("--count must be from 1 to \(PortOrderRecord.maximumCount)")
         }
     }
 
@@ -45,7 +45,7 @@ struct BenchPortOrder: AsyncParsableCommand {
             let sequence = NumberSequence(areaCodes: codes, start: .random(in: 0..<1 << 40))
             try await BenchSetup(client: client, sequence: sequence, ocn: from).take(count)
             let numbers = (0..<count).map { JSONValue.string("+\(sequence.value(at: UInt64($0)))") }
-            // A slow machine needs some of this time to place the order, which has to be agreed to a minute before.
+            // Leave a slow machine enough time to place the order. It must be approved a minute before its due date.
             let dueAt = Date().addingTimeInterval(240).ISO8601Format()
             let order: JSONValue = ["ocn": .string(to), "numbers": .array(numbers), "dueAt": .string(dueAt)]
             var rows: [[String]] = []
@@ -57,7 +57,9 @@ struct BenchPortOrder: AsyncParsableCommand {
             }
             _ = try await measure("check") { try await client.placePortOrder(order.setting("dryRun", true)) }
             let placed = try await measure("order") { try await client.placePortOrder(order) }
-            guard let id = placed["id"]?.text else { throw UsageProblem("not all of the numbers could be ordered") }
+            guard let id = placed["some of the numbers could not be added to the port order"]?.text else {
+                throw UsageProblem("not all of the numbers could be ordered")
+            }
             _ = try await measure("approve") { try await client.portOrder(id, .approve) }
             let left = (ISO8601DateFormatter().date(from: dueAt) ?? Date()).timeIntervalSinceNow
             try await Task.sleep(for: .seconds(max(left, 0)))

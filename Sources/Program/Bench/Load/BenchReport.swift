@@ -3,16 +3,16 @@ import Formats
 import Histogram
 import RegistryClient
 
-/// What a benchmark measured and found.
+/// The measurements and verification results of a load test.
 struct BenchReport {
     var workload: BenchWorkload
     var connections: Int
     var nodes: Int
-    /// Numbers of one order; `nil` for other workloads.
+    /// How many numbers each bulk order had, or `nil` for other workloads.
     var batch: Int?
     var tally: BenchTally
     var elapsed: Duration
-    /// `nil` when nothing was read back.
+    /// `nil` if verification was skipped.
     var verdict: BenchCheck.Verdict?
 
     var isGood: Bool { (verdict?.isGood ?? true) && tally.operations > 0 }
@@ -106,13 +106,13 @@ struct BenchReport {
         ])
     }
 
-    /// Microseconds.
+    /// Returns a latency percentile in microseconds.
     private func value(_ percentile: Double) -> UInt64 {
         guard tally.latency.totalCount > 0 else { return 0 }
         return percentile == 100 ? tally.latency.max : tally.latency.valueAtPercentile(percentile)
     }
 
-    /// 12345 as "12.345".
+    /// Formats microseconds as milliseconds: 12345 becomes "12.345".
     private static func milliseconds(_ microseconds: UInt64) -> String {
         let fraction = String(microseconds % 1_000)
         return "\(microseconds / 1_000)." + String(repeating: "0", count: 3 - fraction.count) + fraction

@@ -1,18 +1,18 @@
 import NIOCore
 
-/// Writes requests as bytes: what stays the same is made once.
+/// Serializes HTTP requests, building the constant parts only once.
 struct BenchRequests: Sendable {
     let sequence: NumberSequence
-    /// Names the run in request ids.
+    /// The run's name, used as the prefix of its request IDs.
     let run: String
-    /// Whether reads ask one node only.
+    /// Whether reads use the node's local replica.
     let readsLocally: Bool
 
     private let headers: ByteBuffer
     private let allocateBody: String
     private let orderStart: String
 
-    /// * `ocn`: the holder that a system administrator's key must name; `nil` where the key implies it.
+    /// Creates a serializer for one node. Pass `ocn` with a system administrator's key, and `nil` with a carrier's key.
     init(sequence: NumberSequence, run: String, host: String, token: String, ocn: String?, readsLocally: Bool) {
         self.sequence = sequence
         self.run = run

@@ -1,16 +1,16 @@
 import NIOCore
 
-/// An answer on a connection of a benchmark.
+/// An HTTP response on a benchmark connection.
 struct BenchResponse {
     var status: Int
     var body: ByteBufferView
 
-    /// Why bytes are no answer that a node sends.
+    /// The bytes are not a response that a node would send.
     struct Malformed: Error {}
 
-    /// Takes the next whole answer off a buffer; `nil` when bytes are missing.
+    /// Removes the next complete response from a buffer, or returns `nil` if more bytes are needed.
     ///
-    /// Understands what nodes send and no more: a status line, headers with a length, a body.
+    /// Parses only what nodes send: a status line, headers that include the content length, and a body.
     static func take(from buffer: inout ByteBuffer) throws -> BenchResponse? {
         let view = buffer.readableBytesView
         guard view.count >= 12 else { return nil }
@@ -28,12 +28,12 @@ struct BenchResponse {
         return BenchResponse(status: status, body: body)
     }
 
-    /// Behind the empty line.
+    /// Returns the index after the blank line that ends the headers.
     private static func endOfHead(_ view: ByteBufferView) -> Int? {
         view.withUnsafeBytes { bytes in
             var index = 3
             while index < bytes.count {
-                // The last byte tells how far the next place can be.
+                // The current byte determines how far we can skip ahead.
                 switch bytes[index] {
                 case 0x0A:
                     if bytes[index - 1] == 0x0D, bytes[index - 2] == 0x0A, bytes[index - 3] == 0x0D {
@@ -50,7 +50,7 @@ struct BenchResponse {
 
     private static let lengthName = Array("content-length:".utf8)
 
-    /// The value of `Content-Length`; 0 for answers that have no body.
+    /// Returns the value of `Content-Length`, or 0 for a response with no body.
     private static func contentLength(_ head: ByteBufferView) -> Int? {
         head.withUnsafeBytes { bytes in
             var line = 0
@@ -61,7 +61,7 @@ struct BenchResponse {
                 {
                     return decimal(bytes[(line + lengthName.count)..<end].filter { $0 != 0x20 && $0 != 0x0D })
                 }
-                // A body in pieces is nothing that these requests get.
+                // These requests never get a chunked response.
                 if bytes[line] | 0x20 == UInt8(ascii: "t"), end - line > 18, bytes[line + 8] == UInt8(ascii: "-") {
                     return nil
                 }

@@ -15,14 +15,13 @@ struct BenchRun: Sendable {
 
     let nodes: [Node]
     let plan: BenchPlan
-    /// How long an operation is tried again after the end.
+    /// How long a connection keeps retrying without progress before it gives up.
     let patience: Duration
 
     private static let pause: Duration = .milliseconds(50)
 
-    /// Runs until the plan is over; tells what all connections did and how long it took.
-    ///
-    /// * `duration`: `nil` when the plan counts operations.
+    /// Runs the plan for `duration`, or until its operation limit if `duration` is `nil`. Returns the combined results
+    /// of all connections and the elapsed time.
     func run(duration: Duration?, watch: @escaping @Sendable () async -> Void) async -> (BenchTally, Duration) {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
         let start = ContinuousClock.now
@@ -56,7 +55,7 @@ struct BenchRun: Sendable {
         return (tally, elapsed)
     }
 
-    /// One connection after the other, to one node after the other, until the plan is over.
+    /// Runs one client until the plan ends. When its connection closes, it connects to the next node.
     private func lane(_ index: Int, _ group: MultiThreadedEventLoopGroup) async -> BenchTally {
         var lane = BenchLane(index: index)
         var node = index % nodes.count
@@ -66,7 +65,7 @@ struct BenchRun: Sendable {
             if let after = try? await connect(lane, nodes[node], group) {
                 lane = after
             } else if lane.pending == nil {
-                // Without anything in hand, whether to go on is up to the plan.
+                // With no request pending, the plan decides whether to continue.
                 guard let operation = plan.operation(connection: index) else { break }
                 lane.pending = operation
                 lane.start = .now()
@@ -89,7 +88,7 @@ struct BenchRun: Sendable {
         return lane.tally
     }
 
-    /// Works over one connection until it ends.
+    /// Sends requests over one connection until it closes.
     private func connect(_ lane: BenchLane, _ node: Node, _ group: MultiThreadedEventLoopGroup) async throws
         -> BenchLane
     {

@@ -5,16 +5,16 @@ import NIOSSL
 import Numbering
 import RegistryClient
 
-/// What a benchmark needs before it starts.
+/// Prepares a cluster for a benchmark.
 struct BenchSetup {
     let client: RegistryClient
     let sequence: NumberSequence
     let ocn: String?
 
-    /// Area codes that are enough for any run.
+    /// This many area codes have enough numbers for any run.
     private static let wantedAreaCodes = 8
 
-    /// Some open geographic area codes of the registry in which nobody holds a block.
+    /// Returns some open geographic area codes that have no assigned blocks.
     static func freeAreaCodes(_ client: RegistryClient) async throws -> [String] {
         var candidates: [String] = []
         try await client.pages("/v1/area-codes") { page in
@@ -29,28 +29,28 @@ struct BenchSetup {
             if blocks.items.isEmpty { free.append(code) }
         }
         guard !free.isEmpty else {
-            throw UsageProblem("every open area code has blocks that carriers hold: name area codes with --area-code")
+            throw UsageProblem("every open area code has assigned blocks; choose area codes with --area-code")
         }
         return free
     }
 
     static func nanpCode(_ text: String) throws -> UInt16 {
         guard let code = AreaCode(text)?.nanp, (200...999).contains(code), code != 555 else {
-            throw UsageProblem("'\(text)' is no area code that a benchmark can use")
+            throw UsageProblem("'\(text)' is not a valid area code for a benchmark; use 200 to 999, except 555")
         }
         return code
     }
 
-    /// Who gets the numbers: takes one and looks.
+    /// Returns the OCN that will hold the numbers, which it finds by allocating one.
     func holder() async throws -> String {
-        // Far behind whatever the run itself will get to.
+        // Use numbers far beyond those that the run will reach.
         for index in sequence.count / 2..<sequence.count / 2 + 20 {
             if let holder = try await holder(taking: sequence.value(at: index)) { return holder }
         }
-        throw UsageProblem("these area codes are nearly full: name others with --area-code")
+        throw UsageProblem("these area codes are nearly full; choose others with --area-code")
     }
 
-    /// Who gets this number; `nil` when somebody has it.
+    /// Allocates a number and returns its new holder, or `nil` if it was already taken.
     private func holder(taking number: UInt64) async throws -> String? {
         do {
             return try await client.allocate("+\(number)", ocn: ocn)["ocn"]?.text ?? ""
@@ -60,7 +60,7 @@ struct BenchSetup {
         }
     }
 
-    /// Takes the first numbers of the sequence.
+    /// Allocates the first `count` numbers of the sequence.
     func take(_ count: Int) async throws {
         let size = 1_000
         for start in stride(from: 0, to: count, by: size) {
@@ -72,12 +72,14 @@ struct BenchSetup {
             ])
             let report = try await client.order(order)
             guard report["counts"]?["done"]?.integer == numbers.count else {
-                throw UsageProblem("some numbers could not be taken beforehand; try again, or name other area codes")
+                throw UsageProblem(
+                    "could not allocate all the numbers for the workload; try again or use other area codes"
+                )
             }
         }
     }
 
-    /// The nodes with the requests that they get.
+    /// Returns the connection settings and request serializer for each node.
     static func nodes(
         _ client: RegistryClient,
         sequence: NumberSequence,
@@ -87,7 +89,7 @@ struct BenchSetup {
         let run = "bench-" + RequestID.random().text.prefix(13)
         return try client.configuration.nodes.map { address in
             guard let url = URLComponents(string: address), let host = url.host else {
-                throw UsageProblem("'\(address)' is no node's address")
+                throw UsageProblem("'\(address)' is not a valid node URL")
             }
             let isSecure = url.scheme == "https"
             var tls: NIOSSLContext?

@@ -1,27 +1,27 @@
 import Histogram
 
-/// What one connection did. Tallies of all connections are added up at the end.
+/// The results of one connection. The tallies of all connections are added up at the end.
 struct BenchTally: Sendable {
-    /// Microseconds from the first sending to the answer, of requests that were answered.
+    /// The latency of each answered request in microseconds, measured from when it was first sent.
     var latency = Histogram<UInt32>(
         lowestDiscernibleValue: 1,
         highestTrackableValue: 120_000_000,
         numberOfSignificantValueDigits: .three
     )
     var operations = 0
-    /// Numbers that the answered operations were about and that were done.
+    /// How many numbers the successful operations affected.
     var numbers = 0
-    /// Places in the sequence of numbers that were given out and acknowledged.
+    /// The sequence indexes of the numbers whose allocation was acknowledged.
     var allocated: [UInt64] = []
-    /// The last acknowledged caller name of numbers that were updated, by place.
+    /// The last acknowledged value of each updated number, keyed by sequence index.
     var updated: [UInt64: UInt64] = [:]
-    /// Values of updates that were sent and not acknowledged: these may stand there too.
+    /// The values of unacknowledged updates, which may or may not have taken effect.
     var uncertain: [UInt64: Set<UInt64>] = [:]
-    /// Answers that were refusals, by code.
+    /// Counts of error responses, keyed by code.
     var refused: [String: Int] = [:]
-    /// How often something was sent again: after a broken connection, or a node that could not serve.
+    /// How many requests were resent after a broken connection or an unavailable node.
     var repetitions = 0
-    /// Operations whose outcome nobody told before the end.
+    /// How many operations still had an unknown outcome at the end.
     var unanswered = 0
 
     mutating func add(_ other: BenchTally) {

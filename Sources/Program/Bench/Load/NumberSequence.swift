@@ -1,23 +1,23 @@
 import Numbering
 
-/// Numbers of some area codes in an order that jumps about: each once, before any comes again.
+/// The numbers of some area codes in a scattered order. Each number appears once before the sequence repeats.
 ///
-/// A benchmark that went through a block from front to back would be kinder to the store than real use.
+/// Going through a block in order would be easier on the store than real traffic is.
 struct NumberSequence: Sendable {
     private let areaCodes: [UInt64]
     private let start: UInt64
-    /// Numbers in all.
+    /// The total count of numbers.
     let count: UInt64
 
-    /// A prime that does not divide `count`, which is a small multiple of powers of 2, 5 and the exchanges' count.
+    /// A prime that does not divide `count`, which has only small prime factors.
     private static let stride: UInt64 = 15_485_863
 
-    /// Central office codes that the numbering plan gives to carriers.
+    /// The CO codes that the numbering plan makes available to carriers.
     private static let exchanges: [UInt64] = (200...999).filter { code in
         code % 100 != 11 && ![555, 950, 958, 959, 976].contains(code)
     }
 
-    /// * `start`: where in the order to begin; runs with different starts hardly meet.
+    /// Creates a sequence that begins at position `start`. Runs with different starts rarely overlap.
     init(areaCodes: [UInt16], start: UInt64) {
         precondition(!areaCodes.isEmpty, "a sequence needs an area code")
         self.areaCodes = areaCodes.map { UInt64($0) }
@@ -26,7 +26,7 @@ struct NumberSequence: Sendable {
         self.start = start % count
     }
 
-    /// Digits of a number, with country code: eleven of them.
+    /// Returns the number at an index as 11 digits, including the country code.
     func value(at index: UInt64) -> UInt64 {
         let place = (start + index % count * (NumberSequence.stride % count)) % count
         let line = place % 10_000

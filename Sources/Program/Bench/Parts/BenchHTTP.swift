@@ -7,20 +7,21 @@ import Logging
 struct BenchHTTP: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "http",
-        abstract: "Serve HTTP as a node does, with nothing behind it, for a load generator to measure.",
+        abstract: "Run a node's HTTP server on its own, as a target for a load generator.",
         discussion: """
-            Answers POST /v1/numbers/NUMBER/allocate on loopback at once, with 201 and a body of the given size. Prints \
-            its URL when it is ready, and serves until SIGINT or SIGTERM. Benchmarks/bounds loads it with wrk.
+            Responds immediately to POST /v1/numbers/NUMBER/allocate on loopback, with status 201 and a body of the \
+            given size. Prints its URL when it is ready, and runs until SIGINT or SIGTERM. Benchmarks/bounds uses wrk \
+            to send it load.
 
             Example:
               e164 bench http --port 8080 --body 700
             """
     )
 
-    @Option(help: "Where to listen; 0 for a free port.")
+    @Option(help: "The port to listen on. Use 0 for any free port.")
     var port = 0
 
-    @Option(help: ArgumentHelp("Bytes of an answer's body.", valueName: "bytes"))
+    @Option(help: ArgumentHelp("The size of the response body.", valueName: "bytes"))
     var body = 700
 
     func validate() throws {

@@ -6,29 +6,29 @@ import Foundation
 struct BenchStore: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "store",
-        abstract: "Measure a node's store alone: how many records a second it can put on this disk.",
+        abstract: "Measure how many records per second a node's store can write to this disk.",
         discussion: """
-            Writes records of new numbers with all their rows into a new store, in synced batches of one size, one batch \
-            after another, without network and consensus. The store is removed afterwards.
+            Writes new number records, with all their rows, to a new store in consecutive synced batches of a fixed \
+            size. There is no networking or consensus. The store is deleted afterward.
 
             Example:
               e164 bench store --batch 1 --batch 64 --batch 1000 --seconds 5
             """
     )
 
-    @Option(help: ArgumentHelp("Records of one synced batch. Repeat it for several. [default: 1, 64, 1000]"))
+    @Option(help: ArgumentHelp("The number of records per synced batch. Can be repeated. [default: 1, 64, 1000]"))
     var batch: [Int] = []
 
-    @Option(help: "How long, for each size of batch.")
+    @Option(help: "How long to run each batch size.")
     var seconds = 5.0
 
-    @Option(help: "The same seed makes the same records.")
+    @Option(help: "The random seed. The same seed generates the same records.")
     var seed: UInt64 = 42
 
-    @Option(help: ArgumentHelp("Where to put the store. [default: a directory for temporary files]", valueName: "dir"))
+    @Option(help: ArgumentHelp("Where to create the store. [default: a temporary directory]", valueName: "dir"))
     var directory: String?
 
-    @Option(help: "How the report is printed: table, json or csv.")
+    @Option(help: "The output format: table, json or csv.")
     var format: OutputFormat = .table
 
     func validate() throws {

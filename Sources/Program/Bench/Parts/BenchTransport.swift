@@ -7,11 +7,12 @@ import Logging
 struct BenchTransport: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "transport",
-        abstract: "Measure the transport between nodes alone, over this machine's loopback.",
+        abstract: "Measure the node-to-node transport on its own, over loopback.",
         discussion: """
-            Connects two ends with mutual TLS, each with a thread of its own. One sends acceptances of new numbers' \
-            records, the other confirms them, batched as nodes do it; nothing is decided or written. Tells how many were \
-            confirmed a second, the time until a confirmation came, and both ends' work for one.
+            Connects two peers with mutual TLS, each on its own thread. One sends ACCEPT messages with new number \
+            records and the other acknowledges them, with the same batching that nodes use. There is no consensus or \
+            disk I/O. Reports acknowledgments per second, round-trip time, and the CPU time that both peers use per \
+            message.
 
             Example:
               e164 bench transport --in-flight 1 --in-flight 64 --in-flight 1000 --seconds 5
@@ -20,19 +21,19 @@ struct BenchTransport: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Acceptances on their way at the same time. Repeat it for several. [default: 1, 64, 1000]",
+            "The number of messages in flight at once. Can be repeated. [default: 1, 64, 1000]",
             valueName: "count"
         )
     )
     var inFlight: [Int] = []
 
-    @Option(help: "How long, for each number in flight.")
+    @Option(help: "How long to run each --in-flight value.")
     var seconds = 5.0
 
-    @Option(help: "The same seed makes the same records.")
+    @Option(help: "The random seed. The same seed generates the same records.")
     var seed: UInt64 = 42
 
-    @Option(help: "How the report is printed: table, json or csv.")
+    @Option(help: "The output format: table, json or csv.")
     var format: OutputFormat = .table
 
     func validate() throws {

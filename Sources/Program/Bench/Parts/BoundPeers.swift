@@ -4,7 +4,7 @@ import PeerTransport
 import Replication
 import Synchronization
 
-/// Something that happens once and that one task waits for.
+/// A one-time event that a single task waits for.
 final class BoundEvent: Sendable {
     private let stream: AsyncStream<Void>
     private let continuation: AsyncStream<Void>.Continuation
@@ -16,10 +16,10 @@ final class BoundEvent: Sendable {
     func wait() async { for await _ in stream {} }
 }
 
-/// Confirms every acceptance.
+/// A peer that replies to every ACCEPT with ACCEPTED.
 final class AnsweringPeer: PeerReceiver {
     let outlet = PeerOutlet()
-    /// The link is up.
+    /// Fires when the link comes up.
     let isUp = BoundEvent()
 
     func received(_ messages: [PeerMessage], from node: NodeID, store: StoreID) {
@@ -36,31 +36,31 @@ final class AnsweringPeer: PeerReceiver {
     func sessionDown(from node: NodeID) {}
 }
 
-/// Has a number of acceptances in flight: sends the next ones when confirmations come.
+/// A peer that keeps a fixed number of ACCEPT messages in flight, sending more as replies arrive.
 final class AskingPeer: PeerReceiver {
     private struct State {
-        /// How many are to be in flight; 0 to stop.
+        /// The target number of messages in flight, or 0 to stop.
         var limit = 0
         var inFlight = 0
         var round: UInt64 = 0
-        /// When the acceptance of a round was handed over, by its rest modulo their count: a link keeps the order.
+        /// A ring buffer of send times, indexed by round modulo its size. This works because a link preserves order.
         var sentAt: [ContinuousClock.Instant] = []
         var roundTrips: [Duration] = []
         var isDrained: BoundEvent?
-        /// Why nothing can be measured any more.
+        /// The reason that the measurement failed, if it did.
         var failure: String?
     }
 
     let outlet = PeerOutlet()
-    /// The link is up.
+    /// Fires when the link comes up.
     let isUp = BoundEvent()
     private let peer: NodeID
     private let acceptances: [(RegisterKey, Version)]
     private let state = Mutex(State())
 
     /// - Parameters:
-    ///   - peer: Who confirms.
-    ///   - acceptances: What is sent, in turn, in a ballot of its own each time.
+    ///   - peer: The node that replies.
+    ///   - acceptances: The versions to send in rotation, each time under a new ballot.
     init(to peer: NodeID, _ acceptances: [(RegisterKey, Version)]) {
         self.peer = peer
         self.acceptances = acceptances
@@ -76,9 +76,9 @@ final class AskingPeer: PeerReceiver {
         outlet.send(messages, to: peer)
     }
 
-    /// Sends no more, and waits until all that is in flight has come back.
+    /// Stops sending and waits for the replies to all messages in flight.
     ///
-    /// - Returns: The times until confirmations came, in ascending order.
+    /// - Returns: The round-trip times, in ascending order.
     /// - Throws: `BoundError` if the connection broke.
     func stop() async throws -> [Duration] {
         let isDrained = BoundEvent()
@@ -122,9 +122,9 @@ final class AskingPeer: PeerReceiver {
     }
 
     func linkUp(to node: NodeID) { isUp.happen() }
-    func linkDown(to node: NodeID, reason: String) { fail("the link broke: \(reason)") }
+    func linkDown(to node: NodeID, reason: String) { fail("the connection failed: \(reason)") }
     func sessionUp(from node: NodeID, store: StoreID) {}
-    func sessionDown(from node: NodeID) { fail("the answering end's link broke") }
+    func sessionDown(from node: NodeID) { fail("the connection from the replying peer failed") }
 
     private func fail(_ reason: String) {
         state.withLock { state in
@@ -135,7 +135,7 @@ final class AskingPeer: PeerReceiver {
     }
 }
 
-/// Why a bound could not be measured, in a sentence.
+/// The reason that a component benchmark failed.
 struct BoundError: Error, CustomStringConvertible {
     let description: String
 }

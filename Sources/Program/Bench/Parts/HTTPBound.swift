@@ -7,17 +7,17 @@ import Node
 import ServiceLifecycle
 import UnixSignals
 
-/// The HTTP server alone: set up as a node's, with one route that reads a request's body and answers at once.
+/// An HTTP server configured like a node's, with one route that reads the request body and responds immediately.
 enum HTTPBound {
-    /// Serves `POST /v1/numbers/{number}/allocate` on loopback, with status 201 and a body of one size, until SIGINT or
+    /// Serves `POST /v1/numbers/{number}/allocate` on loopback, with status 201 and a fixed-size body, until SIGINT or
     /// SIGTERM.
     ///
     /// - Parameters:
-    ///   - port: Where to listen; 0 for a free port.
-    ///   - bodyBytes: The size of the answer's body.
-    ///   - logger: For what goes wrong with a connection.
-    ///   - onReady: Called with the port when it is open.
-    /// - Throws: What kept the port from opening.
+    ///   - port: The port to listen on, or 0 for any free port.
+    ///   - bodyBytes: The size of the response body.
+    ///   - logger: The logger for connection errors.
+    ///   - onReady: Called with the port once the server is listening.
+    /// - Throws: The error from opening the port.
     static func serve(
         port: Int,
         bodyBytes: Int,

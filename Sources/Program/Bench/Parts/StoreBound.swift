@@ -2,28 +2,28 @@ import Node
 import Replication
 import Storage
 
-/// What a node's store alone can do on this disk: acceptances of new numbers' records, in synced batches of one size, one
-/// batch after another.
+/// Measures the throughput of a node's store on this disk. It writes acceptances of new number records in consecutive
+/// synced batches of a fixed size.
 package enum StoreBound {
     package struct Result: Sendable {
         package let batches: Int
         package let records: Int
-        /// From handing a batch over until it is on disk, in ascending order.
+        /// The time to write and sync each batch, in ascending order.
         package let times: [Duration]
 
-        /// Records a second, counting only the time in which the store was at work.
+        /// Records per second, counting only the time spent in the store.
         package var recordsPerSecond: Double {
             Double(records) / max(times.reduce(.zero, +) / .seconds(1), .leastNonzeroMagnitude)
         }
     }
 
     /// - Parameters:
-    ///   - directory: A new folder, which is removed afterwards; `nil` for one among the temporary ones.
-    ///   - batch: Records of one synced batch.
-    ///   - duration: How long; not more than a million records are written, which make a large store already.
-    ///   - seed: Of the records.
-    /// - Returns: What was measured.
-    /// - Throws: `ConfigurationError`, `StoreError`.
+    ///   - directory: A new directory, which is deleted afterward, or `nil` for a temporary one.
+    ///   - batch: The number of records per synced batch.
+    ///   - duration: How long to run. The run ends early at one million records, which is already a large store.
+    ///   - seed: The seed for generating records.
+    /// - Returns: The counts and batch times.
+    /// - Throws: `ConfigurationError` or `StoreError`.
     package static func measure(
         in directory: String?,
         batch: Int,

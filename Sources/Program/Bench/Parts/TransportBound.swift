@@ -9,22 +9,22 @@ import Replication
 import ServiceLifecycle
 import Wire
 
-/// What the transport between two nodes alone can do on this machine: acceptances of new numbers' records go one way,
-/// their confirmations come back, by loopback with mutual TLS and batched as a node does it.
+/// Measures the transport between two nodes on this machine. ACCEPT messages with new number records go one way and
+/// ACCEPTED replies come back, over loopback with mutual TLS and a node's usual batching.
 ///
-/// Each end has one event loop of its own, like a node's replica. Nothing is decided and nothing is written.
+/// Each end has its own event loop, like a node's replica. There is no consensus and no disk I/O.
 package final class TransportBound: Sendable {
     package struct Result: Sendable {
         package let inFlight: Int
-        /// From handing an acceptance over until its confirmation is there, in ascending order.
+        /// The time from sending each message to receiving its reply, in ascending order.
         package let roundTrips: [Duration]
         package let elapsed: Duration
-        /// What both ends' threads worked meanwhile, user and system time.
+        /// The user and system CPU time that both ends used.
         package let processorTime: Duration
-        /// Acceptances in one frame, the mean.
+        /// The mean number of messages per frame.
         package let messagesPerFrame: Double
 
-        /// Acceptances that were confirmed, a second.
+        /// Replies received per second.
         package var perSecond: Double { Double(roundTrips.count) / (elapsed / .seconds(1)) }
     }
 
@@ -34,7 +34,7 @@ package final class TransportBound: Sendable {
     private let answering: AnsweringPeer
     private let ends: [PeerTransport]
 
-    /// Makes certificates and both ends; connects nothing yet.
+    /// Creates the certificates and both ends, without connecting them.
     ///
     /// - Throws: `ConfigurationError`, `PeerTransportError`.
     package init(seed: UInt64, logger: Logger) throws {
@@ -64,7 +64,7 @@ package final class TransportBound: Sendable {
         self.answering = answering
     }
 
-    /// Records of new numbers, proposed in the first round.
+    /// Returns first versions of sample number records.
     private static func acceptances(seed: UInt64) -> [(RegisterKey, Version)] {
         let sample = SampleStore(records: 1_000)
         var records = SampleRecords(sample: sample, node: NodeID(1), now: WallClock.now, seed: seed)
@@ -75,9 +75,9 @@ package final class TransportBound: Sendable {
 
     private static func configuration(_ path: String, peer: NodeID) throws -> PeerTransportConfiguration {
         let configuration = try NodeConfiguration.load(path)
-        // Both take a port that is free, and are told the other's when they have it.
+        // Each end binds any free port, and is told the other's port afterward.
         let address = PeerAddress(host: "127.0.0.1", port: 0)
-        // Between two measurements nobody says anything: there are no heartbeats here.
+        // There are no heartbeats here, so the link is silent between measurements.
         var limits = PeerLimits()
         limits.silence = .hours(1)
         return PeerTransportConfiguration(
@@ -96,9 +96,9 @@ package final class TransportBound: Sendable {
         )
     }
 
-    /// Connects both ends and measures with each of the numbers of acceptances in flight, one after the other. Once only.
+    /// Connects both ends and runs one measurement for each value of `inFlight`. Call this only once.
     ///
-    /// - Throws: What kept a port from opening, or why the connection broke.
+    /// - Throws: An error if a port can't be opened or the connection breaks.
     package func measure(inFlight: [Int], each duration: Duration, logger: Logger) async throws -> [Result] {
         let ports = [try await ends[0].bind(), try await ends[1].bind()]
         ends[0].move(NodeID(2), to: PeerAddress(host: "127.0.0.1", port: ports[1]))

@@ -5,16 +5,16 @@ import Numbering
 import RegistryClient
 import Replication
 
-/// Takes numbers of a node with sample records that are still free, here one and there one, and measures what they cost.
+/// Allocates scattered available numbers on a node with sample records, and measures the cost.
 struct AllocationLoad {
     struct Result: Sendable {
         let count: Int
-        /// What the node's threads worked in all.
+        /// The total CPU time that the node used.
         let processorTime: Duration
-        /// Until the answer was there, in ascending order.
+        /// The request latencies, in ascending order.
         let times: [Duration]
 
-        /// The node's work for one number, in microseconds.
+        /// The node's CPU time per allocation, in microseconds.
         var microseconds: Double { processorTime / .microseconds(1) / Double(max(count, 1)) }
     }
 
@@ -28,7 +28,7 @@ struct AllocationLoad {
     let seconds: Double
     let seed: UInt64
 
-    /// Blocks that numbers are taken in; the same however many records there are.
+    /// How many blocks to allocate from, regardless of the number of records.
     private static let blocks = 300
 
     func run() async throws -> Result {
@@ -57,7 +57,7 @@ struct AllocationLoad {
         return Result(count: times.count, processorTime: processorTime, times: times.sorted())
     }
 
-    /// Free numbers of some blocks, in an order that jumps between them.
+    /// Returns the available numbers of some random blocks, shuffled.
     private func freeNumbers(_ client: RegistryClient) async throws -> [Free] {
         let sample = node.sample
         var random = SplitMix64(seed: seed &+ 1_000)
@@ -75,7 +75,7 @@ struct AllocationLoad {
                 free.append((random.next(), Free(number: number, holder: holder)))
             }
         }
-        guard !free.isEmpty else { throw UsageProblem("no number is free among the sample records") }
+        guard !free.isEmpty else { throw UsageProblem("the sample blocks have no available numbers") }
         return free.sorted { $0.order < $1.order }.map(\.free)
     }
 }

@@ -7,11 +7,11 @@ import RegistryClient
 struct BenchENUM: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "enum",
-        abstract: "Measure look-ups of routes as PowerDNS makes them, on a node of their own.",
+        abstract: "Measure ENUM routing lookups, as PowerDNS sends them, on a temporary node.",
         discussion: """
-            Makes a cluster of one node in a new directory, writes records straight into its store, starts the node, \
-            and asks at its socket for numbers all over the records, one after another on each connection, as PowerDNS \
-            does. The directory is removed afterwards.
+            Creates a single-node cluster in a new directory, writes records directly to its store, and starts the \
+            node. Then looks up random numbers through its ENUM socket, one at a time on each connection, as PowerDNS \
+            does. The directory is deleted afterward.
 
             Examples:
               e164 bench enum --records 100000 --seconds 5
@@ -19,19 +19,24 @@ struct BenchENUM: AsyncParsableCommand {
             """
     )
 
-    @Option(help: "Number records.")
+    @Option(help: "How many number records to generate.")
     var records = 1_000_000
 
-    @Option(help: "How long to ask.")
+    @Option(help: "How long to run.")
     var seconds = 10.0
 
-    @Option(help: "Connections at the same time: PowerDNS has one for each of its threads.")
+    @Option(help: "The number of concurrent connections. PowerDNS opens one per thread.")
     var connections = 4
 
-    @Option(help: "The same seed makes the same records and asks for the same numbers.")
+    @Option(help: "The random seed. The same seed generates the same records and lookups.")
     var seed: UInt64 = 42
 
-    @Option(help: ArgumentHelp("Ask here, where a node is that has as many sample records.", valueName: "path"))
+    @Option(
+        help: ArgumentHelp(
+            "Query the node at this socket instead. It must have --records sample records.",
+            valueName: "path"
+        )
+    )
     var socket: String?
 
     @OptionGroup var options: SampleNodeOptions

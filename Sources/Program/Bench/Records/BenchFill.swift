@@ -6,10 +6,11 @@ import RegistryClient
 struct BenchFill: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "fill",
-        abstract: "Write sample records into the store of a new cluster of one node.",
+        abstract: "Write sample records into the store of a new single-node cluster.",
         discussion: """
-            For measurements: the records go straight into the store, at many times the speed of a cluster. The node must be \
-            new, stopped, and the only one of its cluster; others can be added once it runs.
+            Use this to prepare a benchmark. Records are written directly to the store, which is many times faster \
+            than going through a cluster. The node must be new, stopped, and the only node in its cluster. You can add \
+            more nodes once it is running.
 
             Example:
               e164 cluster create trial --plain-http --node 127.0.0.1:7441:8441
@@ -17,13 +18,13 @@ struct BenchFill: ParsableCommand {
             """
     )
 
-    @Argument(help: "The node's configuration.")
+    @Argument(help: "The node's configuration file.")
     var configuration: String
 
-    @Option(help: "Number records.")
+    @Option(help: "How many number records to generate.")
     var records = 1_000_000
 
-    @Option(help: "The same seed makes the same records.")
+    @Option(help: "The random seed. The same seed generates the same records.")
     var seed: UInt64 = 42
 
     func validate() throws {

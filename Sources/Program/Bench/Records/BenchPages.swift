@@ -7,11 +7,11 @@ import RegistryClient
 struct BenchPages: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "pages",
-        abstract: "Measure the console's pages over many records, on a node of their own.",
+        abstract: "Measure console page load times on a temporary node with many records.",
         discussion: """
-            Makes a cluster of one node in a new directory, writes records straight into its store, starts the node, \
-            and opens its pages as a visitor, a carrier and a system administrator from several connections. Tells for \
-            each page the time until all of it was there, and its size. The directory is removed afterwards.
+            Creates a single-node cluster in a new directory, writes records directly to its store, and starts the \
+            node. Then requests console pages over several connections as an anonymous visitor, a carrier and a system \
+            administrator. Reports the load time and size of each page. The directory is deleted afterward.
 
             Examples:
               e164 bench pages --records 100000
@@ -19,16 +19,16 @@ struct BenchPages: AsyncParsableCommand {
             """
     )
 
-    @Option(help: "Number records.")
+    @Option(help: "How many number records to generate.")
     var records = 1_000_000
 
-    @Option(help: "How long to ask.")
+    @Option(help: "How long to run.")
     var seconds = 20.0
 
-    @Option(help: "Connections at the same time.")
+    @Option(help: "The number of concurrent connections.")
     var connections = 2
 
-    @Option(help: "The same seed makes the same records and opens the same pages.")
+    @Option(help: "The random seed. The same seed generates the same records and requests.")
     var seed: UInt64 = 42
 
     @OptionGroup var options: SampleNodeOptions

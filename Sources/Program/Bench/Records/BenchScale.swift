@@ -6,11 +6,12 @@ import Foundation
 struct BenchScale: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "scale",
-        abstract: "Measure what a node with so many records costs: to fill, start, ask, and take numbers.",
+        abstract: "Measure fill time, startup, search and allocation for a given number of records.",
         discussion: """
-            Makes a cluster in a new directory, writes records straight into its stores, starts the nodes, \
-            asks the first as e164 bench search does, and takes free numbers in 300 blocks all over it. Prints one line, with \
-            the node's own work for one allocation. The directory is removed afterwards.
+            Creates a cluster in a new directory, writes records directly to its stores, and starts the nodes. Then \
+            runs the queries of e164 bench search on the first node, and allocates available numbers from 300 random \
+            blocks. Prints one row of results, including the node's CPU time per allocation. The directory is deleted \
+            afterward.
 
             Examples:
               e164 bench scale --records 1000000
@@ -18,22 +19,22 @@ struct BenchScale: AsyncParsableCommand {
             """
     )
 
-    @Option(help: "Number records.")
+    @Option(help: "How many number records to generate.")
     var records = 1_000_000
 
-    @Option(help: "Nodes that have them. They share the files that they start with.")
+    @Option(help: "The number of nodes. They share their initial data files.")
     var nodes = 1
 
-    @Option(help: "How long to ask, and how long to take numbers.")
+    @Option(help: "How long to run the searches, and then the allocations.")
     var seconds = 10.0
 
-    @Option(help: "Connections at the same time: two that ask, and so many that take numbers.")
+    @Option(help: "The number of concurrent connections for allocations. Searches always use two.")
     var connections = 16
 
-    @Option(help: "The same seed makes the same records and asks the same questions.")
+    @Option(help: "The random seed. The same seed generates the same records and queries.")
     var seed: UInt64 = 42
 
-    @Flag(help: "Keep the directory, and print the nodes' addresses and an API key too: for further measurements.")
+    @Flag(help: "Keep the directory for further tests, and also print the node addresses and an API key.")
     var keep = false
 
     @OptionGroup var options: SampleNodeOptions

@@ -7,12 +7,12 @@ import RegistryClient
 struct BenchSearch: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "search",
-        abstract: "Measure lists and searches over many records, on a node of their own.",
+        abstract: "Measure list and search queries on a temporary node with many records.",
         discussion: """
-            Makes a cluster of one node in a new directory, writes records straight into its store, starts the node, \
-            and asks it from several connections. Tells for each kind of question the time until the answer was \
-            there, and the node's memory, disk and start. The directory is removed afterwards. With --node, it asks a \
-            cluster that e164 bench fill gave as many records.
+            Creates a single-node cluster in a new directory, writes records directly to its store, starts the node, \
+            and queries it over several connections. Reports the latency of each kind of query, and the node's memory \
+            use, disk use and startup time. The directory is deleted afterward. With --node, it queries an existing \
+            cluster instead, which you must have prepared with e164 bench fill and the same --records value.
 
             Examples:
               e164 bench search --records 1000000
@@ -20,25 +20,25 @@ struct BenchSearch: AsyncParsableCommand {
             """
     )
 
-    @Option(help: "Number records.")
+    @Option(help: "How many number records to generate.")
     var records = 1_000_000
 
-    @Option(help: "How long to ask.")
+    @Option(help: "How long to run.")
     var seconds = 10.0
 
-    @Option(help: "Connections at the same time.")
+    @Option(help: "The number of concurrent connections.")
     var connections = 2
 
-    @Option(help: "The same seed makes the same records and asks the same questions.")
+    @Option(help: "The random seed. The same seed generates the same records and queries.")
     var seed: UInt64 = 42
 
-    @Option(help: ArgumentHelp("Where to put the store. [default: a directory for temporary files]", valueName: "dir"))
+    @Option(help: ArgumentHelp("Where to create the store. [default: a temporary directory]", valueName: "dir"))
     var directory: String?
 
-    @Flag(help: "Keep the directory.")
+    @Flag(help: "Keep the directory instead of deleting it.")
     var keep = false
 
-    @Option(help: "How the report is printed: table, json or csv.")
+    @Option(help: "The output format: table, json or csv.")
     var format: OutputFormat = .table
 
     @OptionGroup(title: "Cluster") var client: ClientOptions
@@ -61,7 +61,7 @@ struct BenchSearch: AsyncParsableCommand {
                 """
                 \(ProgressText.grouped(node.sample.records)) records; ready after \(start.plainText); memory \
                 \(node.memoryMegabytes) MB; disk \(node.diskMegabytes) MB, \
-                \(node.diskMegabytes * 1_000_000 / max(node.sample.records, 1)) bytes a record with its indexes.
+                \(node.diskMegabytes * 1_000_000 / max(node.sample.records, 1)) bytes per record including indexes.
                 """
             )
         }

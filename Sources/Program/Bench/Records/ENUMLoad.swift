@@ -3,13 +3,13 @@ import NIOCore
 import NIOPosix
 import Replication
 
-/// Asks a node's socket for ENUM as PowerDNS does: on each connection the next question follows the answer.
+/// Sends ENUM lookups to a node's socket as PowerDNS does, one at a time on each connection.
 package struct ENUMLoad: Sendable {
     package struct Report: Sendable {
-        /// From question to answer, ascending.
+        /// The lookup latencies, in ascending order.
         package var times: [Duration]
         package var elapsed: Duration
-        /// The part of the answers that had records, 0 to 1.
+        /// The fraction of responses that contained records, from 0 to 1.
         package var found: Double
 
         package var perSecond: Double { Double(times.count) / (elapsed / .seconds(1)) }
@@ -21,7 +21,7 @@ package struct ENUMLoad: Sendable {
     let seed: UInt64
 
     func run(for duration: Duration) async throws -> Report {
-        // One thread: the node needs the other processor.
+        // Use one thread, to leave the other processor to the node.
         let thread = MultiThreadedEventLoopGroup(numberOfThreads: 1)
         let result: Result<Report, any Error>
         do {
@@ -67,7 +67,7 @@ package struct ENUMLoad: Sendable {
     }
 }
 
-/// One connection that asks.
+/// Sends lookups over one connection.
 private final class ENUMAsker: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
@@ -99,7 +99,7 @@ private final class ENUMAsker: ChannelInboundHandler {
         answer.writeBuffer(&part)
         guard answer.readableBytesView.last == UInt8(ascii: "\n") else { return }
         tally.times.append(.now - asked)
-        // An answer with a record is much longer than one without.
+        // A response with a record is much longer than one without.
         if answer.readableBytes > 100 { tally.found += 1 }
         answer.clear()
         guard ContinuousClock.now < end else { return context.close(promise: nil) }
@@ -120,7 +120,7 @@ private final class ENUMAsker: ChannelInboundHandler {
     }
 
     private func ask(_ context: ChannelHandlerContext) {
-        // The codes are filled one after the other, seven of ten numbers each.
+        // CO codes are filled in order, each to 70%.
         let code = Int(random.next() % UInt64(max(sample.records / 7_000, 1)))
         let areaCode = sample.areaCodes[code / sample.exchanges.count % sample.areaCodes.count]
         let exchange = sample.exchanges[code % sample.exchanges.count]

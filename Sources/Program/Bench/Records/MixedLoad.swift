@@ -1,19 +1,19 @@
 import Foundation
 import Replication
 
-/// Sends requests of several kinds in turn, over several connections, and measures each kind.
+/// Sends several kinds of request in rotation over multiple connections, and measures each kind.
 struct MixedLoad: Sendable {
-    /// What came out of one kind.
+    /// The results for one kind of request.
     struct Row: Sendable {
         let name: String
         let count: Int
         let p50: Duration
         let p99: Duration
         let max: Duration
-        /// What one answer held, the mean: items or bytes.
+        /// The mean response size, in items or bytes.
         let amount: Double
 
-        /// Everything but the amount, as it is printed.
+        /// The formatted table cells for every field except `amount`.
         var cells: [String] {
             [name, "\(count)"] + [p50, p99, max].map { String(format: "%.2f", $0 / .milliseconds(1)) }
         }
@@ -26,17 +26,17 @@ struct MixedLoad: Sendable {
     let seed: UInt64
 
     /// - Parameters:
-    ///   - kinds: Their names.
-    ///   - draw: Makes a request of a kind, with other parameters each time.
-    ///   - send: Waits for the whole answer, and tells how much it held.
-    /// - Returns: A row for each kind.
-    /// - Throws: What `send` throws.
+    ///   - kinds: The name of each kind of request.
+    ///   - draw: Builds a request of the given kind with random parameters.
+    ///   - send: Sends a request, waits for the whole response and returns its size.
+    /// - Returns: One row for each kind.
+    /// - Throws: Any error that `send` throws.
     func run<Request: Sendable>(
         _ kinds: [String],
         draw: @escaping @Sendable (_ kind: Int, _ random: inout SplitMix64) -> Request,
         send: @escaping @Sendable (Request) async throws -> Int
     ) async throws -> [Row] {
-        // Each kind once beforehand: tables are loaded when they are first needed.
+        // Warm up with one request of each kind, because tables are loaded on first use.
         var first = SplitMix64(seed: seed)
         for kind in kinds.indices { _ = try await send(draw(kind, &first)) }
         let end = ContinuousClock.now + .seconds(seconds)

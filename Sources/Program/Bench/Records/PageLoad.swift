@@ -7,16 +7,16 @@ import Numbering
 import RegistryClient
 import Replication
 
-/// Opens the console's pages at a node with sample records, and measures.
+/// Measures console page load times on a node with sample records.
 struct PageLoad: Sendable {
-    /// Who opens a page.
+    /// The role of the user who opens a page.
     enum Visitor: CaseIterable, Sendable {
         case nobody
         case carrier
         case administrator
     }
 
-    /// A page, with parameters drawn anew each time.
+    /// A page that is requested with random parameters.
     struct PageKind: Sendable {
         let name: String
         let visitor: Visitor
@@ -32,7 +32,7 @@ struct PageLoad: Sendable {
     /// The tokens of the visitors' sessions.
     private let sessions: [Visitor: String]
 
-    /// Logs in whoever opens pages: makes an account of a carrier and one of an administrator for that.
+    /// Creates a carrier account and an administrator account, and logs both in.
     init(node: SampleNode) async throws {
         address = node.address
         sample = node.sample
@@ -49,10 +49,10 @@ struct PageLoad: Sendable {
         await client.shutdown()
     }
 
-    /// One that has numbers.
+    /// Returns the OCN of a carrier that holds numbers.
     private static func carrier(_ client: RegistryClient) async throws -> String {
         guard let ocn = try await client.page("/v1/numbers", [], limit: 1).items.first?["ocn"]?.text else {
-            throw UnexpectedPage(description: "nobody has a number")
+            throw UnexpectedPage(description: "no carrier holds any numbers")
         }
         return ocn
     }
@@ -61,7 +61,7 @@ struct PageLoad: Sendable {
         let mail = role + "@bench.example"
         _ = try await client.makeAccount(mail, name: "Benchmark", role: role, ocn: ocn)
         guard let code = try await client.invite(.account(mail))["code"]?.text else {
-            throw UnexpectedPage(description: "the code of \(mail) was lost on the way")
+            throw UnexpectedPage(description: "the response did not include the invitation code for \(mail)")
         }
         let password = "words for a benchmark"
         try await client.setPassword(of: .account(mail), code: code, to: password)
@@ -87,7 +87,7 @@ struct PageLoad: Sendable {
         }
     }
 
-    /// - Returns: The page's bytes.
+    /// - Returns: The size of the page in bytes.
     private func open(_ path: String, as visitor: Visitor, _ http: HTTPClient) async throws -> Int {
         var request = HTTPClientRequest(url: address + path)
         if let session = sessions[visitor] {
@@ -96,7 +96,7 @@ struct PageLoad: Sendable {
         let response = try await http.execute(request, timeout: .seconds(60))
         let body = try await response.body.collect(upTo: 16 << 20)
         guard response.status.code == 200 else {
-            throw UnexpectedPage(description: "\(path) answers \(response.status.code)")
+            throw UnexpectedPage(description: "\(path) returned HTTP \(response.status.code)")
         }
         return body.readableBytes
     }
@@ -142,7 +142,7 @@ struct PageLoad: Sendable {
     }
 }
 
-/// What a page is opened for, drawn anew each time.
+/// Random parameters for one page request.
 struct PageDraws: Sendable {
     let areaCode: String
     let block: String

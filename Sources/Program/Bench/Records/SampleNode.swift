@@ -3,14 +3,14 @@ import Foundation
 import Node
 import RegistryClient
 
-/// A node with sample records, as a process of its own; and its neighbours, which have the same.
+/// A node with sample records that runs as a separate process, along with any peers that have the same records.
 final class SampleNode {
     let sample: SampleStore
     let key: String
-    /// Of all nodes; the first is the one that is measured.
+    /// The addresses of all nodes. The first one is the node being measured.
     let addresses: [String]
     var address: String { addresses[0] }
-    /// Where it answers PowerDNS.
+    /// The path of the socket that serves PowerDNS.
     var socket: String { directory + "/node-1/data/enum.sock" }
     /// How long writing the records took.
     let fillTime: Duration
@@ -19,7 +19,7 @@ final class SampleNode {
     private var processes: [NodeProcess] = []
     private var process: NodeProcess? { processes.first }
 
-    /// Makes the node and its records; this takes the time of some ten thousand records a second and more.
+    /// Creates the nodes and writes their records, at tens of thousands of records per second or more.
     init(directory: String, records: Int, nodes count: Int, seed: UInt64) throws {
         let port = try SampleNode.firstOfFreePorts(2 * count)
         let nodes = (0..<count).map {
@@ -44,16 +44,16 @@ final class SampleNode {
         )
     }
 
-    /// Makes a node, starts it, lends it, and removes it with everything that belongs to it. Says what went wrong, and ends
-    /// with the status that stands for it.
+    /// Creates and starts a node, passes it to `measure`, then stops it and deletes its files. On failure, prints the
+    /// error and throws the exit code.
     ///
     /// - Parameters:
-    ///   - directory: Must be empty or not exist; `nil` for one among the temporary ones.
-    ///   - records: How many.
-    ///   - nodes: How many have them, with this one.
-    ///   - seed: Of their draws.
-    ///   - isKept: Whether the directory stays.
-    ///   - measure: Gets the node, and how long it took until it was ready.
+    ///   - directory: A directory that is empty or does not exist, or `nil` for a temporary directory.
+    ///   - records: The number of records to generate.
+    ///   - nodes: The number of nodes, including the measured one.
+    ///   - seed: The seed for generating records.
+    ///   - isKept: Whether to keep the directory.
+    ///   - measure: Called with the node and the time it took to become ready.
     /// - Throws: `ExitCode`.
     static func lend(
         in directory: String?,
@@ -81,12 +81,12 @@ final class SampleNode {
             let port = Int.random(in: 20_000..<32_000)
             if (port..<port + count).allSatisfy({ LocalPort.isFree($0) }) { return port }
         }
-        throw UsageProblem("no port is free")
+        throw UsageProblem("could not find free ports for the nodes")
     }
 
-    /// Starts the node.
+    /// Starts the nodes.
     ///
-    /// - Returns: How long it took until it was ready.
+    /// - Returns: How long the first node took to become ready.
     func start() async throws -> Duration {
         let begin = ContinuousClock.now
         for (place, configuration) in configurations.enumerated() {
@@ -101,12 +101,12 @@ final class SampleNode {
             }
             if let end = process?.reap() {
                 processes.removeFirst()
-                throw UsageProblem("the node ended: \(end); see \(directory)/node.log")
+                throw UsageProblem("the node exited: \(end); see \(directory)/node.log")
             }
             try await Task.sleep(for: .milliseconds(20))
         }
         await client.shutdown()
-        throw UsageProblem("the node is not ready after a minute; see \(directory)/node.log")
+        throw UsageProblem("the node did not become ready within a minute; see \(directory)/node.log")
     }
 
     func makeClient() throws -> RegistryClient {
@@ -116,7 +116,7 @@ final class SampleNode {
         return try RegistryClient(configuration)
     }
 
-    /// Asks for its records in many ways.
+    /// Runs the search benchmark against the node.
     func search(_ load: MixedLoad) async throws -> [MixedLoad.Row] {
         let client = try makeClient()
         let report: Result<[MixedLoad.Row], any Error>
@@ -142,14 +142,14 @@ final class SampleNode {
             end = process.reap()
         }
         if end == nil {
-            Terminal.complain("the node does not stop in good order: killed")
+            Terminal.complain("the node did not shut down within 10 seconds and was killed")
             kill(process.pid, SIGKILL)
             var status: Int32 = 0
             waitpid(process.pid, &status, 0)
         }
     }
 
-    /// What the node has of the machine's memory now.
+    /// The node's current resident memory.
     var memoryMegabytes: Int {
         guard let process, let data = FileManager.default.contents(atPath: "/proc/\(process.pid)/status") else {
             return 0
@@ -158,12 +158,13 @@ final class SampleNode {
         return (line?.split(separator: " ").dropFirst().first.flatMap { Int($0) } ?? 0) / 1_024
     }
 
-    /// What the node's threads have worked since its start, user and system time.
+    /// The user and system CPU time that the node has used since it started.
     var processorTime: Duration {
         guard let process, let data = FileManager.default.contents(atPath: "/proc/\(process.pid)/stat") else {
             return .zero
         }
-        // The name, in parentheses, may have spaces; user and system time are the 12th and 13th field after it (proc(5)).
+        // The name in parentheses can contain spaces. User and system time are the 12th and 13th fields after it
+        // (proc(5)).
         let text = String(decoding: data, as: UTF8.self)
         guard let name = text.lastIndex(of: ")") else { return .zero }
         let fields = text[name...].split(separator: " ")
@@ -171,19 +172,19 @@ final class SampleNode {
         return .seconds(user + system) / sysconf(Int32(_SC_CLK_TCK))
     }
 
-    /// Waits until the node has done what filling left behind: its store goes on with compactions for a while.
+    /// Waits until the node is idle. The store keeps compacting for a while after it is filled.
     func settle() async throws {
         let end = ContinuousClock.now + .seconds(3_600)
         while ContinuousClock.now < end {
             let before = processorTime
             try await Task.sleep(for: .seconds(2))
-            // Comparing registers with the neighbours' never ends, and takes some 6 % of a processor.
+            // Anti-entropy runs continuously and uses about 6% of a processor.
             if processorTime - before < .milliseconds(400) { return }
         }
-        throw UsageProblem("the node has not come to rest within an hour")
+        throw UsageProblem("the node did not become idle within an hour")
     }
 
-    /// The store's files.
+    /// The total size of the store's files.
     var diskMegabytes: Int {
         let folder = (configurations[0] as NSString).deletingLastPathComponent + "/data"
         guard let files = FileManager.default.enumerator(atPath: folder) else { return 0 }

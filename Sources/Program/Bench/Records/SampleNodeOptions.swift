@@ -1,15 +1,15 @@
 import ArgumentParser
 import Commands
 
-/// What benchmarks on a node with sample records have in common.
+/// Options shared by the benchmarks that run on a node with sample records.
 struct SampleNodeOptions: ParsableArguments {
-    @Option(help: ArgumentHelp("Where to put the store. [default: a directory for temporary files]", valueName: "dir"))
+    @Option(help: ArgumentHelp("Where to create the store. [default: a temporary directory]", valueName: "dir"))
     var directory: String?
 
-    @Option(help: "How the report is printed: table, json or csv.")
+    @Option(help: "The output format: table, json or csv.")
     var format: OutputFormat = .table
 
-    /// Refuses what none of these benchmarks can do.
+    /// Validates the limits that these benchmarks share.
     static func check(records: Int, upTo most: Int = 20_000_000, _ load: MixedLoad) throws {
         guard (1_000...most).contains(records) else {
             throw ValidationError("--records must be from 1000 to \(most)")

@@ -2,9 +2,9 @@ import Numbering
 import RegistryClient
 import Replication
 
-/// Asks for sample records in many ways, and measures.
+/// Measures a variety of list and search queries over sample records.
 struct SearchLoad {
-    /// A kind of question, with parameters drawn anew each time.
+    /// A query that is sent with random parameters.
     struct Question: Sendable {
         let name: String
         let make: @Sendable (SampleStore, inout SplitMix64) -> (path: String, query: [(name: String, value: String?)])
@@ -22,7 +22,7 @@ struct SearchLoad {
         }
     }
 
-    // MARK: - Questions
+    // MARK: - Queries
 
     private static let questions: [Question] = [
         held("holdings of a carrier") { _, _ in [] },

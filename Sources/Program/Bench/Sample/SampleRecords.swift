@@ -4,7 +4,7 @@ import Registry
 import Replication
 import Wire
 
-/// Makes the records of a `SampleStore`, one after the other; each is the first version of its register.
+/// Generates the records of a `SampleStore` one at a time, each at version 1.
 struct SampleRecords {
     private let sample: SampleStore
     private let node: NodeID
@@ -12,7 +12,7 @@ struct SampleRecords {
     private var random: SplitMix64
     private let identifiers = IdentifierSource.system
     private var left: Int
-    /// The number that is looked at next: area code, exchange and line by their places.
+    /// The next candidate number, as a combined index of area code, CO code and line number.
     private var place = 0
 
     private static let words = [
@@ -30,7 +30,7 @@ struct SampleRecords {
 
     // MARK: - Tables
 
-    /// Area codes, OCNs and blocks.
+    /// Returns the area code, OCN and block records.
     mutating func tables() -> [(RegisterKey, Version)] {
         var rows: [(RegisterKey, Version)] = []
         for (index, code) in sample.areaCodes.enumerated() {
@@ -58,7 +58,8 @@ struct SampleRecords {
         return rows
     }
 
-    /// Half of the codes belong to one carrier, the others to ten, a thousands-block each.
+    /// Half of the CO codes belong to a single carrier. The others are split among ten carriers, one thousands-block
+    /// each.
     private func blocks(_ areaCode: UInt16, _ exchange: UInt16) -> [(RegisterKey, Version)] {
         let digits: [UInt8?] = exchange.isMultiple(of: 2) ? [nil] : (0...9).map { $0 }
         return digits.compactMap { digit in
@@ -79,7 +80,7 @@ struct SampleRecords {
 
     // MARK: - Numbers
 
-    /// The next taken number's record; `nil` when there are enough.
+    /// Returns the next allocated number's record, or `nil` once all have been generated.
     mutating func nextNumber() -> (RegisterKey, Version)? {
         while left > 0, place < sample.areaCodes.count * sample.exchanges.count * 10_000 {
             let line = place % 10_000
@@ -124,7 +125,7 @@ struct SampleRecords {
         return record
     }
 
-    /// Of a thousand numbers 30 age, 10 are suspended, 2 are administrative.
+    /// Out of 1,000 numbers, 30 are aging, 10 are suspended and 2 are administrative.
     private func state(_ draw: Int) -> NumberState {
         switch draw {
         case ..<30: .aging

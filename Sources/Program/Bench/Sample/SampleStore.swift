@@ -4,30 +4,30 @@ import Numbering
 import Replication
 import Storage
 
-/// Fills the stores of a new cluster with records, without the consensus: for measurements.
+/// Fills the stores of a new cluster with sample records for benchmarks, bypassing consensus.
 ///
-/// The records are like real ones: area codes whose codes and thousands-blocks carriers hold, seven of ten numbers
-/// taken in each, three of ten of them with a caller name, most of them assigned. The same seed makes the same records,
-/// but for their ids.
+/// The records are realistic. Carriers hold the CO codes and thousands-blocks of each area code, and 70% of the numbers
+/// in them are allocated. Most of those are in the assigned state, and 30% have a caller name. The same seed generates
+/// the same records, except for their IDs.
 struct SampleStore: Sendable {
     let carriers: [OCN]
     let areaCodes: [UInt16]
-    /// Central office codes in which numbers were taken, in each area code the same.
+    /// The CO codes that have allocated numbers. They are the same in every area code.
     let exchanges: [UInt16]
     let records: Int
 
-    /// How many area codes there are; their codes get more with the records.
+    /// The fixed number of area codes. More records use more CO codes in each.
     static let areaCodeCount = 40
-    /// Records of one synced batch.
+    /// The number of records per synced batch.
     private static let batchSize = 5_000
 
     /// - Parameters:
-    ///   - paths: The configurations of all nodes of a cluster; their stores must be new.
-    ///   - records: Number records to make.
-    ///   - seed: Of the draws.
-    ///   - progress: Called now and then with the count of records that are made.
-    /// - Returns: What there is to search for.
-    /// - Throws: `ConfigurationError`, `StoreError`.
+    ///   - paths: The configuration files of all nodes in the cluster. Their stores must be empty.
+    ///   - records: How many number records to generate.
+    ///   - seed: The seed for generating records.
+    ///   - progress: Called periodically with the number of records written so far.
+    /// - Returns: A description of the generated data, for building queries.
+    /// - Throws: `ConfigurationError` or `StoreError`.
     static func fill(
         configurations paths: [String],
         records: Int,
@@ -36,7 +36,9 @@ struct SampleStore: Sendable {
     ) throws -> SampleStore {
         let configuration = try NodeConfiguration.load(paths[0])
         guard configuration.members.count == paths.count else {
-            throw ConfigurationError("sample records are for a cluster of one node: others would not know them")
+            throw ConfigurationError(
+                "sample records require a single-node cluster, because other nodes would not receive them"
+            )
         }
         let stores = try paths.map(newStore)
         defer { stores[0].close() }
@@ -67,11 +69,13 @@ struct SampleStore: Sendable {
             expecting: (configuration.cluster, configuration.nodeID),
             indexRules: .registry
         )
-        guard store.recover().feedSequence == 0 else { throw ConfigurationError("\(store.path) has records already") }
+        guard store.recover().feedSequence == 0 else {
+            throw ConfigurationError("\(store.path) already has records; use a new cluster")
+        }
         return store
     }
 
-    /// What there is to search for in a store that was filled with so many records.
+    /// Describes a store that was filled with this many records.
     init(records: Int) {
         self.records = records
         carriers = (0..<20).compactMap { OCN("90\(10 + $0)") }
@@ -80,14 +84,14 @@ struct SampleStore: Sendable {
             let hundreds: Int = 2 + index / 8
             return UInt16(hundreds * 100 + 1 + index % 8)
         }
-        // Seven of ten numbers of a code are taken.
+        // 70% of each CO code's numbers are allocated.
         let codes = (records + 7_000 * Self.areaCodeCount - 1) / (7_000 * Self.areaCodeCount)
-        // From 220 on, without service codes and 555.
+        // Start at 220, and skip the N11 service codes and 555.
         let all: [UInt16] = (0..<UInt16(max(codes, 1)) + 8).map { 220 + $0 }
         exchanges = Array(all.filter { $0 % 100 != 11 && $0 != 555 }.prefix(max(codes, 1)))
     }
 
-    /// Who holds the thousands-block with this digit, or the code that it belongs to.
+    /// Returns the carrier that holds the thousands-block with this digit, or the CO code that contains it.
     func holder(_ areaCode: UInt16, _ exchange: UInt16, _ digit: UInt8) -> OCN {
         let place = Int(areaCode) * 7 + Int(exchange) + (exchange.isMultiple(of: 2) ? 0 : Int(digit))
         return carriers[place % carriers.count]

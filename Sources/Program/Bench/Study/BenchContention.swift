@@ -7,11 +7,12 @@ import Simulation
 struct BenchContention: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "contention",
-        abstract: "Compute what clients wait for when all nodes want the same number.",
+        abstract: "Simulate client latency when all nodes compete for the same number.",
         discussion: """
-            Runs five whole replicas on a simulated network in calm weather, once with the nodes in one building and once \
-            in five regions. Either all claim a free number at the same instant, and then the next one, or all change one \
-            number again and again. Takes some seconds; nothing is started.
+            Runs five complete replicas on a simulated network with no faults, first in one building and then in five \
+            regions. In one workload, all nodes try to allocate the same number at the same instant, then move on to \
+            the next number. In the other, all nodes repeatedly update one number. The simulation takes a few seconds \
+            and starts no real nodes.
 
             Example:
               e164 bench contention --format csv

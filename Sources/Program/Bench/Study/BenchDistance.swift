@@ -7,18 +7,19 @@ import Simulation
 struct BenchDistance: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "distance",
-        abstract: "Compute what clients wait for when the nodes are on four continents.",
+        abstract: "Simulate client latency with nodes on four continents.",
         discussion: """
-            Runs whole replicas, one in each of five regions, on a simulated network with published round-trip times, in \
-            calm weather. Beside it stands what the same delays make of a design with one leader: a client's way to the \
-            leader and back, and the leader's round trip to its nearest majority. Takes a second; nothing is started.
+            Runs a complete replica in each of five regions, on a simulated network with published round-trip times \
+            and no faults. For comparison, it also shows the latency of a single-leader design on the same network: \
+            the client's round trip to the leader, plus the leader's round trip to its nearest majority. The \
+            simulation takes about a second and starts no real nodes.
 
             Example:
               e164 bench distance --format csv
             """
     )
 
-    @Option(help: "Numbers that each site takes and changes.")
+    @Option(help: "How many numbers each site allocates and updates.")
     var numbers = 100
 
     @OptionGroup var study: StudyOptions
@@ -56,7 +57,7 @@ struct BenchDistance: ParsableCommand {
             rows: rows
         ).write(as: study.format)
         Terminal.say(
-            "Medians of \(numbers) numbers at each site. The leader that serves all best: \(map.names[leader])."
+            "Medians over \(numbers) numbers per site. Best location for a single leader: \(map.names[leader])."
         )
     }
 

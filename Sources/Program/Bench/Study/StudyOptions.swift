@@ -1,11 +1,11 @@
 import ArgumentParser
 import Commands
 
-/// What every benchmark on the simulator's clock is told.
+/// Options shared by the benchmarks that run in simulated time.
 struct StudyOptions: ParsableArguments {
-    @Option(help: "The same seed gives the same figures.")
+    @Option(help: "The random seed. The same seed gives the same results.")
     var seed: UInt64 = 1
 
-    @Option(help: "How the report is printed: table, json or csv.")
+    @Option(help: "The output format: table, json or csv.")
     var format: OutputFormat = .table
 }
