@@ -2,10 +2,10 @@ import Bench
 import Logging
 import Testing
 
-/// The measurements of a node's parts: that they measure what they say.
+/// Checks that the component benchmarks measure what they claim to.
 @Suite(.timeLimit(.minutes(1)))
 struct BoundTests {
-    @Test("As many acceptances are in flight as were asked for, and each is confirmed")
+    @Test("The requested number of messages is in flight, and each is acknowledged")
     func transport() async throws {
         var logger = Logger(label: "test")
         logger.logLevel = .critical
@@ -17,13 +17,13 @@ struct BoundTests {
             #expect(result.roundTrips == result.roundTrips.sorted() && result.roundTrips.allSatisfy { $0 > .zero })
             #expect(result.elapsed >= .milliseconds(300) && result.processorTime > .zero)
         }
-        // One after another: each round trip began when the one before had ended.
+        // With one message in flight, round trips don't overlap.
         #expect(results[0].messagesPerFrame == 1)
         #expect(results[0].roundTrips.reduce(.zero, +) <= results[0].elapsed)
         #expect(results[1].messagesPerFrame > 1)
     }
 
-    @Test("The store writes whole batches of the size that was asked for", arguments: [1, 50])
+    @Test("The store writes full batches of the requested size", arguments: [1, 50])
     func store(batch: Int) throws {
         let result = try StoreBound.measure(in: nil, batch: batch, duration: .milliseconds(200), seed: 1)
         #expect(result.batches > 0 && result.batches == result.times.count)

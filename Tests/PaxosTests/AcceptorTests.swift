@@ -4,7 +4,7 @@ import Simulation
 import Testing
 
 struct AcceptorTests {
-    @Test("A promise is kept, repeated and outbid")
+    @Test("A promise is kept, can be repeated, and is superseded by a higher ballot")
     func prepare() {
         var acceptor = Acceptor(accepted: nil, promised: .zero)
         #expect(acceptor.prepare(ballot(2)) == .promise(nil))
@@ -14,7 +14,7 @@ struct AcceptorTests {
         #expect(acceptor.promised == ballot(2, 2))
     }
 
-    @Test("A vote needs no promise, only that no higher one was given")
+    @Test("A vote needs no prior promise, as long as no higher ballot was promised")
     func accept() {
         var acceptor = Acceptor(accepted: nil, promised: .zero)
         #expect(acceptor.accept(ballot(3), version(1)) == .write(settledBase: nil))
@@ -26,7 +26,7 @@ struct AcceptorTests {
         #expect(acceptor.accept(ballot(5), version(1)) == .write(settledBase: nil))
     }
 
-    @Test("The same vote is repeated, below a promise too; another value under its ballot stops the node")
+    @Test("A duplicate vote is repeated even below a promise; another value under its ballot is a conflict")
     func repeated() {
         var acceptor = Acceptor(accepted: held(1, 3), promised: ballot(9))
         let before = acceptor
@@ -36,14 +36,14 @@ struct AcceptorTests {
         #expect(acceptor == before)
     }
 
-    @Test("PREPARE of the ballot that is accepted already is refused")
+    @Test("PREPARE is refused for a ballot that is already accepted")
     func prepareAfterVote() {
         var acceptor = Acceptor(accepted: held(1, 3), promised: .zero)
         #expect(acceptor.promised == ballot(3))
         #expect(acceptor.prepare(ballot(3)) == .refused(ballot(3)))
     }
 
-    @Test("A chosen version is adopted below the promise, and leaves the promise")
+    @Test("A chosen version is adopted below the promise without lowering it")
     func adopt() {
         var acceptor = Acceptor(accepted: held(1, 3), promised: ballot(9))
         #expect(acceptor.adopt(chosen: held(2, 4)) == .write(settledBase: nil))
@@ -55,7 +55,7 @@ struct AcceptorTests {
         #expect(acceptor.promised == ballot(12))
     }
 
-    @Test("The base of a successor goes into the history, under whatever ballot it was held")
+    @Test("A successor's base is added to the history, regardless of its ballot")
     func settledBase() {
         let first = version(1)
         let second = Version.modeled(after: first, content: [2])
@@ -69,7 +69,7 @@ struct AcceptorTests {
         #expect(adopting.adopt(chosen: chosen) == .write(settledBase: first))
     }
 
-    @Test("A restarted acceptor refuses all that its floor covers, and shows what it held")
+    @Test("A restarted acceptor refuses ballots up to its floor and reports its acceptance")
     func restart() {
         var acceptor = Acceptor(accepted: held(1, 3), promised: .floor(epoch: 1, round: 8))
         #expect(acceptor.prepare(ballot(8, 63)) == .refused(.floor(epoch: 1, round: 8)))
@@ -77,8 +77,8 @@ struct AcceptorTests {
         #expect(acceptor.prepare(ballot(9)) == .promise(held(1, 3)))
     }
 
-    // The values follow from the ballot, as they do when no rule is broken.
-    @Test("Promises and accepted ballots never go down", arguments: 0..<200 as Range<UInt64>)
+    // Each ballot determines its value, as in a correct run.
+    @Test("Promised and accepted ballots never decrease", arguments: 0..<200 as Range<UInt64>)
     func isMonotone(seed: UInt64) {
         var random = SplitMix64(seed: seed)
         var acceptor = Acceptor(accepted: nil, promised: .floor(epoch: 1, round: 0))

@@ -20,7 +20,7 @@ struct BallotTests {
         Ballot(epoch: .max, round: 0, node: NodeID(1)),
     ]
 
-    @Test("Ballots are ordered by epoch, then round, then node, then step; a floor lies above its round")
+    @Test("Ballots sort by epoch, round, node and step; a floor sorts after its round")
     func order() {
         for (i, left) in BallotTests.ascending.enumerated() {
             for (j, right) in BallotTests.ascending.enumerated() {
@@ -30,7 +30,7 @@ struct BallotTests {
         }
     }
 
-    @Test("The order is that of the four numbers", arguments: 0..<200 as Range<UInt64>)
+    @Test("Ballots sort lexicographically by their four fields", arguments: 0..<200 as Range<UInt64>)
     func orderIsLexicographic(seed: UInt64) {
         var random = SplitMix64(seed: seed)
         let draw = { (random: inout SplitMix64) in
@@ -43,7 +43,7 @@ struct BallotTests {
         #expect((ballots[0] < ballots[1]) == left.lexicographicallyPrecedes(right), "replay with seed \(seed)")
     }
 
-    @Test("Nothing lies between a ballot and its next step", arguments: 0..<200 as Range<UInt64>)
+    @Test("No ballot sorts between a ballot and its next step", arguments: 0..<200 as Range<UInt64>)
     func nextIsAdjacent(seed: UInt64) throws {
         var random = SplitMix64(seed: seed)
         let draw = { (random: inout SplitMix64) in
@@ -61,14 +61,14 @@ struct BallotTests {
         #expect(Ballot(epoch: 1, round: 1, node: NodeID(1), step: .max).next == nil)
     }
 
-    @Test("A ballot reads as epoch.round.node, and its step if there is one")
+    @Test("A ballot prints as epoch.round.node, followed by any step")
     func description() {
         #expect("\(Ballot(epoch: 2, round: 17, node: NodeID(3), step: 5))" == "2.17.3+5")
         #expect("\(Ballot(epoch: 2, round: 17, node: NodeID(3)))" == "2.17.3")
         #expect("\(Ballot.floor(epoch: 2, round: 17))" == "2.17.*")
     }
 
-    @Test("Only 1 to 63 number a node from outside", arguments: [0, 1, 63, 64, 65_536, .max] as [UInt64])
+    @Test("Only 1 to 63 are valid node numbers in external input", arguments: [0, 1, 63, 64, 65_536, .max] as [UInt64])
     func nodeNumbers(raw: UInt64) {
         #expect((NodeID(checking: raw) != nil) == (1...63).contains(raw))
     }

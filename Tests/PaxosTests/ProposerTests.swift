@@ -4,7 +4,7 @@ import Simulation
 import Testing
 
 struct ProposerTests {
-    /// A claim: writes its own first version, or leaves what it finds.
+    /// A claim, which writes its own first version or leaves an existing one unchanged.
     static func claim(_ content: UInt8) -> (Version?) -> Version? {
         { base in base == nil ? version(content) : nil }
     }
@@ -16,7 +16,7 @@ struct ProposerTests {
         return proposer
     }
 
-    /// One that sent ACCEPT(5, version 1).
+    /// A proposer that has sent ACCEPT(5, version 1).
     static func accepting() -> Proposer {
         var proposer = preparing()
         _ = proposer.promised(by: NodeID(1), ballot(5), accepted: nil, change: claim(1))
@@ -24,7 +24,7 @@ struct ProposerTests {
         return proposer
     }
 
-    @Test("An untouched register: promises, ACCEPT, votes, chosen")
+    @Test("An empty register goes through promises, ACCEPT and votes, and is chosen")
     func happyPath() {
         var proposer = ProposerTests.preparing()
         let claim = ProposerTests.claim(1)
@@ -37,7 +37,7 @@ struct ProposerTests {
         #expect(proposer.phase == .idle)
     }
 
-    @Test("A version on which the quorum agrees is chosen: the change is answered, or computed on it")
+    @Test("A version that the quorum agrees on is chosen, so it is returned or used as the base")
     func agreement() {
         var leaving = ProposerTests.preparing()
         _ = leaving.promised(by: NodeID(1), ballot(5), accepted: held(9, 3), change: ProposerTests.claim(1))
@@ -52,18 +52,18 @@ struct ProposerTests {
         #expect(next == .accept(ballot(5), .modeled(after: version(9), content: [2])))
     }
 
-    /// What two voters hold, and whose version is settled.
+    /// What two voters hold, and the version that must be settled.
     static let disagreements: [(first: Accepted?, second: Accepted?, found: Accepted)] = [
         (nil, held(9, 3), held(9, 3)),
         (held(9, 3), nil, held(9, 3)),
         (held(8, 2), held(9, 3), held(9, 3)),
         (held(9, 3), held(8, 2), held(9, 3)),
-        // The same version under two ballots is no agreement: neither needs to be chosen.
+        // The same version under two ballots is not agreement, because neither is necessarily chosen.
         (held(9, 2), held(9, 3), held(9, 3)),
         (held(8, 3, 1), held(9, 3, 2), held(9, 3, 2)),
     ]
 
-    @Test("Promises that disagree: the highest is settled first, and the change waits", arguments: 0..<6)
+    @Test("When promises disagree, the highest version is settled before the change", arguments: 0..<6)
     func settling(index: Int) {
         let (first, second, found) = ProposerTests.disagreements[index]
         var proposer = ProposerTests.preparing()
@@ -93,7 +93,7 @@ struct ProposerTests {
         #expect(proposer.accepted(by: NodeID(3), ballot(5)) == .wait)
     }
 
-    @Test("Answers to another attempt, in another phase, or of a stranger change nothing")
+    @Test("Replies for another attempt or phase, or from a nonvoter, are ignored")
     func lateReplies() {
         let untouchable: (Version?) -> Version? = { _ in
             Issue.record("a late promise was counted")
@@ -123,7 +123,7 @@ struct ProposerTests {
         #expect(accepting == ProposerTests.accepting())
     }
 
-    @Test("NACKs end an attempt when no quorum is left to wait for", arguments: [3, 5, 7] as [UInt16])
+    @Test("NACKs end an attempt once a quorum is impossible", arguments: [3, 5, 7] as [UInt16])
     func refusals(voters: UInt16) {
         var proposer = ProposerTests.preparing(voters: voters)
         let needed = quorum(of: voters).size
@@ -136,8 +136,8 @@ struct ProposerTests {
         #expect(proposer.refused(by: last, ballot(5), seen: ballot(8)) == .lost(seen: ballot(8)))
     }
 
-    // PREPARE arrives again after the vote; the acceptor holds the ballot already and refuses, naming that same ballot.
-    // Before Proposer.refused looked at `seen`, two such copies made a proposal that was being chosen look lost.
+    // A duplicate PREPARE arrives after the vote. The acceptor already holds that ballot, so it refuses and reports the
+    // same ballot. Before `Proposer.refused` checked `seen`, two such duplicates made a winning proposal look lost.
     @Test("A late copy of PREPARE does not make an attempt look lost")
     func refusedByOwnVote() {
         var proposer = ProposerTests.accepting()
@@ -153,7 +153,7 @@ struct ProposerTests {
         #expect(proposer == ProposerTests.accepting())
     }
 
-    @Test("Votes that come after the NACKs still count: lost is no proof of anything")
+    @Test("Votes that arrive after the NACKs still count, so a lost attempt can be chosen")
     func chosenAfterLost() {
         var proposer = ProposerTests.accepting()
         #expect(proposer.refused(by: NodeID(1), ballot(5), seen: ballot(7)) == .wait)
@@ -177,7 +177,7 @@ struct ProposerTests {
         }
     }
 
-    @Test("An attempt with a ballot that is not higher stops the process")
+    @Test("Starting an attempt without a higher ballot stops the process")
     func reusedBallot() async {
         await #expect(processExitsWith: .failure) {
             var proposer = Proposer(quorum: Quorum(voters: [NodeID(1)]))
@@ -186,7 +186,7 @@ struct ProposerTests {
         }
     }
 
-    // The slow twin looks at the whole list of promises at once.
+    // The reference implementation examines all the promises at once.
     @Test("The order of promises makes no difference", arguments: 0..<300 as Range<UInt64>)
     func orderIsIrrelevant(seed: UInt64) {
         var random = SplitMix64(seed: seed)

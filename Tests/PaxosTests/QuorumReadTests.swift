@@ -2,7 +2,7 @@ import Paxos
 import Testing
 
 struct QuorumReadTests {
-    /// Decides from the whole list of replies, without any cleverness.
+    /// A naive reference implementation that decides from the whole list of replies.
     static func slowTwin(_ replies: [Accepted?], _ quorum: Quorum) -> QuorumRead.Action {
         let silent = quorum.voters.count - replies.count
         let candidates = Set(replies.map { $0?.ballot })
@@ -13,11 +13,11 @@ struct QuorumReadTests {
         let canAgree = candidates.contains { candidate in
             replies.count { $0?.ballot == candidate } + silent >= quorum.size
         }
-        // A ballot that nobody has named yet may be what all the silent ones hold.
+        // The voters that have not replied could all hold a ballot that hasn't been reported yet.
         return canAgree || silent >= quorum.size ? .wait : .disagreed
     }
 
-    @Test("Every sequence of replies is judged as its slow twin does", arguments: [3, 5] as [UInt16])
+    @Test("Every sequence of replies gives the same result as the reference", arguments: [3, 5] as [UInt16])
     func twin(voters: UInt16) {
         let quorum = quorum(of: voters)
         let values: [Accepted?] = [nil, held(1, 1), held(2, 2)]
@@ -37,7 +37,7 @@ struct QuorumReadTests {
         }
     }
 
-    @Test("A voter counts once, a stranger never")
+    @Test("A voter counts once, and a nonvoter never counts")
     func duplicates() {
         var read = QuorumRead(quorum: quorum(of: 3))
         #expect(read.reply(from: NodeID(1), held(1, 1)) == .wait)
@@ -50,7 +50,7 @@ struct QuorumReadTests {
         #expect(read.reply(from: NodeID(3), held(1, 1)) == .agreed(held(1, 1)))
     }
 
-    @Test("The highest ballot of a quorum that disagrees is no answer")
+    @Test("A quorum that disagrees does not return its highest ballot")
     func disagreement() {
         var read = QuorumRead(quorum: quorum(of: 3))
         #expect(read.reply(from: NodeID(1), nil) == .wait)
@@ -59,7 +59,7 @@ struct QuorumReadTests {
         #expect(read.reply(from: NodeID(3), held(2, 2)) == .disagreed)
     }
 
-    @Test("The same version under two ballots is no agreement")
+    @Test("The same version under two ballots is not agreement")
     func sameVersion() {
         var read = QuorumRead(quorum: quorum(of: 3))
         #expect(read.reply(from: NodeID(1), held(1, 1)) == .wait)

@@ -3,7 +3,7 @@ import Replication
 import Testing
 
 struct QuorumTests {
-    @Test("Any two quorums share a voter, and no smaller set is one", arguments: 1...7 as ClosedRange<UInt16>)
+    @Test("Any two quorums share a voter, and each is a majority", arguments: 1...7 as ClosedRange<UInt16>)
     func quorumsMeet(voters: UInt16) {
         let quorum = quorum(of: voters)
         let subsets = (0..<1 << UInt32(voters)).map { bits in
@@ -16,13 +16,13 @@ struct QuorumTests {
             for other in quorums { #expect(one.nodes.contains { other.contains($0) }) }
         }
         for subset in subsets {
-            // Lost means: those who have not refused are too few.
+            // An attempt is lost when the voters that have not refused are too few for a quorum.
             let others = NodeSet(quorum.voters.filter { !subset.contains($0) })
             #expect(quorum.isLost(refusals: subset) == !quorum.isReached(by: others))
         }
     }
 
-    @Test("Voters are sorted, and nobody else votes")
+    @Test("Voters are sorted, and other nodes are not voters")
     func voters() {
         let quorum = Quorum(voters: nodes(7, 2, 5))
         #expect(quorum.voters == nodes(2, 5, 7))
@@ -31,7 +31,7 @@ struct QuorumTests {
         #expect(!quorum.isVoter(NodeID(1)))
     }
 
-    @Test("A set of nodes is what a Set would be", arguments: 0..<50 as Range<UInt64>)
+    @Test("NodeSet behaves like Set", arguments: 0..<50 as Range<UInt64>)
     func nodeSetTwin(seed: UInt64) {
         var random = SplitMix64(seed: seed)
         var set = NodeSet()

@@ -13,7 +13,7 @@ struct RoundBoundTests {
         #expect(rounds.next() == 9)
     }
 
-    @Test("The bound is written only when a round exceeds it, and ahead of need")
+    @Test("The bound is written only when a round exceeds it, and leaves headroom")
     func cover() {
         var rounds = RoundBound(durable: 0, step: 10)
         #expect(rounds.cover(1) == 11)
@@ -23,8 +23,8 @@ struct RoundBoundTests {
         #expect(rounds.bound == 22)
     }
 
-    // A store that keeps each bound only if it was synced, and a node that crashes at any moment.
-    @Test("No restart reuses a round that left the node, or lies below one", arguments: 0..<200 as Range<UInt64>)
+    // Simulates a store that keeps a bound only once it is synced, and a node that can crash at any moment.
+    @Test("After a restart, every round is higher than all rounds already sent", arguments: 0..<200 as Range<UInt64>)
     func roundsAreFresh(seed: UInt64) {
         var random = SplitMix64(seed: seed)
         let step = UInt64.random(in: 1...5, using: &random)

@@ -2,9 +2,9 @@ import Paxos
 import Replication
 import Testing
 
-@Suite("Whom nodes compare their registers with")
+@Suite("Anti-entropy partners")
 struct AuditPartnersTests {
-    @Test("Each asks two and is asked by two, and meets all others in turn", arguments: 1...9, 0...3)
+    @Test("Each node asks two peers, is asked by two, and rotates through all", arguments: 1...9, 0...3)
     func inTurn(size: Int, first: Int) {
         let nodes: [NodeID] = (1...size).map { NodeID(UInt16(3 * $0)) }
         func partners(of node: NodeID, _ pass: Int) -> [NodeID] {

@@ -8,10 +8,11 @@ struct ClockTests {
     private static let day: Int64 = 86_400_000_000
     private static let second: Int64 = 1_000_000
 
-    /// What a clock shows that is ahead by so much.
+    /// Returns the reading of a clock that is fast by `ahead`.
     private static func reading(_ ahead: Int64) -> UInt64 { UInt64(1_800_000_000_000_000 + ahead) }
 
-    /// What node 1 makes of its own clock, the first, and of the others, which are ahead by so much; `nil`: never heard.
+    /// Returns node 1's comparison of clocks with these offsets. The first is its own, and `nil` means that a peer has
+    /// not reported.
     private static func comparison(_ clocks: [Int64?], roundTrip: UInt64 = 1_000) -> ClockComparison {
         var comparison = ClockComparison(node: NodeID(1))
         for (index, ahead) in clocks.enumerated().dropFirst() {
@@ -24,25 +25,25 @@ struct ClockTests {
 
     private static func quorum(_ voters: Int) -> Quorum { Quorum(voters: (1...voters).map { NodeID(UInt16($0)) }) }
 
-    /// How nodes' clocks stand, and what node 1 makes of it.
+    /// The nodes' clock offsets, and what node 1 should conclude from them.
     struct Case: CustomTestStringConvertible, Sendable {
         let testDescription: String
         let clocks: [Int64?]
         var off: [UInt16] = []
         var isCertain = true
-        /// How far the time by which it decides is ahead.
+        /// The offset of the time that the node acts on.
         var time: Int64 = 0
     }
 
     @Test(
-        "A clock is off when a majority's differ from it, and only a time that a majority's clocks have reached is certain",
+        "A clock is skewed if a majority disagrees with it; a time is certain once a majority has reached it",
         arguments: [
             Case(testDescription: "alone", clocks: [day], time: day),
             Case(testDescription: "all agree", clocks: [9 * second, 0, 0], time: 9 * second),
             Case(testDescription: "ahead", clocks: [4 * day, 0, 0], off: [1], isCertain: false),
             Case(testDescription: "behind", clocks: [-4 * day, 0, 0], off: [1], isCertain: false),
             Case(testDescription: "another one is ahead", clocks: [0, 4 * day, 0], off: [2]),
-            Case(testDescription: "heard nobody", clocks: [0, nil, nil], isCertain: false),
+            Case(testDescription: "no peer has reported", clocks: [0, nil, nil], isCertain: false),
             Case(testDescription: "ahead of the only other", clocks: [day, 0, nil], isCertain: false, time: day),
             Case(testDescription: "behind the only other", clocks: [0, day, nil]),
             Case(testDescription: "two of five ahead", clocks: [day, day, 0, 0, 0], off: [1, 2], isCertain: false),
@@ -56,13 +57,13 @@ struct ClockTests {
         #expect(comparison.time?.reading(at: Self.now) == Self.reading(one.time))
     }
 
-    @Test("A reading that may be old accuses nobody")
+    @Test("A reading that may be stale does not mark a clock as skewed")
     func lateReading() {
         #expect(Self.comparison([0, -15 * Self.second, -15 * Self.second], roundTrip: 20_000_000).off.count == 0)
         #expect(Self.comparison([0, -15 * Self.second, -15 * Self.second]).off.count == 1)
     }
 
-    @Test("A clock that is off is right again well within the bound, and is told of once each time")
+    @Test("A skewed clock recovers only well within the bound, and each change is reported once")
     func rightAgain() {
         var comparison = Self.comparison([0, 0, 0])
         func read(_ seconds: Int64) -> [NodeID] {
@@ -71,7 +72,7 @@ struct ClockTests {
         #expect([11, 12, 9, 11, 4, 9].map(read) == [[NodeID(1)], [], [], [], [NodeID(1)], []])
     }
 
-    @Test("Nodes of releases that say nothing of their clocks count as agreeing, until a majority speaks")
+    @Test("Older nodes that report no clock count as agreeing until a majority reports")
     func olderNodes() {
         var comparison = ClockComparison(node: NodeID(1))
         func isCertain() -> Bool? {
@@ -84,7 +85,7 @@ struct ClockTests {
         #expect(isCertain() == false)
     }
 
-    @Test("No reading from outside is too large to be compared", arguments: [0, .max] as [UInt64])
+    @Test("Extreme readings from a peer do not overflow", arguments: [0, .max] as [UInt64])
     func hostileReading(reading: UInt64) {
         var comparison = ClockComparison(node: NodeID(1))
         for node in 2...3 { comparison.heard(reading, from: NodeID(UInt16(node)), roundTrip: .max, at: Self.now) }
@@ -92,7 +93,7 @@ struct ClockTests {
         #expect(comparison.standings(against: Self.quorum(3), at: Self.now).count == 3)
     }
 
-    @Test("A replica says in its heartbeats what its clock shows, and tells when a neighbour's is off")
+    @Test("A replica sends its clock in heartbeats and reports a peer's skewed clock")
     func heartbeats() throws {
         var node = TestReplica(voters: 3)
         let start = node.now

@@ -2,10 +2,11 @@ import Paxos
 import Replication
 import Simulation
 
-/// Three replicas that allocate numbers and close an OCN, on a network that loses, doubles and delays messages for any
-/// time, with crashes that lose what is not synced. The steps of a closing are those of `Registry.noteClosing`.
+/// Three replicas that allocate numbers while an OCN goes through two-phase deactivation ("closing"). The network
+/// loses, duplicates and arbitrarily delays messages, and crashes lose unsynced writes. The steps mirror
+/// `Registry.noteClosing`.
 struct ClosingModel {
-    /// What may be left out of a closing, to see that it is needed.
+    /// A part of the deactivation protocol to leave out, in order to prove that it is needed.
     enum Omission: CaseIterable {
         /// Nodes do not wait for their own allocations before they confirm.
         case draining
@@ -15,7 +16,7 @@ struct ClosingModel {
         case lastFence
     }
 
-    /// A node's disk: what readers see, and what a crash leaves.
+    /// A node's disk, with the state that readers see and the state that survives a crash.
     final class Disk: StoreReader {
         struct Image {
             var rows: [RegisterKey: StoredRegister] = [:]
@@ -33,7 +34,7 @@ struct ClosingModel {
 
         func touched(in range: RegisterRange) -> RangeMap { RangeMap(of: visible.rows.keys, in: range) }
 
-        /// Writes what is queued; it is synced if any of it must be, with all that came before.
+        /// Applies the queued writes. If any of them requires a sync, all writes so far are synced.
         func flush() -> [StoreWrite] {
             defer { queue = [] }
             for write in queue {
@@ -75,7 +76,7 @@ struct ClosingModel {
         let disk = Disk()
         var replica: ReplicaBox
         var allocations: Set<UInt64> = []
-        /// The request of the step of the closing that is being taken, and what it is.
+        /// The deactivation step in progress and its request number.
         var step: (request: UInt64, kind: Kind)?
 
         enum Kind {
@@ -96,7 +97,7 @@ struct ClosingModel {
     var requests: UInt64 = 0
     var keys = 0
     var votes: [RegisterKey: [Ballot: Set<NodeID>]] = [:]
-    /// Numbers that some version is chosen for.
+    /// The numbers that have a chosen version.
     var given: Set<RegisterKey> = []
     var fenced: Set<NodeID> = []
 
@@ -130,7 +131,7 @@ struct ClosingModel {
         nodes[index].step = nil
         for other in Self.ids where other != nodes[index].id {
             step(index, .linkUp(other))
-            // Heard of, so that it takes requests at once.
+            // Send a heartbeat from this peer, so that the node accepts requests immediately.
             let beat = Heartbeat(
                 store: StoreID(UInt64(other.rawValue)),
                 round: 0,
@@ -149,9 +150,10 @@ struct ClosingModel {
 
     // MARK: - A run
 
-    /// Closes the OCN in the middle of allocations, and goes on long after.
+    /// Deactivates the OCN while allocations are running, and keeps running long afterward.
     ///
-    /// Numbers that were given when the closing was over, and at the end; `nil` when it was not over in time.
+    /// Returns the numbers that were allocated when the deactivation finished and at the end of the run, or `nil` if
+    /// the deactivation did not finish in time.
     mutating func run() -> (closed: Set<RegisterKey>, end: Set<RegisterKey>)? {
         for _ in 0..<40 where !nodes.contains(where: { $0.disk.visible.chosen[Self.ocn] != nil }) {
             propose(0, Self.ocn) { $0 == nil ? [0] : nil }
@@ -196,7 +198,7 @@ struct ClosingModel {
         let place = Int.random(in: 0..<network.count, using: &random)
         let entry = network[place]
         let chance = Int.random(in: 0..<100, using: &random)
-        // Three in a hundred arrive twice; two never do.
+        // 3% of messages are duplicated and 2% are lost.
         if chance >= 3 { network.remove(at: place) }
         if chance >= 98 { return }
         step(Int(entry.to.rawValue) - 1, .received(entry.message, from: entry.from))
@@ -253,12 +255,12 @@ struct ClosingModel {
         guard nodes[index].disk.visible.chosen[Self.ocn]?.version.content == [0] else { return }
         keys += 1
         nodes[index].allocations.insert(requests + 1)
-        // Half of them from one stretch, so that promises of its range come in; half each in its own.
+        // Half of the numbers share one range, to exercise range promises. The others each have their own range.
         let number = keys.isMultiple(of: 2) ? 1_212_555_0000 + keys : 1_212_555_0000 + keys * 10_000
         propose(index, RegisterKey("n\(number)")) { $0 == nil ? [7] : nil }
     }
 
-    // MARK: - The closing
+    // MARK: - Deactivation
 
     private mutating func close(_ index: Int) {
         let node = nodes[index]

@@ -2,11 +2,11 @@ import Paxos
 import Replication
 import Testing
 
-@Suite("Contests of a replica")
+@Suite("Competing proposals")
 struct ContestTests {
-    /// Found in review: every refusal after the decisive one planned another attempt, and each of those broke off the
-    /// one before it. With five voters a duel bred up to three attempts from each lost one.
-    @Test("A lost attempt is followed by one attempt, however many refuse")
+    /// Regression test: every refusal after the decisive one scheduled another attempt, which aborted the previous one.
+    /// With five voters, each lost attempt spawned up to three more.
+    @Test("A lost attempt is retried once, no matter how many voters refuse")
     func oneRetry() throws {
         var node = TestReplica(voters: 5)
         let change = Change(remembered: nil) { _ in [1] }
@@ -23,7 +23,7 @@ struct ContestTests {
         #expect(ballots.last ?? .zero > seen)
     }
 
-    @Test("A claim of a number that somebody has is answered by a read, and takes no promise from anybody")
+    @Test("A claim on a taken number is answered by a read, without preempting any promise")
     func taken() {
         var node = TestReplica(voters: 3)
         let taken = TestReplica.accepted(by: NodeID(2), round: 5)
@@ -36,7 +36,7 @@ struct ContestTests {
         #expect(node.endings.map(\.outcome) == [.unchanged(taken)])
     }
 
-    @Test("If the read shows that there is something to write after all, the change takes ballots")
+    @Test("If the read shows that there is something to write, the change runs a full round")
     func releasedMeanwhile() {
         var node = TestReplica(voters: 3)
         let taken = TestReplica.accepted(by: NodeID(2), round: 5)
@@ -51,7 +51,7 @@ struct ContestTests {
         #expect(node.endings.isEmpty && node.ballotsPrepared(at: NodeID(2)).count == 1)
     }
 
-    @Test("Who loses an attempt waits for the winner's word, and then goes on at once")
+    @Test("A node that loses waits for the winner's result, then continues immediately")
     func yields() throws {
         var node = TestReplica(voters: 3)
         let change = Change(remembered: nil) { ($0?.content ?? []) + [7] }
@@ -68,9 +68,9 @@ struct ContestTests {
         #expect(node.ballotsPrepared(at: NodeID(2)).count == 2)
     }
 
-    /// Found by seed 667 of the long runs: after a change of membership each of three nodes settled 140 registers at once, and
-    /// with few promises remembered each promise shut out the rounds of the others for two minutes.
-    @Test("A node settles no more registers at a time than it remembers promises")
+    /// Regression test for seed 667: after a membership change, each of three nodes settled 140 registers at once. The
+    /// nodes remembered few promises, so each promise blocked the other nodes' rounds, for two minutes in total.
+    @Test("A node settles no more registers at once than it can remember promises for")
     func settlesFewAtATime() {
         var node = TestReplica(voters: 3, promises: 2)
         for digit in 0..<10 {
@@ -79,7 +79,7 @@ struct ContestTests {
         }
         var most = 0
         var all = 0
-        // Less than the time after which neighbours count as away.
+        // Less than the timeout after which peers count as unreachable.
         for _ in 0..<1_400 {
             node.forgetOutput()
             node.wait(milliseconds: 1)
@@ -91,7 +91,7 @@ struct ContestTests {
         #expect(all >= 2)
     }
 
-    @Test("P11: a majority decides, and nobody waits for a peer that is silent")
+    @Test("P11: a majority decides without waiting for an unresponsive peer")
     func majority() throws {
         var node = TestReplica(voters: 3)
         let change = Change(remembered: nil) { $0 == nil ? [1] : nil }

@@ -2,7 +2,7 @@ import Paxos
 import Replication
 import Testing
 
-@Suite("Feeds between replicas")
+@Suite("Replication feeds")
 struct FeedTests {
     private let neighbour = NodeID(2)
     private let other = NodeID(3)
@@ -25,7 +25,8 @@ struct FeedTests {
         )
     }
 
-    /// A node that has asked both neighbours, heard from the first one of a change that it lacks, and asked for its version.
+    /// Returns a node that has pulled from both peers, learned from the first of a change that it lacks, and requested
+    /// that version.
     private func catchingUp() -> TestReplica {
         var node = TestReplica(voters: 3)
         for peer in [neighbour, other] { node.heartbeat(from: peer, settledThrough: 9) }
@@ -34,9 +35,9 @@ struct FeedTests {
         return node
     }
 
-    /// Found in review: a crash can lose a page after the next one was asked for. The answer to that question, late, would
-    /// set the cursor above the lost page: a change that no pull ever asks for.
-    @Test("A page that begins after what this node has is not taken")
+    /// Regression test: a crash can lose a page after the next one was requested. A late reply to that request would
+    /// move the cursor past the lost page, whose changes would then never be pulled.
+    @Test("A page that starts beyond the node's cursor is ignored")
     func gap() {
         var node = TestReplica(voters: 3)
         node.heartbeat(from: neighbour, settledThrough: 3)
@@ -48,7 +49,7 @@ struct FeedTests {
         #expect(node.rows.rows.count == 1 && node.pulls(from: neighbour) == [0, 1])
     }
 
-    @Test("One page is asked for while the one before is written, and no more")
+    @Test("Only one page is requested while the previous one is being written")
     func pace() {
         var node = TestReplica(voters: 3)
         node.heartbeat(from: neighbour, settledThrough: 9)
@@ -63,7 +64,7 @@ struct FeedTests {
         #expect(node.pulls(from: neighbour) == [0, 1, 2])
     }
 
-    @Test("What one neighbour brings is not asked of another one as well, unless the first falls silent")
+    @Test("A node catches up from one peer at a time, unless that peer stops responding")
     func oneSource() {
         var node = catchingUp()
         #expect(node.pulls(from: neighbour) == [0, 0])
@@ -75,22 +76,22 @@ struct FeedTests {
         #expect(node.pulls(from: other) == [0, 0])
     }
 
-    /// Found by the simulator, seed 3048532: the first neighbour's link was down while the second one took its place. When it
-    /// was back, each waited for the other: the node asked nobody for anything any more, and fell behind for good.
-    @Test("When the neighbour comes back that a node was catching up from, the node goes on catching up")
+    /// Regression test for seed 3048532: the second peer took over while the first peer's link was down. When the link
+    /// came back, each pull waited for the other, so the node stopped pulling and fell behind permanently.
+    @Test("A node keeps catching up when its original source reconnects")
     func sourceComesBack() {
         var node = catchingUp()
         node.step(.linkDown(neighbour))
         node.step(.received(page(accepted, withVersion: false, at: 1, from: other), from: other))
         node.step(.linkUp(neighbour))
         node.forgetOutput()
-        // What both were asked for is lost. Longer than a neighbour is waited for.
+        // Both pull requests are lost. Wait longer than the pull timeout.
         node.wait(milliseconds: 2_500)
         #expect(!node.pulls(from: neighbour).isEmpty || !node.pulls(from: other).isEmpty)
     }
 
-    /// Found in review: a node that has left is asked for nothing more, so that it never falls silent either.
-    @Test("When the neighbour leaves the cluster that a node was catching up from, the node goes on with the others")
+    /// Regression test: a removed node gets no more requests, so it never times out either.
+    @Test("A node keeps catching up from other peers when its source leaves the cluster")
     func sourceLeaves() throws {
         func member(_ node: UInt16) -> Membership.Member {
             Membership.Member(node: NodeID(node), store: StoreID(UInt64(node)))
@@ -104,20 +105,20 @@ struct FeedTests {
         node.wait(milliseconds: 100)
         node.step(.received(page(accepted, withVersion: false, at: 1, from: source), from: source))
         #expect(node.pulls(from: source) == [0, 0])
-        // Those that left with the last change are still spoken to.
+        // Nodes removed by the latest change are still contacted, so make one more change.
         let left = try joined.applying(.remove(source))
         for membership in [left, try left.applying(.add(member(5)))] {
             node.step(.received(.membership(membership), from: neighbour))
         }
         node.heartbeat(from: neighbour, settledThrough: 9)
-        // Longer than a neighbour is waited for.
+        // Wait longer than the pull timeout.
         node.wait(milliseconds: 2_500)
         #expect(!node.pulls(from: neighbour).isEmpty)
     }
 
-    /// Found in review: only pages without versions marked what was here already.
+    /// Regression test: only pages without versions marked existing acceptances as chosen.
     @Test(
-        "A page tells that what is here already is chosen, with versions or without",
+        "A page marks existing acceptances as chosen, with or without versions",
         arguments: [false, true]
     )
     func pageMarksChosen(withVersion: Bool) {
@@ -130,8 +131,8 @@ struct FeedTests {
         #expect(node.status.unsettled == 0)
     }
 
-    /// What the disk says of the registers of a page is read once, before any of them is taken over.
-    @Test("A page that names a register twice, while its feed moves on, leaves the last version over the one before")
+    /// The stored rows for a page's registers are read once, before any entry is applied.
+    @Test("A page that lists a register twice applies the later version on top of the earlier")
     func sameRegisterTwice() throws {
         let (key, first) = (TestReplica.key, accepted.version)
         let second = Version(number: 2, base: first.hash, content: [2], hash: ValueHash(high: 2, low: 3))

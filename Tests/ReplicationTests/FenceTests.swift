@@ -17,7 +17,7 @@ struct FenceTests {
         }
     }
 
-    @Test("A proposal that comes after a fence of its round or a higher one gets no vote, promised or not")
+    @Test("After a fence, a proposal at or below its round gets no vote, even if promised")
     func late() {
         for isPromised in [true, false] {
             var node = TestReplica(voters: 3)
@@ -33,7 +33,7 @@ struct FenceTests {
         }
     }
 
-    @Test("A fence stands after a restart")
+    @Test("A fence survives a restart")
     func restart() {
         var node = TestReplica(voters: 3)
         node.step(.fence(request: 9, round: 5_000_000, deadline: deadline(node)))
@@ -45,7 +45,7 @@ struct FenceTests {
     }
 
     @Test(
-        "A fence is up when its bound and everything written before are durable, not earlier",
+        "A fence completes only when its bound and all earlier writes are durable",
         arguments: [0, 5_000_000]
     )
     func durability(round: UInt64) {
@@ -60,7 +60,7 @@ struct FenceTests {
         #expect(endings(node) == [.unchanged(nil)])
     }
 
-    @Test("A fence brings a sync, as what is chosen is written without one", arguments: [0, 60])
+    @Test("A fence forces a sync, because chosen marks are written without one", arguments: [0, 60])
     func sync(round: UInt64) {
         var node = TestReplica(voters: 3)
         let accepted = TestReplica.accepted(by: NodeID(2), round: 50)
@@ -72,14 +72,14 @@ struct FenceTests {
         #expect(isSynced)
     }
 
-    @Test("A fence waits until what was accepted before is known to be chosen")
+    @Test("A fence waits until earlier acceptances are known to be chosen")
     func open() {
         var node = TestReplica(voters: 3)
         let old = TestReplica.accepted(by: NodeID(2), round: 50)
         node.step(.received(.accept(TestReplica.key, old), from: NodeID(2)))
         node.step(.fence(request: 9, round: 60, deadline: deadline(node)))
         #expect(endings(node).isEmpty)
-        // Somebody settles the old version under a higher ballot: open still, as nobody has said that it is chosen.
+        // Another node settles the old version under a higher ballot. It stays open until it is reported as chosen.
         let settling = Accepted(ballot: Ballot(epoch: 1, round: 70, node: NodeID(3)), version: old.version)
         node.step(.received(.accept(TestReplica.key, settling), from: NodeID(3)))
         #expect(endings(node).isEmpty)
@@ -87,7 +87,7 @@ struct FenceTests {
         #expect(endings(node) == [.unchanged(nil)])
     }
 
-    @Test("A fence without a round waits for no settling, and shuts nobody out")
+    @Test("A fence without a round does not wait for settling or block any proposal")
     func barrier() {
         var node = TestReplica(voters: 3)
         node.step(.received(.accept(TestReplica.key, TestReplica.accepted(by: NodeID(2), round: 50)), from: NodeID(2)))
@@ -98,7 +98,7 @@ struct FenceTests {
         #expect(votes(node).count == 2)
     }
 
-    @Test("A fence that does not come up in time says so, and stays a promise")
+    @Test("A fence that times out reports it, and still blocks lower rounds")
     func deadline() {
         var node = TestReplica(voters: 3)
         node.step(.received(.accept(TestReplica.key, TestReplica.accepted(by: NodeID(2), round: 50)), from: NodeID(2)))
@@ -110,7 +110,7 @@ struct FenceTests {
         #expect(votes(node).count == 1)
     }
 
-    @Test("The node's own requests go on above a fence")
+    @Test("The node's own requests continue above a fence")
     func ownRequests() throws {
         var node = TestReplica(voters: 3)
         node.step(.fence(request: 9, round: 5_000_000, deadline: deadline(node)))

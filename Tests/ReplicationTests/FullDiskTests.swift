@@ -2,13 +2,13 @@ import Paxos
 import Replication
 import Testing
 
-@Suite("A replica without room on its disk")
+@Suite("A replica with a full disk")
 struct FullDiskTests {
     private static let version = TestReplica.accepted(by: NodeID(2), round: 1)
 
-    /// Found by real processes on a disk that fills: others' changes went on filling it, until a write failed and the node
-    /// stopped for good.
-    @Test("Writes nothing, whatever comes, and reads on")
+    /// Regression test: changes from peers kept filling a nearly full disk, until a write failed and the node stopped
+    /// permanently.
+    @Test("Writes nothing for any input, and keeps serving reads")
     func writesNothing() throws {
         var node = TestReplica(voters: 3)
         node.step(.stop(.diskFull))
@@ -43,7 +43,7 @@ struct FullDiskTests {
         #expect(node.rows.rows[key]?.accepted == Self.version)
     }
 
-    @Test("Reads on after a restart too, though it can't find out what became of what it had accepted")
+    @Test("Serves reads after a restart, even though it can't settle its acceptances")
     func readsAfterRestart() {
         var node = TestReplica(voters: 3)
         node.step(.received(.accept(TestReplica.key, Self.version), from: NodeID(2)))
@@ -55,7 +55,7 @@ struct FullDiskTests {
         #expect(!node.status.isQuorumReachable)
     }
 
-    @Test("What too few voters could store is refused at once, and reads go on")
+    @Test("Refuses a change immediately if too few voters can store it, and keeps serving reads")
     func tooFewStore() {
         var node = TestReplica(voters: 3)
         for other in [NodeID(2), NodeID(3)] {
@@ -73,7 +73,7 @@ struct FullDiskTests {
         #expect(node.endings.count == 1 && node.status.canChange)
     }
 
-    @Test("A disk that takes what is written and never answers is told to the others, until it does")
+    @Test("Reports a hung disk to its peers until the disk responds")
     func silentDisk() {
         var node = TestReplica(voters: 3)
         node.holdsWrites = true
@@ -87,8 +87,8 @@ struct FullDiskTests {
         #expect(node.status.storeTrouble == nil && node.lastHeartbeat(to: NodeID(2))?.canStore == true)
     }
 
-    /// The own acceptor remembers which steps of a ballot were used; without room it remembers nothing.
-    @Test("Uses no step of its own ballot, so that none is used twice")
+    /// The node's own acceptor records which steps of a ballot were used, which it can't do with a full disk.
+    @Test("Does not use the next step of its own ballot, so that no step is used twice")
     func usesNoStep() throws {
         var node = TestReplica(voters: 3)
         let deadline = node.now.advanced(byMicroseconds: 5_000_000)
@@ -104,6 +104,6 @@ struct FullDiskTests {
             if case .accept(_, let accepted) = send.message { accepted.ballot.step > 0 } else { false }
         }
         #expect(steps.isEmpty)
-        #expect(node.ballotsPrepared(at: NodeID(2)).count == 2, "request 2 goes the ordinary way")
+        #expect(node.ballotsPrepared(at: NodeID(2)).count == 2, "request 2 runs both phases")
     }
 }

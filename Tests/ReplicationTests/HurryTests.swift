@@ -2,15 +2,15 @@ import Paxos
 import Replication
 import Testing
 
-@Suite("Messages that can wait")
+@Suite("Deferrable messages")
 struct HurryTests {
     private static let ballot = Ballot(epoch: 1, round: 1, node: NodeID(1))
 
     private static func key(_ line: Int) -> RegisterKey { RegisterKey("n1212\(200 + line)0000") }
 
-    /// Has a first version chosen by node 1 and one neighbour.
+    /// Gets a first version chosen by node 1 and one peer.
     ///
-    /// - Returns: To whom its ACCEPT could wait, and to whom the word that it is chosen.
+    /// - Returns: The peers for which the ACCEPT was deferrable, and those for which the CHOSEN was.
     private func choose(_ key: RegisterKey, with node: UInt16, _ test: inout TestReplica) throws -> [[UInt16]] {
         test.forgetOutput()
         let change = Change(remembered: nil) { _ in [1] }
@@ -23,7 +23,7 @@ struct HurryTests {
         }
     }
 
-    @Test("A quorum is always asked at once: the one that decided last, or everybody")
+    @Test("A quorum is always contacted immediately: the last one that decided, or all voters")
     func quickest() throws {
         var test = TestReplica(voters: 3)
         #expect(try choose(Self.key(1), with: 2, &test) == [[], [2, 3]])
@@ -33,7 +33,7 @@ struct HurryTests {
         #expect(try choose(Self.key(4), with: 2, &test) == [[], [2]])
     }
 
-    @Test("Who decided last in one epoch need not be a quorum of the next")
+    @Test("The last quorum of one epoch is not assumed to be a quorum of the next")
     func nextEpoch() throws {
         var test = TestReplica(voters: 3)
         _ = try choose(Self.key(1), with: 3, &test)
@@ -54,7 +54,7 @@ struct HurryTests {
         #expect(try choose(Self.key(2), with: 2, &test) == [[], [2, 3]])
     }
 
-    @Test("Nothing waits that commands depend on, or that somebody stands in line for")
+    @Test("Nothing is deferred if commands depend on it or a node is queued for a register")
     func urgent() throws {
         var test = TestReplica(voters: 3)
         _ = try choose(Self.key(1), with: 2, &test)
@@ -63,7 +63,7 @@ struct HurryTests {
         #expect(try choose(Self.key(2), with: 2, &test) == [[], []])
     }
 
-    @Test("Only between clients that follow each other closely does anything wait")
+    @Test("Messages are deferred only when requests arrive in quick succession")
     func closely() {
         var batches = PeerBatches()
         func sent(_ message: PeerMessage, canWait: Bool = true, at time: UInt64) -> Int {
@@ -84,7 +84,7 @@ struct HurryTests {
     }
 
     @Test(
-        "Each peer gets all of its messages in their order, the urgent ones at once",
+        "Each peer gets all its messages in order, and urgent ones immediately",
         arguments: 0..<10 as Range<UInt64>
     )
     func order(seed: UInt64) {

@@ -16,7 +16,7 @@ struct MembershipTests {
 
     private static let three = Membership(epoch: 1, members: [member(1), member(2), member(3)])
 
-    @Test("A membership reads what it wrote")
+    @Test("A membership survives encoding and decoding")
     func content() throws {
         let added = try Self.three.applying(.add(Self.member(4)))
         #expect(Membership(content: added.content) == added)
@@ -28,7 +28,7 @@ struct MembershipTests {
         }
     }
 
-    @Test("A number and a store are never used again, and one voter stays")
+    @Test("Node numbers and stores are never reused, and the last voter can't be removed")
     func changes() throws {
         let replaced = try Self.three.applying(.add(Self.member(4))).applying(.promote(NodeID(4), replacing: NodeID(3)))
         #expect(replaced.quorum.voters == [1, 2, 4].map(NodeID.init))
@@ -46,7 +46,7 @@ struct MembershipTests {
     }
 
     @Test(
-        "A node that knows of the next epoch gives no promise, vote or read in the present one, after a restart either"
+        "A node that knows of the next epoch stops voting and reading in this one, even after a restart"
     )
     func seals() throws {
         let rows = TestReplica.Rows()
@@ -65,7 +65,7 @@ struct MembershipTests {
         }
     }
 
-    @Test("Neighbours would notice a store that was restored from a copy without the seal")
+    @Test("Peers can detect a store that was restored from a copy without the seal")
     func sealIsWitnessed() throws {
         var node = TestReplica(voters: 3)
         node.wait(milliseconds: 300)
@@ -77,9 +77,9 @@ struct MembershipTests {
         #expect(before.isBehind(after))
     }
 
-    /// Found by seed 3004626: the only neighbour left that could vote had sealed when it was asked and entered the epoch
-    /// later, by the word of nodes that were lost since. Nobody asked it again, and no majority ever came about.
-    @Test("A neighbour that had not entered the epoch when it answered is asked again")
+    /// Regression test for seed 3004626: the only remaining voting peer had sealed when it was asked, and entered the
+    /// epoch later with help from nodes that were then lost. It was never asked again, so no majority formed.
+    @Test("A peer that had not entered the epoch when it replied is asked again")
     func asksAgain() throws {
         var node = TestReplica(voters: 5)
         let next = try Membership(epoch: 1, members: (1...5).map { Self.member($0) }).applying(.remove(NodeID(5)))
@@ -103,7 +103,7 @@ struct MembershipTests {
         #expect(node.writes.contains(.activate(next)))
     }
 
-    @Test("A node enters an epoch when it has what a sealed majority accepted, and votes there only")
+    @Test("A node enters an epoch after merging from a sealed majority, and votes only there")
     func activates() throws {
         var node = TestReplica(voters: 3)
         let next = try Membership(epoch: 1, members: (1...3).map { Self.member($0) }).applying(.remove(NodeID(3)))
@@ -139,8 +139,8 @@ struct MembershipTests {
         #expect(promised.first?.0 == 2 && promised.first?.1 == found)
     }
 
-    /// Found by the simulator, where a late NACK met the other request.
-    @Test("A late vote for a request that ended between two epochs ends no other request")
+    /// Regression test from the simulator, where a late NACK was applied to the other request.
+    @Test("A late vote for a request that ended between epochs does not end another request")
     func lateVote() throws {
         var node = TestReplica(voters: 3)
         let first = Change(remembered: nil) { base in base == nil ? [1] : nil }
@@ -165,8 +165,9 @@ struct MembershipTests {
         #expect(node.endings.map(\.request) == [1])
     }
 
-    /// Found by the simulator: two nodes took over the same vote of an earlier epoch, a third one a higher vote.
-    @Test("That a quorum took over one ballot does not prove it chosen")
+    /// Regression test from the simulator: two nodes merged the same vote from an earlier epoch, and a third merged a
+    /// higher one.
+    @Test("A ballot is not proven chosen just because a quorum merged it")
     func takenOver() {
         var proposer = Proposer(quorum: Quorum(voters: [1, 2, 3].map(NodeID.init)))
         let found = TestReplica.accepted(by: NodeID(2), round: 3)

@@ -2,14 +2,14 @@ import Paxos
 import Replication
 import Testing
 
-/// Changes of what this node had chosen itself, with neighbours that the test speaks for.
+/// Changes to a version that this node itself got chosen. The tests play the role of its peers.
 @Suite("The next step of a ballot")
 struct OwnVersionTests {
     private static let key = TestReplica.key
     private static let neighbour = NodeID(2)
     private static let append = Change(remembered: nil) { ($0?.content ?? []) + [1] }
 
-    @Test("A node changes its own version without a phase 1, under the next step of its ballot")
+    @Test("A node changes its own version without phase 1, under the next step of its ballot")
     func oneTrip() throws {
         var node = TestReplica(voters: 3)
         let first = try node.have(Self.append)
@@ -25,7 +25,7 @@ struct OwnVersionTests {
         #expect(node.prepared.isEmpty && node.proposed.map(\.ballot) == [second.ballot.next])
     }
 
-    @Test("Requests that wait for one another go on in steps")
+    @Test("Queued requests use consecutive steps")
     func queue() throws {
         var node = TestReplica(voters: 3)
         let first = try node.have(Self.append)
@@ -39,7 +39,7 @@ struct OwnVersionTests {
         #expect(node.endings.count == 3 && node.prepared.isEmpty)
     }
 
-    @Test("Once somebody else was promised the register, it takes two phases")
+    @Test("After a promise to another node, a change takes both phases")
     func promisedAway() throws {
         var node = TestReplica(voters: 3)
         let first = try node.have(Self.append)
@@ -50,7 +50,7 @@ struct OwnVersionTests {
         #expect(node.prepared.count == 1 && node.prepared.allSatisfy { $0 > other })
     }
 
-    @Test("A change that leaves the own version asks a majority: another node may have changed it")
+    @Test("A no-op on the node's own version asks a majority, in case another node changed it")
     func leavesIt() throws {
         var node = TestReplica(voters: 3)
         try node.have(Self.append)
@@ -59,7 +59,7 @@ struct OwnVersionTests {
         #expect(node.roundsAsked(of: Self.neighbour).count == 1)
     }
 
-    @Test("A step without a result is not taken again: the next attempt has a phase 1")
+    @Test("A step that timed out is not reused, and the next attempt runs phase 1")
     func once() throws {
         var node = TestReplica(voters: 3)
         let first = try node.have(Self.append)
@@ -74,13 +74,13 @@ struct OwnVersionTests {
         #expect(node.prepared.allSatisfy { $0 > step } && !node.prepared.isEmpty)
     }
 
-    @Test("A step that this node itself refused is not taken again")
+    @Test("A step that this node itself refused is not reused")
     func refusedHere() throws {
         var node = TestReplica(voters: 3)
         let first = try node.have(Self.append)
         let other = Ballot(epoch: 1, round: first.ballot.round + 1, node: NodeID(3))
         node.ask(Self.append)
-        // The vote for the step came first; what is promised now is above it.
+        // The vote for the step came first. The new promise is higher.
         node.step(.received(.prepare(Self.key, other), from: NodeID(3)))
         node.wait(milliseconds: 2_500)
         node.heartbeat(from: Self.neighbour, settledThrough: 0)
@@ -89,7 +89,7 @@ struct OwnVersionTests {
         #expect(node.proposed.isEmpty && node.prepared.allSatisfy { $0 > other } && !node.prepared.isEmpty)
     }
 
-    @Test("What is not known to be chosen is no base")
+    @Test("A version that is not known to be chosen is never used as a base")
     func unproven() throws {
         var node = TestReplica(voters: 3)
         node.ask(Self.append)
@@ -102,7 +102,7 @@ struct OwnVersionTests {
         #expect(node.proposed.isEmpty && !node.prepared.isEmpty)
     }
 
-    @Test("What is no number has a phase 1, and a later round, for each change: a closing's fence counts on it")
+    @Test("Registers other than numbers run phase 1 in a new round for each change, as fences require")
     func numbersOnly() throws {
         var node = TestReplica(voters: 3)
         let ocn = RegisterKey("o9104")
@@ -120,7 +120,7 @@ struct OwnVersionTests {
         }
     }
 
-    @Test("A node that restarted asks for promises again")
+    @Test("A restarted node asks for promises again")
     func restart() throws {
         var node = TestReplica(voters: 3)
         let first = try node.have(Self.append)
@@ -138,7 +138,7 @@ extension TestReplica {
         step(.propose(request: UInt64(sends.count) + 1_000, TestReplica.key, change, deadline: deadline))
     }
 
-    /// Has a first version chosen, and forgets how.
+    /// Gets a first version chosen and clears the recorded output.
     @discardableResult
     fileprivate mutating func have(_ change: Change) throws -> Accepted {
         ask(change)
@@ -151,7 +151,7 @@ extension TestReplica {
         return accepted
     }
 
-    /// What neighbour 2 was asked to accept.
+    /// The proposals sent to peer 2.
     fileprivate var proposed: [Accepted] {
         sends.compactMap { send in
             guard send.to == NodeID(2), case .accept(_, let accepted) = send.message else { return nil }

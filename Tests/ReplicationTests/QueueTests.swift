@@ -3,7 +3,7 @@ import Testing
 
 @Suite("Queues")
 struct QueueTests {
-    @Test("A queue does what an array does", arguments: 0..<20 as Range<UInt64>)
+    @Test("A queue behaves like an array", arguments: 0..<20 as Range<UInt64>)
     func queue(seed: UInt64) {
         var random = SplitMix64(seed: seed)
         var queue = FIFO<Int>()
@@ -28,7 +28,7 @@ struct QueueTests {
         }
     }
 
-    @Test("Timers come when they are due, equal ones in the order of their setting", arguments: 0..<20 as Range<UInt64>)
+    @Test("Timers fire when due, and ties fire in the order they were set", arguments: 0..<20 as Range<UInt64>)
     func timers(seed: UInt64) {
         var random = SplitMix64(seed: seed)
         var timers = TimerQueue<Int>()

@@ -2,14 +2,14 @@ import Paxos
 import Replication
 import Testing
 
-/// Prefix promises, with neighbours that the test speaks for.
-@Suite("Promises of a range")
+/// Range promises. The tests play the role of the node's peers.
+@Suite("Range promises")
 struct RangeTests {
     private static func key(_ suffix: Int) -> RegisterKey { RegisterKey("n1212555\(suffix)") }
 
     private static let range = RegisterRange(checking: RegisterKey("n1212555"))
 
-    @Test("Keys of numbers and thousands-blocks lie in the range of all but their last four digits")
+    @Test("A number or thousands-block belongs to the range named by all but its last four digits")
     func places() throws {
         let place = try #require(RangeTests.key(1234).place)
         #expect(place.range == RangeTests.range && place.index == 1234)
@@ -28,7 +28,7 @@ struct RangeTests {
         #expect(RegisterRange(checking: RegisterKey("n12")) == nil)
     }
 
-    @Test("Each place of an area code's range is one block or whole code, and ranks follow their keys")
+    @Test("Each position in an area code's range is one block or CO code, ranked in key order")
     func wholeCodes() throws {
         let range = try #require(RegisterKey("b1212736").place?.range)
         #expect(range == RegisterRange(checking: RegisterKey("b1212")))
@@ -43,7 +43,7 @@ struct RangeTests {
         #expect(RangeTests.range?.places.count == 10_000)
     }
 
-    @Test("A promise of an area code's blocks binds its whole codes, and names those that were touched")
+    @Test("A promise for an area code's blocks covers its CO codes and lists the touched ones")
     func promiseOfWholeCodes() throws {
         var test = TestReplica(voters: 3)
         let (taken, free) = (RegisterKey("b1212736"), RegisterKey("b1212737"))
@@ -57,7 +57,7 @@ struct RangeTests {
         #expect(test.sends.last?.message == .refused(free, low.ballot, seen: high))
     }
 
-    @Test("A map holds what was put into it, and unites with others")
+    @Test("A range map supports insertion and union")
     func maps() {
         var map = RangeMap()
         map.insert(0)
@@ -70,12 +70,12 @@ struct RangeTests {
         )
     }
 
-    @Test("After some requests a node asks for the range, and then proposes without phase 1")
+    @Test("After a few requests a node asks for the range, then proposes without phase 1")
     func fastPath() throws {
         var test = TestReplica(voters: 3)
         let ballot = try ask(&test)
         test.receive(.promiseRange(try #require(RangeTests.range), ballot, touched: RangeMap()), from: NodeID(2))
-        // The one that waited, and a new one.
+        // The request that was waiting uses the range's ballot, and so does a new one.
         #expect(test.accepts.last?.ballot == ballot)
         test.forgetOutput()
         test.claim(RangeTests.key(2000))
@@ -83,7 +83,7 @@ struct RangeTests {
         #expect(test.accepts.map(\.ballot) == [ballot])
     }
 
-    @Test("Who waits for a range that nobody promises is answered at the deadline", arguments: [300, 1_000, 2_500])
+    @Test("A request waiting for an unanswered range ends at its deadline", arguments: [300, 1_000, 2_500])
     func deadline(milliseconds: Int) throws {
         var test = TestReplica(voters: 3)
         _ = try ask(&test)
@@ -95,21 +95,21 @@ struct RangeTests {
         #expect(test.endings.first { $0.request == 1 }?.outcome == .refused(.noQuorum))
     }
 
-    @Test("A ballot of a range serves each register once")
+    @Test("A range's ballot is used only once per register")
     func once() throws {
         var test = TestReplica(voters: 3)
         let ballot = try ask(&test)
         test.receive(.promiseRange(try #require(RangeTests.range), ballot, touched: RangeMap()), from: NodeID(2))
         test.claim(RangeTests.key(2000))
         test.forgetOutput()
-        // The first attempt is given up; the next one has a ballot of its own.
+        // The first attempt times out, and the next one uses its own ballot.
         test.wait(milliseconds: 2_500)
         test.claim(RangeTests.key(2000))
         #expect(test.accepts.allSatisfy { $0.ballot != ballot })
         #expect(test.prepares.allSatisfy { $0 > ballot } && !test.prepares.isEmpty)
     }
 
-    @Test("What a voter says was touched takes two phases")
+    @Test("A register that a voter reports as touched takes both phases")
     func exceptions() throws {
         var test = TestReplica(voters: 3)
         let ballot = try ask(&test)
@@ -121,7 +121,7 @@ struct RangeTests {
         #expect(test.accepts.isEmpty && test.prepares.count == 1)
     }
 
-    @Test("A promised range refuses lower ballots for each of its registers, and names those that were touched")
+    @Test("A range promise refuses lower ballots for each of its registers and lists the touched ones")
     func promise() throws {
         var test = TestReplica(voters: 3)
         let range = try #require(RangeTests.range)
@@ -143,7 +143,7 @@ struct RangeTests {
         #expect(test.sends.last?.message == .refusedRange(range, low, seen: high))
     }
 
-    @Test("A node that loses its range sends those that wait on their own way, and pauses before it asks again")
+    @Test("A node that loses its range runs waiting requests individually, and pauses before asking again")
     func lost() throws {
         var test = TestReplica(voters: 3)
         let ballot = try ask(&test)
@@ -165,7 +165,7 @@ struct RangeTests {
 }
 
 extension TestReplica {
-    /// A request for the first version of a register.
+    /// Proposes the first version of a register.
     fileprivate mutating func claim(_ key: RegisterKey) {
         let deadline = now.advanced(byMicroseconds: 2_000_000)
         step(.propose(request: UInt64(sends.count) + 1_000, key, .first, deadline: deadline))
@@ -175,7 +175,7 @@ extension TestReplica {
         step(.received(message, from: node))
     }
 
-    /// What neighbour 2 was asked to accept.
+    /// The proposals sent to peer 2.
     fileprivate var accepts: [Accepted] {
         sends.compactMap { send in
             guard send.to == NodeID(2), case .accept(_, let accepted) = send.message else { return nil }
@@ -194,6 +194,6 @@ extension TestReplica {
 }
 
 extension Change {
-    /// Makes a first version and nothing else.
+    /// Writes a first version, and leaves an existing one unchanged.
     fileprivate static let first = Change(remembered: nil) { $0 == nil ? [1] : nil }
 }

@@ -2,11 +2,11 @@ import Paxos
 import Replication
 import Testing
 
-@Suite("Reads of a replica")
+@Suite("Replica reads")
 struct ReadingTests {
-    /// Found in review: rounds of reads began at 1 in each run of a node, so a reply to a read before the restart,
-    /// late or doubled, counted as an answer to the read after it, and an old version could pass for the present one.
-    @Test("A restarted node never asks under a round that it used before")
+    /// Regression test: read rounds restarted at 1 with each run of a node. A late or duplicate reply to a read from
+    /// before a restart then counted for a later read, which could return a stale version.
+    @Test("A restarted node never reuses a read round")
     func roundsAreNotReused() {
         var first = TestReplica(voters: 3)
         first.step(.read(request: 1, TestReplica.key, deadline: first.now.advanced(byMicroseconds: 1_000_000)))
@@ -18,7 +18,7 @@ struct ReadingTests {
         #expect(Set(before).isDisjoint(with: after))
     }
 
-    @Test("A read leaves only when its round is covered on the disk")
+    @Test("A read is sent only after the durable bound covers its round")
     func roundIsCovered() {
         var node = TestReplica(voters: 3)
         node.holdsWrites = true
@@ -28,9 +28,9 @@ struct ReadingTests {
         #expect(node.roundsAsked(of: NodeID(2)).count == 1)
     }
 
-    /// Found by the simulator (seed 275 of its first version): each repetition was a new round, and answers that took
-    /// longer than `readFallback` answered an old one.
-    @Test("An answer that takes longer than the pause before asking again still counts")
+    /// Regression test from the simulator: each retry started a new round, so replies that took longer than
+    /// `readFallback` always belonged to an old round.
+    @Test("A reply that takes longer than the retry interval still counts")
     func lateAnswerCounts() throws {
         var node = TestReplica(voters: 3)
         node.step(.read(request: 1, TestReplica.key, deadline: node.now.advanced(byMicroseconds: 1_000_000)))
@@ -41,7 +41,7 @@ struct ReadingTests {
         #expect(node.endings.map(\.outcome) == [.unchanged(nil)])
     }
 
-    @Test("A question without an answer is repeated less and less often")
+    @Test("An unanswered read is retried with backoff")
     func repetitionsAreBounded() {
         var node = TestReplica(voters: 3)
         node.step(.read(request: 1, TestReplica.key, deadline: node.now.advanced(byMicroseconds: 1_000_000)))

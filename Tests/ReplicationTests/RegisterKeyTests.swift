@@ -1,16 +1,16 @@
 import Replication
 import Testing
 
-@Suite("Keys of registers")
+@Suite("Register keys")
 struct RegisterKeyTests {
-    /// Around the edges of what lies in the value itself: 7, 8, 9, 14, 15, 16, 17 and 255 bytes.
+    /// Lengths around the limits of inline storage: 7, 8, 9, 14, 15, 16, 17 and 255 bytes.
     private static let texts =
         ["a", "n1212555", "n1212555012", "n12125550123", "n12125550124", "n121255501234"]
         + [7, 8, 9, 14, 15, 16, 17, 254, 255].flatMap { count in
             ["b", "~"].map { "n" + String(repeating: "a", count: count - 2) + $0 }
         }
 
-    @Test("A key is its bytes, however long it is")
+    @Test("A key of any length preserves its bytes")
     func bytes() {
         for text in RegisterKeyTests.texts {
             let key = RegisterKey(text)
@@ -32,14 +32,14 @@ struct RegisterKeyTests {
     }
 
     @Test(
-        "What is no key is none",
+        "Invalid keys are rejected",
         arguments: ["", " ", "a b", "n\u{7f}", "n\u{0}", "né", String(repeating: "a", count: 256)]
     )
     func refused(text: String) {
         #expect(RegisterKey(checking: text) == nil)
     }
 
-    @Test("The place is the number of the last four digits, in keys of any length")
+    @Test("A key's position in its range is its last four digits, for any key length")
     func places() {
         for length in [8, 9, 12, 15, 16, 17, 30] {
             let prefix = "n" + String(repeating: "7", count: length - 5)

@@ -2,7 +2,7 @@ import Paxos
 import Replication
 import Testing
 
-@Suite("Summaries of registers")
+@Suite("Register summaries")
 struct RegisterSummaryTests {
     private static func summary(_ number: Int, round: UInt64 = 1, hash: UInt64 = 5) -> RegisterSummary {
         RegisterSummary(
@@ -12,7 +12,7 @@ struct RegisterSummaryTests {
         )
     }
 
-    @Test("Each kind of difference is found among registers that agree, and named by its key")
+    @Test("Each kind of difference is found among matching registers and reported by key")
     func differences() {
         let agreed = (0..<100).map { Self.summary($0) }
         #expect(RegisterDifference.between(agreed, agreed).isEmpty)
@@ -28,7 +28,7 @@ struct RegisterSummaryTests {
         #expect(RegisterDifference.between([], agreed).map(\.kind) == Array(repeating: .behindHere, count: 100))
     }
 
-    @Test("A digest changes with every part of every register, and with no order", arguments: 0..<20 as Range<UInt64>)
+    @Test("A digest depends on every field of every register, but not on order", arguments: 0..<20 as Range<UInt64>)
     func digest(seed: UInt64) {
         var random = SplitMix64(seed: seed)
         let pull = SummaryPull(number: 1, after: nil, through: nil, isInFull: false)
@@ -53,7 +53,7 @@ struct RegisterSummaryTests {
         }
     }
 
-    @Test("What a read proved chosen is taken over, if this node holds less")
+    @Test("A version that a read proved chosen is adopted if the node is behind")
     func learned() {
         var node = TestReplica(voters: 3)
         let chosen = TestReplica.accepted(by: NodeID(2), round: 3)

@@ -1,14 +1,14 @@
 import Replication
 import Testing
 
-@Suite("Tables of registers")
+@Suite("Register tables")
 struct RegisterTableTests {
-    @Test("A table does what a dictionary does", arguments: 0..<20 as Range<UInt64>)
+    @Test("A table behaves like a dictionary", arguments: 0..<20 as Range<UInt64>)
     func model(seed: UInt64) {
         var random = SplitMix64(seed: seed)
         var table = RegisterTable<Int>(seed: random.next())
         var model: [RegisterKey: Int] = [:]
-        // Few keys, so that they come and go often; some of them long.
+        // Use few keys, so that each is inserted and removed often. Some are long.
         let keys = (0..<UInt64.random(in: 1...200, using: &random)).map { index in
             RegisterKey(index % 5 == 0 ? "umail\(index)@somewhere.example" : "n1212555\(1000 + index)")
         }
@@ -58,7 +58,7 @@ struct RegisterTableTests {
         #expect(!found.isEmpty)
     }
 
-    @Test("The order of the elements is the same whatever the seed of the hashes")
+    @Test("The order of elements does not depend on the hash seed")
     func order() {
         var orders: Set<[RegisterKey]> = []
         for seed in 0..<10 as Range<UInt64> {

@@ -2,13 +2,13 @@ import Paxos
 import Replication
 import Testing
 
-/// Rule 17: two processes with one store, at the same time.
-@Suite("Runs of a neighbour")
+/// Rule 17: detecting two processes that run the same store at the same time.
+@Suite("Runs of a peer")
 struct RunsTests {
     private static let neighbour = NodeID(2)
     private static let alarm = ReplicaEvent.runsTwice(neighbour, store: StoreID(2))
 
-    /// A heartbeat of this run, which shows that it was alive so many milliseconds ago.
+    /// Delivers a heartbeat which proves that `run` was alive `milliseconds` ago.
     private func hear(_ run: UInt64, alive milliseconds: UInt64?, _ node: inout TestReplica, answered: UInt64? = nil) {
         let heartbeat = Heartbeat(
             store: StoreID(2),
@@ -28,7 +28,7 @@ struct RunsTests {
 
     private func alarms(_ node: TestReplica) -> Int { node.events.count { $0 == RunsTests.alarm } }
 
-    @Test("An earlier run that is alive after a later one was heard is a second process, told of once")
+    @Test("An earlier run that outlives the start of a later one is reported once as a second process")
     func twoAtOnce() {
         var node = TestReplica(voters: 3, hears: [])
         hear(1, alive: nil, &node)
@@ -42,7 +42,7 @@ struct RunsTests {
         #expect(alarms(node) == 1)
     }
 
-    @Test("One restart after another is no second process")
+    @Test("Consecutive restarts are not reported as a second process")
     func restarts() {
         var node = TestReplica(voters: 3, hears: [])
         for run in UInt64(1)...20 {
@@ -53,24 +53,24 @@ struct RunsTests {
         #expect(alarms(node) == 0)
     }
 
-    @Test("A late heartbeat of a run that is over proves nothing, whenever it was sent")
+    @Test("A late heartbeat from a finished run raises no alarm")
     func late() {
         var node = TestReplica(voters: 3, hears: [])
         hear(1, alive: nil, &node)
         hear(1, alive: 5, &node)
         hear(2, alive: nil, &node)
         hear(2, alive: 5, &node)
-        // It was sent before the second run was heard, 20 milliseconds ago at the earliest.
+        // It was sent before the second run was first heard, so at least 20 milliseconds ago.
         hear(1, alive: 25, &node)
         hear(1, alive: nil, &node)
-        // A run that was over before anybody was heard.
+        // A run that ended before any other run was heard.
         hear(9, alive: 60, &node)
         hear(2, alive: 5, &node)
         hear(1, alive: 60, &node)
         #expect(alarms(node) == 0)
     }
 
-    @Test("An echo of what an earlier run of this node sent is by another clock, and proves nothing")
+    @Test("An echo from this node's earlier run uses a different clock, so it raises no alarm")
     func otherClock() {
         var node = TestReplica(voters: 3, hears: [])
         hear(1, alive: nil, &node)

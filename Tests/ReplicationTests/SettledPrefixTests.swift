@@ -6,7 +6,7 @@ import Testing
 struct SettledPrefixTests {
     private static let key = RegisterKey("n12125550100")
 
-    /// The slow twin: all open positions in a dictionary, everything found by looking through it.
+    /// A naive reference implementation that scans a dictionary of all open positions.
     private struct Twin {
         var last: UInt64
         var open: [UInt64: Moment] = [:]
@@ -21,7 +21,7 @@ struct SettledPrefixTests {
         }
     }
 
-    @Test("It knows what is open as a dictionary would", arguments: 0..<40 as Range<UInt64>)
+    @Test("It tracks open positions like the reference implementation", arguments: 0..<40 as Range<UInt64>)
     func agrees(seed: UInt64) {
         var random = SplitMix64(seed: seed)
         var (prefix, twin) = recovered(&random)
@@ -35,7 +35,7 @@ struct SettledPrefixTests {
                 twin.open[position] = due
                 #expect(position == twin.last)
             case 2:
-                // Also positions that are closed already, and none at all.
+                // Includes positions that are already closed or never existed.
                 let position = UInt64.random(in: 0...twin.last, using: &random)
                 prefix.close(position)
                 twin.open[position] = nil

@@ -2,7 +2,7 @@ import Paxos
 import Replication
 import Testing
 
-@Suite("What is remembered of settled ranges")
+@Suite("Settled ranges")
 struct SettledRangesTests {
     private let first = NodeID(2)
     private let second = NodeID(3)
@@ -21,7 +21,7 @@ struct SettledRangesTests {
         return .received(.feed(store: store, after: 0, entries: entries, next: 100, head: 100), from: node)
     }
 
-    /// A node that has a hundred numbers from the first neighbour, and has asked for the feed of the second.
+    /// Returns a node that has received 100 numbers from the first peer and has requested the second peer's feed.
     private func caughtUp() -> TestReplica {
         var node = TestReplica(voters: 3, recent: 1)
         for peer in [first, second] { node.heartbeat(from: peer, settledThrough: 100) }
@@ -30,7 +30,7 @@ struct SettledRangesTests {
         return node
     }
 
-    @Test("What a second feed names once more is not looked up on the disk")
+    @Test("Entries repeated in a second feed need no disk lookup")
     func sparesDisk() {
         var node = caughtUp()
         let before = node.rows.lookUps
@@ -59,7 +59,7 @@ struct SettledRangesTests {
         #expect(node.rows.unsettled.isEmpty)
     }
 
-    @Test("Nothing is contained that was not noted", arguments: [1, 3, 50])
+    @Test("It contains only entries that were added", arguments: [1, 3, 50])
     func invariant(limit: Int) {
         var random = SplitMix64(seed: UInt64(limit))
         var ranges = SettledRanges(limit: limit, seed: 1)
@@ -79,7 +79,7 @@ struct SettledRangesTests {
         #expect(found > 0)
     }
 
-    @Test("The oldest range is forgotten first, and none for ballots that serve one register")
+    @Test("The oldest range is evicted first, and never for a ballot with only one register")
     func bounded() {
         var ranges = SettledRanges(limit: 2, seed: 1)
         for office in 0..<3 {

@@ -2,26 +2,26 @@ import Paxos
 import Replication
 import Testing
 
-/// Rules 14 to 16: a store that has forgotten something never votes.
+/// Rules 14 to 16: a store that has lost data never votes.
 @Suite("A node's standing")
 struct StandingTests {
     private static let others = [NodeID(2), NodeID(3), NodeID(4), NodeID(5)]
 
     private func isQuarantined(_ node: TestReplica) -> Bool { node.status.standing == .quarantined }
 
-    @Test("A node that starts votes when it, with those that answered this run, makes a quorum")
+    @Test("A starting node votes once it forms a quorum with the peers that answered this run")
     func waits() {
         var node = TestReplica(voters: 5, hears: [])
         node.heartbeat(from: NodeID(2), settledThrough: 0)
         #expect(node.status.standing == .waiting)
-        // The same neighbour again is no other one.
+        // A second heartbeat from the same peer does not count again.
         node.heartbeat(from: NodeID(2), settledThrough: 0)
         #expect(node.status.standing == .waiting)
         node.heartbeat(from: NodeID(3), settledThrough: 0)
         #expect(node.status.standing == .voting)
     }
 
-    @Test("Until then it gives no promise, no vote, no answer to a read, and takes no request")
+    @Test("A waiting node does not promise, vote, answer reads or accept requests")
     func silentWhileWaiting() {
         var node = TestReplica(voters: 5, hears: [])
         node.forgetOutput()
@@ -34,9 +34,9 @@ struct StandingTests {
         #expect(node.endings.map(\.outcome) == [.refused(.noQuorum)])
     }
 
-    /// Found by real processes: a node that had been killed refused a carrier that it had shown before, for it shows only what
-    /// it knows to be chosen.
-    @Test("A node that starts takes no request before it knows what became of all that it had accepted")
+    /// Regression test: after being killed, a node rejected a carrier that it had returned before, because it returns
+    /// only versions that it knows to be chosen.
+    @Test("A starting node accepts no requests until all its acceptances are settled")
     func opensWhenSettled() {
         let accepted = TestReplica.accepted(by: NodeID(2), round: 1)
         var node = TestReplica(voters: 3)
@@ -51,7 +51,7 @@ struct StandingTests {
         #expect(node.status.isQuorumReachable)
     }
 
-    @Test("An answer to an earlier run says nothing")
+    @Test("A reply to an earlier run is ignored")
     func oldAnswer() {
         var node = TestReplica(voters: 3, hears: [])
         node.heartbeat(from: NodeID(2), settledThrough: 0, answeredRun: node.run &+ 1)
@@ -59,7 +59,7 @@ struct StandingTests {
         #expect(node.status.standing == .waiting)
     }
 
-    @Test("A node that waits takes nothing over, for it would seem to have what its store forgot")
+    @Test("A waiting node adopts nothing, because that would hide lost data")
     func learnsNothingWhileWaiting() {
         var node = TestReplica(voters: 3, hears: [])
         let other = NodeID(2)
@@ -75,7 +75,7 @@ struct StandingTests {
         #expect(isQuarantined(node))
     }
 
-    @Test("A node that learned of an epoch while it waited raises its bound before it votes")
+    @Test("A node that learned of an epoch while waiting raises its bound before it votes")
     func raisesBoundAfterWaiting() {
         var node = TestReplica(voters: 3, hears: [])
         let members = [1, 2, 3].map { Membership.Member(node: NodeID($0), store: StoreID(UInt64($0))) }
@@ -86,7 +86,7 @@ struct StandingTests {
         #expect(node.durableWitness.roundBound > 0)
     }
 
-    @Test("A neighbour in quarantine, which may have forgotten what it saw, does not count")
+    @Test("A quarantined peer does not count, because it may have forgotten what it saw")
     func quarantinedNeighbour() {
         var node = TestReplica(voters: 3, hears: [])
         node.heartbeat(from: NodeID(2), settledThrough: 0, isQuarantined: true)
@@ -94,7 +94,7 @@ struct StandingTests {
     }
 
     @Test(
-        "A store that lacks a vote or a promise that somebody saw is in quarantine, and says so to its disk",
+        "A store that lacks a vote or promise that a peer saw is durably quarantined",
         arguments: [StoreWitness(feedSequence: 1, roundBound: 0), StoreWitness(feedSequence: 0, roundBound: 1)]
     )
     func quarantine(seen: StoreWitness) {
@@ -102,14 +102,14 @@ struct StandingTests {
         node.heartbeat(from: NodeID(2), settledThrough: 0, seen: [StoreID(1): seen])
         #expect(isQuarantined(node))
         #expect(node.writes.contains(.quarantine))
-        // Nothing that others say later takes it back.
+        // Later heartbeats do not lift the quarantine.
         for other in [NodeID(2), NodeID(3)] { node.heartbeat(from: other, settledThrough: 0) }
         #expect(isQuarantined(node))
         node.step(.propose(request: 1, TestReplica.key, .identity, deadline: node.now.advanced(byMicroseconds: 1_000)))
         #expect(node.endings.map(\.outcome) == [.refused(.quarantined)])
     }
 
-    @Test("Quarantine ends requests under way: what left may take effect, the rest will not")
+    @Test("Quarantine ends requests in progress; only those already sent can take effect")
     func endsRequests() {
         var node = TestReplica(voters: 3)
         for request in 1...3 as ClosedRange<UInt64> {
@@ -123,7 +123,7 @@ struct StandingTests {
         #expect(node.endings.allSatisfy { $0.outcome == .refused(.quarantined) })
     }
 
-    @Test("What a node said of its store, it says only when it is durable")
+    @Test("A node reports only its store's durable state")
     func witnessIsDurable() {
         var node = TestReplica(voters: 3)
         node.holdsWrites = true
@@ -135,7 +135,7 @@ struct StandingTests {
         #expect(node.lastHeartbeat(to: NodeID(2))?.witness?.feedSequence == 1)
     }
 
-    @Test("What was seen of a store is told to all and written down, and never falls")
+    @Test("A peer's witness is shared with all nodes, is persisted, and never decreases")
     func gossip() {
         var node = TestReplica(voters: 3)
         let high = StoreWitness(feedSequence: 7, roundBound: 1)

@@ -2,12 +2,12 @@ import Paxos
 import Replication
 import Simulation
 
-/// A replica with a store in memory that writes at once, and neighbours that the test speaks for.
+/// A replica with an in-memory store that writes immediately. The test plays the role of its peers.
 struct TestReplica {
-    /// What the replica reads; filled from its own writes.
+    /// The store that the replica reads, populated by its own writes.
     final class Rows: StoreReader {
         var rows: [RegisterKey: StoredRegister] = [:]
-        /// Those whose acceptance is not known to be chosen.
+        /// The registers whose acceptance is not known to be chosen.
         var unsettled: Set<RegisterKey> = []
         var roundBound: UInt64 = 0
         var membership: Membership?
@@ -54,17 +54,18 @@ struct TestReplica {
     let rows: Rows
     private let replica: ReplicaBox
     private(set) var now = Moment(microseconds: 1_000_000)
-    /// Everything that came out so far.
+    /// All effects produced so far.
     private(set) var sends: [Effects.Send] = []
     private(set) var writes: [StoreWrite] = []
     private(set) var endings: [Effects.Ending] = []
     private(set) var events: [ReplicaEvent] = []
-    /// Writes wait for `sync()`.
+    /// Whether writes are held until `sync()` is called.
     var holdsWrites = false
     private var unsynced: [StoreWrite] = []
     private var commit: UInt64 = 0
 
-    /// Node 1 of 1 to `voters`; it hears from all others, or from these. It remembers so many promises and recent ballots.
+    /// Creates node 1 in a cluster of `voters` nodes. It gets heartbeats from the peers in `hears`, or from all peers
+    /// by default. `promises` and `recent` limit how many promises and recent ballots it remembers.
     init(
         voters: UInt16,
         hears: [NodeID]? = nil,
@@ -104,7 +105,7 @@ struct TestReplica {
         collect()
     }
 
-    /// Lets time pass in ticks of a millisecond.
+    /// Advances time in ticks of one millisecond.
     mutating func wait(milliseconds: Int) {
         for _ in 0..<milliseconds {
             now = now.advanced(byMicroseconds: 1_000)
@@ -184,7 +185,7 @@ struct TestReplica {
 }
 
 extension TestReplica {
-    /// The rounds of reads that this neighbour was asked, in order.
+    /// The rounds of the reads sent to a peer, in order.
     func roundsAsked(of node: NodeID) -> [UInt64] {
         sends.compactMap { send in
             guard send.to == node, case .read(_, let round, _) = send.message else { return nil }
@@ -192,7 +193,7 @@ extension TestReplica {
         }
     }
 
-    /// The ballots that this neighbour was asked to promise, in order.
+    /// The ballots of the PREPARE messages sent to a peer, in order.
     func ballotsPrepared(at node: NodeID) -> [Ballot] {
         sends.compactMap { send in
             guard send.to == node, case .prepare(_, let ballot) = send.message else { return nil }
@@ -200,7 +201,7 @@ extension TestReplica {
         }
     }
 
-    /// Where the pulls from this neighbour began, in order.
+    /// The starting positions of the feed pulls sent to a peer, in order.
     func pulls(from node: NodeID) -> [UInt64] {
         sends.compactMap { send in
             guard send.to == node, case .feedPull(let range) = send.message else { return nil }

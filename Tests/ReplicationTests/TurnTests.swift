@@ -2,8 +2,8 @@ import Paxos
 import Replication
 import Testing
 
-/// Node 2 waits for its turn at a register when a client asks node 1 to change it.
-@Suite("Turns at a register that several nodes want")
+/// In these tests, node 2 is already queued for a register when a client asks node 1 to change it.
+@Suite("Fair queuing for a contended register")
 struct TurnTests {
     private static let first = Ballot(epoch: 1, round: 3, node: NodeID(2))
 
@@ -16,7 +16,7 @@ struct TurnTests {
         return node
     }
 
-    /// The places that a node has told another one of; `nil`: that it gave one up.
+    /// The queue positions that the node has announced to a peer. `nil` means that it left the queue.
     private func places(of node: TestReplica) -> [Ballot?] {
         node.sends.compactMap { send in
             guard case .waiting(_, let place) = send.message, send.to == NodeID(3) else { return nil }
@@ -24,7 +24,7 @@ struct TurnTests {
         }
     }
 
-    @Test("Who waits already goes first, and the next one goes on when it hears how that ended")
+    @Test("The node that was already waiting goes first, and the next continues when it hears the result")
     func order() {
         var node = node()
         #expect(node.ballotsPrepared(at: NodeID(3)).isEmpty)
@@ -33,25 +33,25 @@ struct TurnTests {
         #expect(node.ballotsPrepared(at: NodeID(3)).count == 1)
     }
 
-    @Test("Who does not come is passed over after a moment")
+    @Test("A node that does not take its turn is skipped after a moment")
     func absent() {
         var node = node()
         node.wait(milliseconds: 20)
         #expect(node.ballotsPrepared(at: NodeID(3)).count == 1)
     }
 
-    @Test("Who waits no longer is not waited for")
+    @Test("A node that left the queue is not waited for")
     func left() {
         var node = node()
         node.step(.received(.waiting(TestReplica.key, nil), from: NodeID(2)))
         #expect(node.ballotsPrepared(at: NodeID(3)).count == 1)
     }
 
-    @Test("A request that ends without its turn gives up its place")
+    @Test("A request that ends before its turn leaves the queue")
     func givesUp() {
         var node = node(voters: 5)
         for _ in 0..<1_000 {
-            // Node 2 comes again and again, and is never done.
+            // Node 2 keeps announcing that it is waiting, and never finishes.
             node.step(.received(.waiting(TestReplica.key, Self.first), from: NodeID(2)))
             node.wait(milliseconds: 1)
         }
@@ -59,7 +59,7 @@ struct TurnTests {
         #expect(places(of: node).last == .some(nil))
     }
 
-    @Test("What comes late for the request before is nothing to the one that waits")
+    @Test("Late replies to the previous request do not affect the waiting one")
     func late() throws {
         var node = TestReplica(voters: 5)
         let change = Change(remembered: nil) { ($0?.content ?? []) + [7] }
@@ -78,8 +78,8 @@ struct TurnTests {
         #expect(places(of: node).count == 1 && node.ballotsPrepared(at: NodeID(3)).count == 1)
     }
 
-    /// Found by seed 5000756 of the simulator: the version that was chosen answered the request behind the one that had made it.
-    @Test("Votes that come late, while a request lets others go first, answer that request and no other")
+    /// Regression test for seed 5000756: a chosen version answered the request queued behind the one that wrote it.
+    @Test("Late votes for a request that is yielding its turn answer only that request")
     func lateVotes() throws {
         var node = TestReplica(voters: 3)
         let claim = Change(remembered: nil) { $0 == nil ? [1] : nil }
@@ -90,14 +90,14 @@ struct TurnTests {
         let ballot = try #require(node.ballotsPrepared(at: NodeID(3)).first)
         node.step(.received(.promise(TestReplica.key, ballot, nil), from: NodeID(3)))
         node.step(.received(.waiting(TestReplica.key, Self.first), from: NodeID(2)))
-        // The attempt is given up, and node 2 goes first.
+        // The attempt times out, and node 2 goes first.
         node.wait(milliseconds: 1_002)
         #expect(node.ballotsPrepared(at: NodeID(3)).count == 1)
         node.step(.received(.accepted(TestReplica.key, ballot), from: NodeID(3)))
         #expect(node.endings.map(\.request) == [1])
     }
 
-    @Test("A node speaks for itself only")
+    @Test("A node can only announce its own place in the queue")
     func others() {
         var node = TestReplica(voters: 3)
         node.step(.received(.waiting(TestReplica.key, Self.first), from: NodeID(3)))

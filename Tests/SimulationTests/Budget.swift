@@ -1,9 +1,9 @@
 import Foundation
 
-/// How far the tests of the simulator and of the exhaustive checks go.
+/// Limits on how much the simulator tests and exhaustive checks explore.
 ///
-/// What is here suits every run of the suite. `E164_TEST_EFFORT=10` goes ten times as far, for a night or for a doubt, and
-/// searches every model there is. `e164 simulate --seeds N` tries worlds alone.
+/// The defaults suit a normal test run. `E164_TEST_EFFORT=10` explores ten times as much, including every model, for an
+/// overnight run or to investigate a suspicion. `e164 simulate --seeds N` runs only the simulator.
 enum Budget {
     static let effort: UInt64 = {
         let text = ProcessInfo.processInfo.environment["E164_TEST_EFFORT"] ?? ""
@@ -11,19 +11,19 @@ enum Budget {
     }()
 
     #if DEBUG
-    // Some thirty times slower: it sees fewer and shorter worlds, and the smallest models.
+    // Debug builds are about 30 times slower, so they run fewer and shorter simulations and only the smallest models.
     static let seeds: Range<UInt64> = 0..<6 * effort
     static let duration: UInt64 = 5_000_000
     static let states = 10_000 * Int(effort)
     #else
-    /// Of simulated worlds.
+    /// The seeds to simulate.
     static let seeds: Range<UInt64> = 0..<100 * effort
-    /// Of a world's life, in microseconds.
+    /// The duration of each simulation, in microseconds.
     static let duration: UInt64 = effort > 1 ? 60_000_000 : 20_000_000
-    /// Models of one register with more states than this are passed over. A state takes some 100 bytes and 10 microseconds.
+    /// Models with more states than this are skipped. A state takes about 100 bytes and 10 microseconds.
     static let states = 250_000 * Int(effort)
     #endif
 
-    /// One of so many seeds is run twice.
+    /// One in this many seeds is run twice.
     static let repetition: UInt64 = 5
 }

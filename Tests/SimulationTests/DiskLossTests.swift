@@ -1,7 +1,7 @@
 import Simulation
 import Testing
 
-/// A voter's disk comes back empty or with less than it held, among claims and changes of membership in every order.
+/// Explores every order of claims and membership changes while a voter's disk is wiped or loses data.
 @Suite("Lost disks, exhaustively")
 struct DiskLossTests {
     typealias Case = EpochTests.Case
@@ -59,7 +59,7 @@ struct DiskLossTests {
         ),
     ]
 
-    @Test("A disk that is lost or forgets gives no number two holders", arguments: clean.filter(\.isWithinBudget))
+    @Test("A wiped or restored disk never gives a number two holders", arguments: clean.filter(\.isWithinBudget))
     func isSafe(one: Case) {
         var check = one.check
         let report = check.run(limit: one.states * 2)
@@ -83,15 +83,15 @@ struct DiskLossTests {
         ),
     ]
 
-    @Test("Each way of voting in spite of it gives a number two holders", arguments: mutations)
+    @Test("Each way of voting after data loss gives a number two holders", arguments: mutations)
     func isFound(mutation: Case) {
         var check = mutation.check
         let report = check.run(limit: 20_000)
         #expect(report.counterexample != nil, "not found in \(report.states) states")
     }
 
-    /// The limit that `docs/PROTOCOL.md` names: were it gone, that page would have to say so.
-    @Test("A copy of which nobody has heard anything later is not noticed")
+    /// Demonstrates a limitation documented in `docs/PROTOCOL.md`. If it is ever removed, update that page.
+    @Test("A restored copy goes undetected if no peer has seen a later state")
     func limit() {
         var check = EpochCheck(
             EpochModel(voters: DiskLossTests.three, claims: [1, 1], loss: DiskLoss(of: 3, .restoredUnheard))

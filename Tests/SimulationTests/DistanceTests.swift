@@ -1,13 +1,13 @@
 import Simulation
 import Testing
 
-/// Clusters whose nodes are far from each other.
+/// Geographically distributed clusters.
 struct DistanceTests {
-    /// Two clients' ways, turns of the nodes and a sync, in microseconds.
+    /// The allowance for the client's round trip, node scheduling and a sync, in microseconds.
     private static let work: UInt64 = 8_000
 
     @Test(
-        "From every site an allocation, a change of one's own number and a read take one round trip to the nearest majority, and no more"
+        "Allocating, updating an own number and reading each take one round trip to the nearest majority"
     )
     func oneRoundTrip() throws {
         let map = SiteMap.fiveRegions
@@ -25,7 +25,7 @@ struct DistanceTests {
         }
     }
 
-    @Test("A leader's site waits for one round trip, every other one for its way to the leader too")
+    @Test("With a single leader, other sites also pay the round trip to the leader")
     func leader() {
         let map = SiteMap(names: ["a", "b", "c"], roundTrips: [[0, 10, 30], [10, 0, 20], [30, 20, 0]])
         #expect(map.nearestMajority(of: 2) == 20)
@@ -34,10 +34,10 @@ struct DistanceTests {
         #expect(map.bestLeader == 1)
     }
 
-    /// Before losers waited for the winner's word, and claims of taken numbers were answered by reads, the slowest of a hundred
-    /// waited 11.5 ms and 3 s. Now it is 3.6 to 5.0 ms in the building, depending on the seed.
+    /// The p99 latency was 11.5 ms and 3 s before losers waited for the winner's result and claims on taken numbers
+    /// were answered by reads. It is now 3.6 to 5.0 ms in one building, depending on the seed.
     @Test(
-        "Who loses a race for a number soon hears who won",
+        "The losers of a race for a number quickly learn who won",
         arguments: [(SiteMap.oneBuilding, 6_000), (SiteMap.fiveRegions, 1_300_000)] as [(SiteMap, UInt64)]
     )
     func race(map: SiteMap, limit: UInt64) throws {
@@ -45,9 +45,10 @@ struct DistanceTests {
         #expect(result.percentile99 < limit)
     }
 
-    /// Without turns the site in the middle made most of the changes, and one in a hundred of the others timed out after 3 s.
+    /// Without fair queuing, the most central site made most of the changes, and 1% of the others' requests timed out
+    /// after 3 s.
     @Test(
-        "When all nodes change one number again and again, they take turns",
+        "Nodes take turns when they all keep changing one number",
         arguments: [(SiteMap.oneBuilding, 15_000), (SiteMap.fiveRegions, 1_800_000)] as [(SiteMap, UInt64)]
     )
     func changes(map: SiteMap, limit: UInt64) throws {

@@ -2,14 +2,15 @@ import Simulation
 import Testing
 
 extension ExhaustiveTests {
-    /// A bug, a model in which it shows, and how soon.
+    /// A bug, a model that exposes it, and how quickly.
     struct Mutation: Sendable, CustomTestStringConvertible {
         let bug: PlantedBug
         let operations: [RegisterModel.Operation]
         var crashes = 0
-        /// States until a rule inside is broken.
+        /// The number of states explored before an internal invariant is violated.
         let states: Int
-        /// States until clients hear contradictory or stale answers; `nil` when they never do.
+        /// The number of states explored before clients get contradictory or stale responses, or `nil` if they never
+        /// do.
         let statesUntilHarm: Int?
 
         var testDescription: String { bug.rawValue }
@@ -114,23 +115,26 @@ extension ExhaustiveTests {
             states: 59,
             statesUntilHarm: nil
         ),
-        // Plain CASPaxos does this and its clients are safe; it is the audit that would miss a version.
+        // Plain CASPaxos does this and is safe for clients, but the audit history would miss a version.
         Mutation(bug: .unsettledBase, operations: [.append(), .append()], states: 234, statesUntilHarm: nil),
         Mutation(bug: .unprovenAdopted, operations: [.claim(), .claim()], states: 94, statesUntilHarm: 2_694),
     ]
 
-    @Test("Every known bug breaks a rule, and soon", arguments: mutations)
+    @Test("Every known bug quickly violates an invariant", arguments: mutations)
     func bugIsFound(mutation: Mutation) throws {
         let report = mutation.check(.all, limit: mutation.states * 4)
         let message = "\(mutation.bug) took \(mutation.states) states when this was written: \(report)"
         let counterexample = try #require(report.counterexample, "\(message)")
         #expect(!counterexample.steps.isEmpty)
-        #expect(counterexample.steps.count == report.depth, "the way is as long as the search is deep: \(message)")
+        #expect(
+            counterexample.steps.count == report.depth,
+            "the counterexample's length must equal the search depth: \(message)"
+        )
     }
 
-    // Only what clients hear is compared, so that no rule of ours is needed to call it a bug.
+    // Checks only the responses to clients, so that the failure does not depend on our own internal rules.
     @Test(
-        "Every known bug does harm that clients can see",
+        "Every known bug causes harm that clients can see",
         arguments: mutations.filter { $0.statesUntilHarm ?? 0 <= Budget.states }
     )
     func bugDoesHarm(mutation: Mutation) throws {

@@ -1,7 +1,7 @@
 import Simulation
 import Testing
 
-/// Explicit-state searches over the production step functions. One at a time: they fill the memory of a core.
+/// Explicit-state searches over the production step functions. They run one at a time because they use a lot of memory.
 @Suite(.serialized)
 struct ExhaustiveTests {
     /// A model that is correct, and how many states it has.
@@ -134,15 +134,15 @@ struct ExhaustiveTests {
     ]
 
     @Test(
-        "No order of messages, losses, repetitions and crashes breaks an invariant",
+        "No order of messages, losses, duplicates and crashes violates an invariant",
         arguments: proofs.filter { $0.states <= Budget.states }
     )
     func isSafe(proof: Proof) {
         var check = ExhaustiveCheck(proof.model)
-        // A model that grows without anybody's notice would eat the time of the others.
+        // The limit keeps a model that grows unnoticed from slowing down the whole suite.
         let report = check.run(limit: proof.states * 2)
         #expect(report.isClean, "\(report)")
-        #expect(report.states > 100, "the search went nowhere")
+        #expect(report.states > 100, "the search explored almost no states")
     }
 
     @Test("The same model gives the same search")
@@ -167,7 +167,7 @@ struct ExhaustiveTests {
         .symmetricVoters, [.fusedReplies, .symmetricVoters], .deadMessages, .eagerAnswers, .promptSyncs,
     ]
 
-    // The slow twin of each reduction is the search without it.
+    // Each reduction is compared with a search that does not use it.
     @Test("No reduction hides an outcome", arguments: small.indices, reductions)
     func reductionsKeepOutcomes(model: Int, reduction: RegisterModel.Reductions) {
         let model = ExhaustiveTests.small[model]
@@ -178,7 +178,7 @@ struct ExhaustiveTests {
 
     @Test("All reductions together hide no outcome", arguments: small.indices)
     func allReductionsKeepOutcomes(index: Int) {
-        // Without any reduction only the smallest model, one claim and one crash, ends: 14 837 states.
+        // With no reductions, only the smallest model (one claim and one crash) finishes. It has 14,837 states.
         var slow = ExhaustiveTests.small[2]
         slow.voters = index + 1
         var fast = slow

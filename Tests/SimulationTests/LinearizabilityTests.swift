@@ -4,9 +4,9 @@ import Testing
 
 @Suite("Linearizability")
 struct LinearizabilityTests {
-    /// Histories of up to 7 operations at random times, right or wrong as chance has it: the fast checker and the search
-    /// through all orders must agree on each.
-    @Test("The fast checker agrees with the search through all orders", arguments: 0..<40 as Range<UInt64>)
+    /// Generates random histories of up to 7 operations, some linearizable and some not. The fast checker and the
+    /// brute-force search must agree on each.
+    @Test("The fast checker agrees with the brute-force search", arguments: 0..<40 as Range<UInt64>)
     func agrees(seed: UInt64) {
         var random = SplitMix64(seed: seed)
         var rightOnes = 0
@@ -19,11 +19,11 @@ struct LinearizabilityTests {
                 "seed \(seed), round \(round): \(history)"
             )
         }
-        // Both kinds have to come up, or the comparison says nothing.
+        // The comparison is meaningful only if both kinds of history occur.
         #expect(rightOnes > 10 && rightOnes < 190)
     }
 
-    @Test("Recorded histories are judged register by register, by the same check")
+    @Test("Recorded histories are checked register by register")
     func recorded() throws {
         let right = "a,write,10,20,1\na,read,15,30,0\na,write,40,,2\nb,read,1,2,0\n"
         #expect(try RecordedHistory(right).violations.isEmpty)
@@ -35,7 +35,7 @@ struct LinearizabilityTests {
     }
 
     @Test(
-        "What is no line of a history is named",
+        "A malformed history line is reported by number",
         arguments: [
             "a,write,10,20", "a,look,1,2,3", ",read,1,2,3", "a,read,x,2,3", "a,read,3,2,1", "a,read,1,x,1",
             "a,write,1,2,0",
@@ -50,7 +50,7 @@ struct LinearizabilityTests {
         let writes = UInt64.random(in: 0...4, using: &random)
         var history: [VersionedOperation] = []
         func add(version: UInt64, isWrite: Bool) {
-            // Mostly near the time that fits the version, so that a good part of the histories is right.
+            // Pick times close to the version's natural position, so that many histories are linearizable.
             let invoked = UInt64.random(in: 0...12, using: &random) / 2 + version * 4
             let completed = invoked + UInt64.random(in: 1...6, using: &random)
             let isOpen = isWrite && Bool.random(using: &random)
@@ -75,7 +75,7 @@ struct LinearizabilityTests {
         #expect(LinearizabilityChecker.firstViolation([write, read]) == read)
     }
 
-    @Test("A write whose end nobody saw may take effect later, yet not before it began")
+    @Test("A write with no response can take effect later, but not before it began")
     func openWrite() {
         let write = VersionedOperation(invoked: 3, completed: nil, version: 1, isWrite: true)
         let before = VersionedOperation(invoked: 5, completed: 6, version: 0, isWrite: false)

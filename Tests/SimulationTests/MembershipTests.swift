@@ -2,10 +2,10 @@ import Replication
 import Simulation
 import Testing
 
-/// Operators at work: nodes come and go, also two changes at once, while everything else goes wrong too.
+/// Operators add and remove nodes, sometimes two at once, while all other faults are active.
 @Suite("Membership in simulated worlds")
 struct MembershipTests {
-    @Test("Every rule holds while nodes come and go", arguments: 0..<Budget.seeds.upperBound / 4 as Range<UInt64>)
+    @Test("Invariants hold while nodes come and go", arguments: 0..<Budget.seeds.upperBound / 4 as Range<UInt64>)
     func rulesHold(seed: UInt64) {
         var options = SimulationOptions(seed: 1_000 + seed)
         options.duration = Budget.duration
@@ -15,7 +15,7 @@ struct MembershipTests {
         #expect(report.passed, "\(report)")
     }
 
-    @Test("A cluster of one grows to five and shrinks again, and turns nobody away for long")
+    @Test("A cluster grows from one node to five and shrinks again, with few unknown outcomes")
     func growsAndShrinks() {
         var options = SimulationOptions(calmSeed: 7)
         options.duration = 20_000_000
@@ -25,7 +25,7 @@ struct MembershipTests {
         #expect(report.passed, "\(report)")
         #expect(report.faults[.membershipChange] > 10)
         #expect(report.largestEpoch > 8)
-        // Those whose node is removed under them.
+        // These are requests whose node was removed while they were running.
         let unknown = report.endings["unknown"] ?? 0
         #expect(unknown * 20 < report.operations)
     }

@@ -2,8 +2,9 @@ import Replication
 import Simulation
 import Testing
 
-/// Faults one at a time, in a cluster that is healthy otherwise: each strikes, and costs what it has to cost and no more.
-@Suite("Faults of the second plan")
+/// Injects one kind of fault at a time into an otherwise healthy cluster. Each must occur and cause no more disruption
+/// than necessary.
+@Suite("Faults in the second schedule")
 struct MishapTests {
     private static func options(_ kind: FaultKind, seed: UInt64 = 1) -> SimulationOptions {
         var options = SimulationOptions(calmSeed: seed)
@@ -14,16 +15,16 @@ struct MishapTests {
         return options
     }
 
-    @Test("A node whose sync fails is the only one lost, and the others go on without it")
+    @Test("A failed sync takes out only that node, and the others continue")
     func syncError() {
         let report = Simulator.run(MishapTests.options(.syncError))
         #expect(report.passed, "\(report)")
-        // Of three nodes one may be lost; the plan strikes a hundred times.
+        // The schedule tries about 100 times, but a three-node cluster can lose only one node.
         #expect(report.faults[.syncError] == 1)
         #expect(report.versions > 100)
     }
 
-    @Test("A cluster of one whose sync would fail has nothing to lose, so that the plan spares it")
+    @Test("No sync failure is injected into a single-node cluster")
     func lastNode() {
         var options = MishapTests.options(.syncError)
         options.nodes = 1
@@ -32,14 +33,14 @@ struct MishapTests {
         #expect(report.faults[.syncError] == 0)
     }
 
-    @Test("A node that can't read a row stops, comes back and forgets nothing", arguments: 1...5 as ClosedRange<UInt64>)
+    @Test("A node that can't read a row restarts and loses nothing", arguments: 1...5 as ClosedRange<UInt64>)
     func readError(seed: UInt64) {
         let report = Simulator.run(MishapTests.options(.readError, seed: seed))
         #expect(report.passed, "\(report)")
         #expect(report.faults[.readError] > 0)
     }
 
-    @Test("A full disk turns changes away before anything of them is done, and takes them again when it has room")
+    @Test("A full disk refuses changes before they start, and accepts them again once there is space")
     func diskFull() {
         var options = MishapTests.options(.diskFull)
         options.nodes = 1
@@ -53,7 +54,7 @@ struct MishapTests {
     }
 
     @Test(
-        "An acceptance that a disk lost without a word is found by comparing, and mended",
+        "Anti-entropy finds and repairs an acceptance that a disk silently lost",
         arguments: 1...5 as ClosedRange<UInt64>
     )
     func lostWrite(seed: UInt64) {
@@ -63,7 +64,7 @@ struct MishapTests {
     }
 
     @Test(
-        "A clone of a disk that all others can tell from its original never votes, and the others say that the node runs twice",
+        "A detectable clone of a disk never votes, and peers report that the node is running twice",
         arguments: 1...5 as ClosedRange<UInt64>
     )
     func diskClone(seed: UInt64) {
@@ -77,7 +78,7 @@ struct MishapTests {
         #expect(report.versions > 100)
     }
 
-    @Test("Restarts are not taken for clones", arguments: 1...5 as ClosedRange<UInt64>)
+    @Test("Restarts are not mistaken for clones", arguments: 1...5 as ClosedRange<UInt64>)
     func restarts(seed: UInt64) {
         var options = SimulationOptions(calmSeed: seed)
         options.duration = 20_000_000
@@ -91,7 +92,7 @@ struct MishapTests {
         #expect(report.clonesNoticed == 0)
     }
 
-    @Test("Voters that refuse without a reason delay clients and harm nobody")
+    @Test("Spurious refusals only delay clients")
     func forcedRefusal() {
         var options = SimulationOptions(calmSeed: 1)
         options.duration = 20_000_000
@@ -103,7 +104,7 @@ struct MishapTests {
     }
 
     @Test(
-        "Messages of one kind that are lost for a while delay clients and harm nobody",
+        "Losing one kind of message for a while only delays clients",
         arguments: 1...5 as ClosedRange<UInt64>
     )
     func kindLoss(seed: UInt64) {
@@ -116,7 +117,7 @@ struct MishapTests {
     }
 
     @Test(
-        "I17: wall clocks of a minority that jump by days end nothing early, and in the end each is named, and no other",
+        "I17: a minority of clocks jumping by days expires nothing early, and exactly those are reported",
         arguments: 1...5 as ClosedRange<UInt64>
     )
     func wrongClocks(seed: UInt64) {
@@ -132,7 +133,7 @@ struct MishapTests {
         #expect(report.faults[.wrongClock] > 10)
     }
 
-    @Test("Nodes that know no promises of ranges go on beside those that do")
+    @Test("Nodes without range promises interoperate with nodes that have them")
     func mixedVersions() {
         var options = SimulationOptions(calmSeed: 1)
         options.duration = 20_000_000
@@ -146,7 +147,7 @@ struct MishapTests {
     }
 
     #if !DEBUG
-    @Test("Every kind of fault strikes in the first worlds")
+    @Test("Every kind of fault occurs within the first seeds")
     func everyKindStrikes() {
         var faults = FaultCounts()
         for seed in UInt64(0)..<60 {

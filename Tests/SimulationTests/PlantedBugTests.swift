@@ -2,29 +2,30 @@ import Replication
 import Simulation
 import Testing
 
-/// Tests of the simulator itself: a bug that is known to be there must be found within a budget of seeds.
+/// Tests the simulator itself: each planted bug must be found within a budget of seeds.
 ///
-/// Kept as etcd keeps its list of reproductions: a bug that takes many more seeds than it did is a simulator that has
-/// become blind.
+/// Like etcd's list of reproductions, this guards the test harness. If a bug takes many more seeds than it used to, the
+/// simulator has lost coverage.
 @Suite("Planted bugs")
 struct PlantedBugTests {
-    /// One bug, where it is looked for, and how long.
+    /// A bug, the conditions to look for it in, and the seed budget.
     struct Plant: CustomTestStringConvertible, Sendable {
-        /// Who has to find it.
+        /// The checks that must find the bug.
         enum Finder: Sendable {
-            /// All invariants, those inside the nodes included.
+            /// All invariants, including those on the nodes' internal state.
             case everything
-            /// What clients were told, and the replicas' own assertions.
+            /// Only the responses to clients and the replicas' own assertions.
             case clients
         }
 
         let bug: PlantedBug
-        /// Seeds 0 up to this one, less one.
+        /// The number of seeds to try, starting at 0.
         let seeds: UInt64
         let finder: Finder
-        /// The seed that found it soonest when this was written, tried first; `nil` where the first ones are as good.
+        /// The seed that found the bug fastest when this was written. It is tried first. `nil` if the first seeds do as
+        /// well.
         let soonest: UInt64?
-        /// The invariant that has to show it; `nil` for whichever does.
+        /// The invariant that must detect the bug, or `nil` for any.
         let rule: String?
         let prepare: @Sendable (inout SimulationOptions) -> Void
 
@@ -71,11 +72,12 @@ struct PlantedBugTests {
         Plant(.lateReplyCounted, seeds: 70, .clients, soonest: 38),
         Plant(.voteCountedTwice, seeds: 10, soonest: 22),
         Plant(.voteCountedTwice, seeds: 60, .clients, soonest: 9),
-        // The promises for the one step hold for the next: clients are safe, and the audit would miss a version.
+        // The promises for one step also hold for the next, so clients are safe, but the audit history would miss a
+        // version.
         Plant(.ownVersionUnproven, seeds: 20, soonest: 16),
         Plant(.ownVersionTrusted, seeds: 20),
         Plant(.ownVersionTrusted, seeds: 20, .clients, soonest: 14),
-        // Plain CASPaxos does this and its clients are safe: it is the audit that would miss a version.
+        // Plain CASPaxos does this and is safe for clients, but the audit history would miss a version.
         Plant(.unsettledBase, seeds: 15),
         Plant(.unprovenAdopted, seeds: 5),
         Plant(.unprovenAdopted, seeds: 5, .clients),
@@ -113,15 +115,15 @@ struct PlantedBugTests {
         let soonest = Budget.effort == 1 ? [plant.soonest].compactMap { $0 } : []
         for seed in soonest + Array(0..<plant.seeds) {
             let report = Simulator.run(plant.options(seed: seed))
-            // A cluster that does not come to rest would be a bug of the rogue's.
+            // A liveness failure would point to a bug in the rogue proposer, not to the planted bug.
             guard let found = report.violations.first?.invariant, found != "liveness" else { continue }
             if plant.rule.map({ $0 == found }) ?? true { return }
         }
         Issue.record("not found\(plant.rule.map { " by \($0)" } ?? "") in \(plant.seeds) seeds")
     }
 
-    /// A control: what is found must be the bug, not the rogue that makes it.
-    @Test("A rogue proposer without its bug breaks no rule", arguments: 0..<20 as Range<UInt64>)
+    /// A control, to show that the checks detect the planted bug and not the rogue proposer itself.
+    @Test("A rogue proposer with no bug violates no invariant", arguments: 0..<20 as Range<UInt64>)
     func rogueIsClean(seed: UInt64) {
         var options = SimulationOptions(seed: seed)
         options.duration = Budget.duration
@@ -138,7 +140,7 @@ struct PlantedBugTests {
         #expect(planted == Set(PlantedBug.allCases))
     }
 
-    /// Little but disks that fail.
+    /// Mostly disk failures.
     static func brokenDisks(_ options: inout SimulationOptions) {
         options.mishapKinds = [.syncError, .readError, .lostWrite]
         options.mishapInterval = 200_000
@@ -147,7 +149,7 @@ struct PlantedBugTests {
         options.spares = 0
     }
 
-    /// Clones of disks that take turns with their originals.
+    /// Cloned disks that alternate with their originals.
     static func clonedDisks(_ options: inout SimulationOptions) {
         options.nodes = 3
         options.keys = 4
@@ -161,7 +163,7 @@ struct PlantedBugTests {
         options.duration = 20_000_000
     }
 
-    /// Little but wall clocks that are wrong.
+    /// Mostly wall clock faults.
     static func wrongClocks(_ options: inout SimulationOptions) {
         options.wallClockInterval = 1_000_000
         options.plannedFaults = []
@@ -173,14 +175,14 @@ struct PlantedBugTests {
         options.limits.rangeThreshold = 1
     }
 
-    /// The only register is a whole code, so that whatever is found is about it.
+    /// The only register is a CO code, so any violation must concern it.
     static func oneWholeCode(_ options: inout SimulationOptions) {
         eagerRanges(&options)
         options.keysAreBlocks = true
         options.keys = 1
     }
 
-    /// Many numbers that are taken under promises of ranges and seldom changed again, while nodes miss some.
+    /// Many numbers are allocated under range promises and rarely changed again, and nodes miss some of them.
     static func missedRanges(_ options: inout SimulationOptions) {
         eagerRanges(&options)
         options.startsAlone = false
@@ -196,7 +198,7 @@ struct PlantedBugTests {
         options.duration = 2_000_000
     }
 
-    /// Nodes come and go all the time, while messages are lost and links are cut, so that few hold what was chosen.
+    /// Constant membership changes, with message loss and partitions, so that few nodes hold each chosen version.
     static func busyOperators(_ options: inout SimulationOptions) {
         options.startsAlone = false
         options.nodes = 3
@@ -218,8 +220,8 @@ struct PlantedBugTests {
         options.changesMembership(every: 300_000)
     }
 
-    /// Nodes that are back before anybody notices, duels, and old messages under way: an ACCEPT then finds a node that
-    /// gave its promise to a higher ballot and forgot it.
+    /// Fast restarts, dueling proposers and delayed messages, so that an ACCEPT reaches a node that promised a higher
+    /// ballot and forgot it.
     static func quickRestarts(_ options: inout SimulationOptions) {
         options.keys = 2
         options.clients = 8
@@ -230,7 +232,7 @@ struct PlantedBugTests {
         options.lateReplay = 0.2
         options.delay = 5_000
         options.noticeTime = 500
-        // A node that starts votes when its neighbours have answered its heartbeat.
+        // A starting node votes only after its peers have answered its heartbeat.
         options.tick = 1_000
         options.timing.heartbeat = 5_000
         options.limits = ReplicaLimits()
@@ -241,7 +243,7 @@ struct PlantedBugTests {
         options.duration = 20_000_000
     }
 
-    /// Three nodes that are often apart, one of which comes back with an older disk.
+    /// Three frequently partitioned nodes, one of which restarts with an older disk.
     static func restoredCopies(_ options: inout SimulationOptions) {
         options.nodes = 3
         options.keys = 8
@@ -259,7 +261,7 @@ struct PlantedBugTests {
         options.duration = 20_000_000
     }
 
-    /// Little but machines that lose what they did not sync.
+    /// Mostly crashes that lose unsynced writes.
     static func powerCuts(_ options: inout SimulationOptions) {
         options.keys = 2
         options.clients = 8
@@ -274,7 +276,7 @@ struct PlantedBugTests {
         options.duration = 20_000_000
     }
 
-    /// Reads of one number, and so many late copies that some reply from before a restart meets a read after it.
+    /// Reads of one number, with so many late duplicates that a reply from before a restart reaches a read after it.
     static func lateReplies(_ options: inout SimulationOptions) {
         options.nodes = 3
         options.keys = 1
@@ -284,8 +286,8 @@ struct PlantedBugTests {
         options.faultTime = 20_000
     }
 
-    /// Most numbers untouched, many answers lost: a low round then meets nothing that would push it up again, which E2
-    /// needs to do harm.
+    /// Mostly empty registers and heavy message loss, so that nothing pushes a reset round back up. E2 needs this to
+    /// cause harm.
     static func freshNumbers(_ options: inout SimulationOptions) {
         options.nodes = 3
         options.keys = 256

@@ -1,7 +1,8 @@
 import Simulation
 import Testing
 
-/// Whatever is lost, late or done twice: of a port order all numbers move that are in it when it closes, or none.
+/// Despite lost, late or repeated commands, either all the numbers in a port order when it closes are ported, or none
+/// are.
 @Suite("Port orders")
 struct PortOrderTests {
     #if DEBUG
@@ -10,7 +11,7 @@ struct PortOrderTests {
     private static let seeds: Range<UInt64> = 0..<5_000 * Budget.effort
     #endif
 
-    @Test("Never do some numbers of an order move and others not, unless somebody had taken them out")
+    @Test("An order's numbers are ported together, except for those removed from it")
     func together() {
         for seed in Self.seeds {
             guard let violation = PortOrderWorld.run(seed: seed) else { continue }
@@ -19,7 +20,7 @@ struct PortOrderTests {
         }
     }
 
-    @Test("Known mistakes are found", arguments: PortOrderWorld.Bug.allCases)
+    @Test("Planted bugs are found", arguments: PortOrderWorld.Bug.allCases)
     func planted(bug: PortOrderWorld.Bug) {
         #expect(Self.seeds.contains { PortOrderWorld.run(seed: $0, bug: bug) != nil })
     }

@@ -1,7 +1,7 @@
 import Simulation
 import Testing
 
-/// Promises of a range beside those of single registers, in every order.
+/// Explores every order of range promises and single-register promises.
 @Suite("Ranges, exhaustively")
 struct RangeCheckTests {
     struct Case: Sendable, CustomTestStringConvertible {
@@ -22,7 +22,7 @@ struct RangeCheckTests {
     ]
 
     #if !DEBUG
-    @Test("No order of events gives a number of a range two holders", arguments: clean)
+    @Test("No order of events gives a number in a range two holders", arguments: clean)
     func isSafe(one: Case) {
         var check = RangeCheck(RangeModel(claims: one.claims))
         let report = check.run(limit: one.states * 2)

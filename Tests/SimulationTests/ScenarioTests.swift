@@ -2,9 +2,9 @@ import Foundation
 import Simulation
 import Testing
 
-/// The scenarios in `Tests/Scenarios`: directed schedules, each with the transcript that somebody has read.
+/// Runs the scripted scenarios in `Tests/Scenarios` and compares each with its checked-in transcript.
 ///
-/// `E164_REWRITE_SCENARIOS=1 swift test --filter ScenarioTests` writes the transcripts anew, to be read in review.
+/// `E164_REWRITE_SCENARIOS=1 swift test --filter ScenarioTests` regenerates the transcripts. Review the diff afterward.
 @Suite("Scenarios")
 struct ScenarioTests {
     static let folder = URL(fileURLWithPath: #filePath)
@@ -14,7 +14,7 @@ struct ScenarioTests {
         ((try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []).filter { $0.hasSuffix(".txt") }
         .sorted()
 
-    @Test("A scenario has the transcript that stands in its file", arguments: names)
+    @Test("A scenario produces the transcript in its file", arguments: names)
     func transcriptIsTrue(name: String) throws {
         let file = ScenarioTests.folder.appendingPathComponent(name)
         let expected = try String(contentsOf: file, encoding: .utf8)
@@ -28,10 +28,10 @@ struct ScenarioTests {
         #expect(
             played == expected,
             """
-            \(name) plays differently, first here:
+            \(name) differs from its transcript, starting here:
             expected \(first.map { String($0.1) } ?? "\(old.count) lines")
             played   \(first.map { String($0.0) } ?? "\(new.count) lines")
-            E164_REWRITE_SCENARIOS=1 swift test --filter ScenarioTests writes it anew
+            To regenerate it, run E164_REWRITE_SCENARIOS=1 swift test --filter ScenarioTests
             """
         )
     }
@@ -42,7 +42,7 @@ struct ScenarioTests {
     }
 
     @Test(
-        "A line that says nothing known is refused by its number",
+        "An invalid line is reported by number",
         arguments: ["dance n1", "claim x at n1", "claim 0 at n9", "cut", "plant nothing", "nodes 99", "drop ACCEPT n1"]
     )
     func badLine(line: String) {

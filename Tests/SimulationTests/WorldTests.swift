@@ -4,9 +4,9 @@ import Testing
 
 @Suite("Simulated worlds")
 struct WorldTests {
-    /// Everything at once: each seed is another cluster under other faults, with all checkers, then healed and demanded
-    /// to come to rest. Some are run twice: a run that can't be repeated is worth nothing.
-    @Test("Every rule holds in every world, and a world runs the same twice", arguments: Budget.seeds)
+    /// Each seed builds a different cluster with different faults and runs all checkers. The faults then end, and the
+    /// cluster must become idle. Some seeds run twice to verify that runs are reproducible.
+    @Test("Invariants hold for every seed, and runs are deterministic", arguments: Budget.seeds)
     func rulesHold(seed: UInt64) {
         var options = SimulationOptions(seed: seed)
         options.duration = Budget.duration
@@ -17,7 +17,7 @@ struct WorldTests {
     }
 
     @Test(
-        "I13: ports, PINs and locks are never lost, and a number moves by the right PIN only",
+        "I13: ports, PINs and locks are never lost, and a port requires the right PIN",
         arguments: Budget.seeds
     )
     func ports(seed: UInt64) {
@@ -28,7 +28,7 @@ struct WorldTests {
         #expect(report.passed, "\(report)")
     }
 
-    @Test("Two proposers that forget whose ballot is whose lose ports too, and the histories alone show it")
+    @Test("Ballots without node IDs also lose ports, and the client histories alone detect it")
     func lostPorts() {
         let isFound = (UInt64(0)..<40).contains { seed in
             var options = SimulationOptions(seed: seed)
@@ -42,7 +42,7 @@ struct WorldTests {
         #expect(isFound)
     }
 
-    @Test("I19: nodes pass over what they remember of ranges, and miss nothing by it")
+    @Test("I19: nodes skip feed entries of settled ranges without missing anything")
     func passingOver() {
         var passedOver = 0
         for seed: UInt64 in 0..<20 {
@@ -56,7 +56,7 @@ struct WorldTests {
     }
 
     @Test(
-        "Whole codes keep every invariant in the range of their area code's blocks",
+        "CO codes keep every invariant in the range of their area code's blocks",
         arguments: 0..<20 as Range<UInt64>
     )
     func wholeCodes(seed: UInt64) {
@@ -67,7 +67,7 @@ struct WorldTests {
         #expect(report.passed, "\(report)")
     }
 
-    @Test("A healthy cluster turns nobody away")
+    @Test("A healthy cluster has no unknown outcomes")
     func calm() {
         var options = SimulationOptions(calmSeed: 1)
         options.duration = 5_000_000
@@ -78,9 +78,9 @@ struct WorldTests {
         #expect(report.faults.total == 0)
     }
 
-    /// Found by seed 275 of the first hundreds: answers took longer than `readFallback`, and each time the question was
-    /// asked again as another round, so that no round ever had a quorum of answers. Sites 20 ms apart could not read.
-    @Test("Reads end where the way is longer than the pause before asking again")
+    /// Regression test for seed 275: replies took longer than `readFallback` and each retry started a new round, so no
+    /// round ever got a quorum of replies. Sites 20 ms apart could not read.
+    @Test("Reads complete when the network delay exceeds the retry interval")
     func readsOverLongWays() {
         var options = SimulationOptions(calmSeed: 275)
         options.duration = 5_000_000
@@ -94,7 +94,7 @@ struct WorldTests {
         #expect(waiting < 3_000_000)
     }
 
-    @Test("The report of a broken world names its seed, its rule and the events before")
+    @Test("A failure report includes the seed, the invariant and the preceding events")
     func reportOfBrokenWorld() throws {
         let reports = (UInt64(0)..<10).lazy.map { seed in
             var options = SimulationOptions(seed: seed)
