@@ -3,7 +3,7 @@ import Foundation
 import SwiftASN1
 import X509
 
-/// A certificate for `localhost` with its key, in files of the temporary folder.
+/// A certificate for `localhost` and its key, in temporary files.
 final class CertificateFiles {
     let certificate: String
     let key: String

@@ -1,7 +1,7 @@
 import Foundation
 import Synchronization
 
-/// A real mail server, `scripts/smtp-server`, in a process of its own while a test runs.
+/// A real SMTP server, `scripts/smtp-server`, that runs as a separate process during a test.
 final class MailServer: Sendable {
     struct Mail: Decodable, Sendable {
         var from: String
@@ -20,7 +20,7 @@ final class MailServer: Sendable {
     private let input: Pipe
     private let output: Pipe
 
-    /// What keeps the server from running here; `nil` when nothing does. The first call installs what is missing.
+    /// Why the server can't run here; `nil` if it can. The first access installs missing dependencies.
     static let obstacle: String? = {
         let process = Process()
         process.executableURL = script
@@ -57,7 +57,7 @@ final class MailServer: Sendable {
         process.waitUntilExit()
     }
 
-    /// The next mail that came.
+    /// Returns the next email that the server received.
     func next() throws -> Mail {
         try JSONDecoder().decode(Mail.self, from: Self.line(from: output))
     }

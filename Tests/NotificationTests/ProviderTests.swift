@@ -6,7 +6,7 @@ import Notification
 import Numbering
 import Testing
 
-/// The requests' forms are those of the providers' published references.
+/// The expected request formats come from the providers' published API references.
 @Suite("Providers over HTTP", .serialized)
 struct ProviderTests {
     let writer = MessageWriter(service: "Example & Co")
@@ -36,7 +36,7 @@ struct ProviderTests {
 
     // MARK: - Mandrill
 
-    @Test("Mandrill gets messages/send with key, sender, recipient, text and HTML")
+    @Test("Mandrill receives messages/send with the key, sender, recipient, text and HTML")
     func mandrillFormat() async throws {
         let answer = #"[{"email": "jane@example.net", "status": "queued", "_id": "abc123", "reject_reason": null}]"#
         let server = LocalServer { _, _ in .init(200, answer) }
@@ -61,12 +61,12 @@ struct ProviderTests {
         #expect((mail["html"] as? String)?.contains("Example &amp; Co") == true)
         let recipients = try #require(mail["to"] as? [[String: String]])
         #expect(recipients == [["email": "jane@example.net", "type": "to"]])
-        #expect(mail["view_content_link"] as? Bool == false, "a code is not for Mandrill's pages")
+        #expect(mail["view_content_link"] as? Bool == false, "codes are hidden from Mandrill's dashboard")
         #expect((mail["metadata"] as? [String: String]) == ["message_id": message.id.description])
     }
 
     @Test(
-        "Mandrill's answers are told apart, and none of them tells the key",
+        "Mandrill's responses are classified correctly and never reveal the key",
         arguments: [
             (200, #"[{"status": "sent"}]"#, "accepted"), (200, #"[{"status": "scheduled"}]"#, "accepted"),
             (200, #"[{"status": "queued", "queued_reason": "sending-backlogged"}]"#, "accepted"),
@@ -92,7 +92,7 @@ struct ProviderTests {
 
     // MARK: - Twilio
 
-    @Test("Twilio gets Messages with To, From and Body, by basic authentication")
+    @Test("Twilio receives Messages with To, From and Body, using basic authentication")
     func twilioMessage() async throws {
         let server = LocalServer { _, _ in .init(201, #"{"sid": "SM1", "status": "queued", "error_code": null}"#) }
         try await server.run { address in
@@ -112,7 +112,7 @@ struct ProviderTests {
         #expect(fields["Body"]?.contains("Example & Co: your access code is 7Q4M-K2XD") == true)
     }
 
-    @Test("Twilio gets Calls with TwiML that spells the code twice")
+    @Test("Twilio receives Calls with TwiML that spells the code twice")
     func twilioCall() async throws {
         let server = LocalServer { _, _ in .init(201, #"{"sid": "CA1", "status": "queued"}"#) }
         try await server.run { address in
@@ -132,7 +132,7 @@ struct ProviderTests {
     }
 
     @Test(
-        "Twilio's answers are told apart, and none of them tells the token",
+        "Twilio's responses are classified correctly and never reveal the token",
         arguments: [
             (201, "{}", "accepted"), (400, #"{"code": 21211, "message": "t0ken", "status": 400}"#, "refused"),
             (401, #"{"code": 20003}"#, "failed"), (403, "", "failed"), (404, #"{"code": 20404}"#, "failed"),
@@ -154,7 +154,7 @@ struct ProviderTests {
 
     // MARK: - Both
 
-    @Test("Who can't be reached is tried again")
+    @Test("An unreachable provider is a retryable failure")
     func unreachable() async throws {
         let mail = try await mandrill("http://127.0.0.1:1").send(Sample.message("x"))
         #expect(mail == .failed("Mandrill can't be reached"))
@@ -162,18 +162,18 @@ struct ProviderTests {
         #expect(await twilio("http://127.0.0.1:1").send(message) == .failed("Twilio can't be reached"))
     }
 
-    @Test("A provider says how long it wants to be left alone")
+    @Test("A provider's Retry-After delay is reported")
     func retryAfter() async throws {
         let server = LocalServer { _, _ in .init(429, "", headers: [.retryAfter: "30"]) }
         try await server.run { address in
             let mail = try await mandrill(address).send(Sample.message("x"))
-            #expect(mail == .failed("Mandrill answered with status 429", wait: 30))
+            #expect(mail == .failed("Mandrill returned HTTP status 429", wait: 30))
             let message = writer.message(event, cause: "x", to: .sms(Sample.number("12125550123")))
-            #expect(await twilio(address).send(message) == .failed("Twilio wants fewer requests", wait: 30))
+            #expect(await twilio(address).send(message) == .failed("Twilio's rate limit was exceeded", wait: 30))
         }
     }
 
-    @Test("A server that is down for a while loses no message")
+    @Test("No message is lost during a provider outage")
     func outage() async throws {
         let server = LocalServer { _, count in
             count < 3 ? .init(503, "") : .init(200, #"[{"status": "sent", "_id": "x"}]"#)
@@ -211,7 +211,7 @@ struct ProviderTests {
     }
 }
 
-/// The names of an XML text's elements, as far as TwiML needs it.
+/// Extracts element names from XML. Handles only what TwiML needs.
 struct XMLText {
     private(set) var names: [String] = []
     private(set) var isWellFormed = true

@@ -2,7 +2,7 @@ import Notification
 import Numbering
 import Testing
 
-@Suite("The queue of messages")
+@Suite("Message queue")
 struct QueueTests {
     private func queue(_ node: UInt16 = 1, _ change: (inout QueuePolicy) -> Void = { _ in }) -> MessageQueue {
         var policy = QueuePolicy()
@@ -10,7 +10,7 @@ struct QueueTests {
         return MessageQueue(node: node, policy: policy)
     }
 
-    @Test("A message is sent once, and its cause brings no second one")
+    @Test("A message is sent once, and a repeated cause is a duplicate")
     func once() throws {
         var queue = queue()
         let message = Sample.message("a")
@@ -24,11 +24,11 @@ struct QueueTests {
         #expect(write == queue[message.id].map { .put($0) })
         #expect(queue[message.id]?.state == .sent(at: Sample.seconds(1), reference: "r"))
         #expect(queue.next(now: Sample.seconds(100_000)) == nil)
-        #expect(queue.enqueue(message, now: Sample.seconds(2)) == .duplicate, "also when it was sent")
+        #expect(queue.enqueue(message, now: Sample.seconds(2)) == .duplicate, "even after it was sent")
         #expect(queue.report(message.id, .failed("late"), now: Sample.seconds(2)) == nil)
     }
 
-    @Test("Failures are tried again, each time later, up to a bound, until the lifetime ends")
+    @Test("Failures are retried with capped exponential backoff until the lifetime ends")
     func retries() throws {
         var queue = queue {
             $0.firstRetry = 1000
@@ -51,7 +51,7 @@ struct QueueTests {
         #expect(queue[message.id]?.problem == "down")
     }
 
-    @Test("What a provider refuses for good is not tried again")
+    @Test("A permanently rejected message is not retried")
     func refused() {
         var queue = queue()
         let message = Sample.message("a")
@@ -62,7 +62,7 @@ struct QueueTests {
         #expect(queue.nextDue() == nil)
     }
 
-    @Test("An address that can't stand in a request is not sent at all")
+    @Test("A message with a malformed address is never sent")
     func malformedAddress() {
         var queue = queue()
         let message = Sample.message("a", to: "a@b.c>\r\nDATA")
@@ -71,13 +71,13 @@ struct QueueTests {
         #expect(queue.next(now: Sample.noon) == nil)
     }
 
-    @Test("A message that nothing was heard of goes out again when its lease ends, also after a restart")
+    @Test("A message with no response is resent when its lease ends, even after a restart")
     func lease() throws {
         var queue = queue()
         let message = Sample.message("a")
         _ = queue.enqueue(message, now: Sample.noon)
         let kept = try required(queue.next(now: Sample.noon))
-        // As long as a mail server may think about it.
+        // The email lease covers the time that an SMTP server may take to accept a message.
         let lease = queue.policy.mailLease / 1000
         var restarted = MessageQueue(node: 1, stored: [kept])
         #expect(restarted.next(now: Sample.seconds(lease - 1)) == nil)
@@ -86,7 +86,7 @@ struct QueueTests {
         #expect(again.attempts == 2)
     }
 
-    @Test("A code that has expired is not sent, and its text is gone when the message is done")
+    @Test("An expired code is not sent, and its text is erased when the message is finished")
     func expiry() throws {
         var queue = queue()
         let message = Sample.message("a", isSecret: true)
@@ -109,7 +109,7 @@ struct QueueTests {
         #expect(sent.message.content == .removed)
     }
 
-    @Test("The number of waiting messages is bounded, and that of done ones")
+    @Test("The numbers of waiting and finished messages are limited")
     func bounds() {
         var queue = queue {
             $0.waitingLimit = 3
@@ -128,12 +128,12 @@ struct QueueTests {
         #expect(oldest != nil)
         #expect(queue.expire(now: Sample.seconds(10)).count == 1)
         #expect(queue.count == 2)
-        #expect(queue.expire(now: Sample.seconds(1003)).count == 2, "and forgotten in the end")
+        #expect(queue.expire(now: Sample.seconds(1003)).count == 2, "finished messages are eventually removed")
         #expect(queue.count == 0)
         #expect(queue.enqueue(messages[3], now: Sample.seconds(1003)) != .full)
     }
 
-    @Test("Another node takes over when the message's node is silent: the next one first, and only one")
+    @Test("When a message's owner is unreachable, exactly one node takes over, starting with the next")
     func takeOver() throws {
         let members: [UInt16] = [1, 2, 3]
         var owner = queue(1)
@@ -142,7 +142,7 @@ struct QueueTests {
         var third = queue(3)
         second.merge(entry, now: Sample.noon)
         third.merge(entry, now: Sample.noon)
-        #expect(second.next(now: Sample.noon) == nil, "it is not this node's")
+        #expect(second.next(now: Sample.noon) == nil, "another node owns it")
         second.heard(1, at: Sample.seconds(100))
         #expect(second.takeOver(members: members, now: Sample.seconds(219)).isEmpty)
         let writes = second.takeOver(members: members, now: Sample.seconds(220))
@@ -162,10 +162,10 @@ struct QueueTests {
         third.merge(sent, now: Sample.seconds(223))
         owner.merge(sent, now: Sample.seconds(300))
         #expect(third.takeOver(members: members, now: Sample.seconds(10_000)).isEmpty)
-        #expect(owner.next(now: Sample.seconds(300)) == nil, "the owner learns that it was done")
+        #expect(owner.next(now: Sample.seconds(300)) == nil, "the owner learns that it was sent")
     }
 
-    @Test("What a silent node may still be handing over is not taken over")
+    @Test("A message that an unreachable node may still be sending is not taken over")
     func takeOverWhileSending() throws {
         var owner = queue(1)
         _ = owner.enqueue(Sample.message("a"), now: Sample.noon)
@@ -178,7 +178,7 @@ struct QueueTests {
         #expect(other.takeOver(members: [1, 2], now: Sample.seconds(end)).count == 1)
     }
 
-    @Test("Codes are not taken up by other nodes")
+    @Test("Other nodes ignore messages with codes")
     func secretsStay() {
         var owner = queue(1)
         guard case .queued(let entry) = owner.enqueue(Sample.message("a", isSecret: true), now: Sample.noon) else {
@@ -189,7 +189,7 @@ struct QueueTests {
         #expect(other.count == 0)
     }
 
-    @Test("What is done stays done, whatever comes late")
+    @Test("Late updates don't reopen a finished message")
     func merge() throws {
         var queue = queue(1)
         let message = Sample.message("a")
@@ -211,9 +211,9 @@ struct QueueTests {
         #expect(queue.all.map(\.queuedAt) == order.reversed())
     }
 
-    /// Random commands against one rule each: nothing is lost, nothing done is undone, nothing is sent while it is being
-    /// sent, and a restart from what was kept changes nothing.
-    @Test("Nothing is lost and nothing is undone, whatever happens", arguments: 0..<50 as Range<UInt64>)
+    /// Runs random commands and checks the invariants: no message is lost, no finished message is reopened, no message
+    /// is sent while it is in flight, and restarting from the persisted state changes nothing.
+    @Test("No sequence of commands loses or reopens a message", arguments: 0..<50 as Range<UInt64>)
     func random(seed: UInt64) {
         var random = Generator(state: seed)
         var queue = queue { $0.memory = .max / 2 }

@@ -4,7 +4,7 @@ import Numbering
 import Testing
 
 @Suite(
-    "Mail by SMTP",
+    "Email over SMTP",
     .serialized,
     .enabled(if: MailServer.obstacle == nil, "needs aiosmtpd: scripts/smtp-server --install")
 )
@@ -21,7 +21,7 @@ struct SMTPTests {
         return SMTPProvider(configuration) { Sample.noon }
     }
 
-    @Test("A mail arrives with its headers, as text and as HTML")
+    @Test("An email arrives with its headers and both text and HTML bodies")
     func arrives() async throws {
         let server = try MailServer()
         let event = NotificationEvent.portRejected(
@@ -40,7 +40,10 @@ struct SMTPTests {
         #expect(parts.headers["Date"] == "Sat, 31 Jan 2026 12:00:00 +0000")
         #expect(parts.headers["Message-ID"] == "<\(message.id)@example.net>")
         #expect(parts.headers["From"] == "=?utf-8?B?UsOpZ2lzdHJ5?= <registry@example.net>")
-        #expect(Parts.decoded(parts.headers["Subject"] ?? "") == "+12125550123 does not move to Télécom <Ñ> & Søn")
+        #expect(
+            Parts.decoded(parts.headers["Subject"] ?? "")
+                == "Port of +12125550123 to Télécom <Ñ> & Søn was rejected or disputed"
+        )
         guard case .mail(_, let text, let html) = message.content else { return }
         #expect(parts.bodies["text/plain; charset=utf-8"] == text)
         #expect(parts.bodies["text/html; charset=utf-8"] == html)
@@ -48,7 +51,7 @@ struct SMTPTests {
     }
 
     @Test(
-        "The way is protected by STARTTLS or by TLS from the beginning, and the user logs in",
+        "The connection uses STARTTLS or implicit TLS, and the client authenticates",
         arguments: [
             ("starttls", SMTPConfiguration.Security.startTLS), ("implicit", .implicitTLS),
         ]
@@ -72,16 +75,16 @@ struct SMTPTests {
             $0.user = "user"
             $0.password = "s3cret"
         }
-        #expect(await wrong.send(Sample.message("a")) == .failed("the mail server refuses the user or the password"))
+        #expect(await wrong.send(Sample.message("a")) == .failed("the SMTP server rejected the username or password"))
         let stranger = try provider(server.port, security) { $0.user = "user" }
-        #expect(await stranger.send(Sample.message("a")) == .failed("the mail server's certificate is not trusted"))
+        #expect(await stranger.send(Sample.message("a")) == .failed("the SMTP server's certificate is not trusted"))
     }
 
-    @Test("Nothing is sent in the clear when STARTTLS was asked for")
+    @Test("Nothing is sent in plaintext when STARTTLS is required")
     func noDowngrade() async throws {
         let server = try MailServer()
         let delivery = try await provider(server.port, .startTLS).send(Sample.message("a"))
-        #expect(delivery == .failed("the mail server offers no STARTTLS"))
+        #expect(delivery == .failed("the SMTP server does not support STARTTLS"))
         let far = SMTPConfiguration(
             host: "mail.example.net",
             port: 25,
@@ -91,12 +94,12 @@ struct SMTPTests {
         #expect(far.problem != nil)
     }
 
-    @Test("A mailbox that there is not is refused; trouble is tried again and loses nothing")
+    @Test("An unknown mailbox fails permanently; temporary errors are retried without losing the message")
     func trouble() async throws {
         let server = try MailServer(["--fail-first", "2", "--refuse", "nobody@example.net"])
         let smtp = try provider(server.port)
         let refused = await smtp.send(Sample.message("a", to: "nobody@example.net"))
-        #expect(refused == .refused("the mail server refuses the recipient with 550"))
+        #expect(refused == .refused("the SMTP server rejected the recipient with 550"))
         let clock = TestClock()
         let store = TestStore()
         let queue = MessageQueue(node: 1)
@@ -112,7 +115,7 @@ struct SMTPTests {
     }
 
     @Test(
-        "A refusal of us is no refusal of the recipient",
+        "A rejected sender is distinguished from a rejected recipient",
         arguments: [
             ("554 5.7.1 <jane@example.net>: Relay access denied", "failed"), ("550 relay not permitted", "failed"),
             ("550 5.7.54 Unable to relay recipient in non-accepted domain", "failed"),
@@ -128,17 +131,17 @@ struct SMTPTests {
     }
 
     /// Source: RFC 5321, section 4.5.3.2.6.
-    @Test("A server may think about a whole mail for longer than the mail may take to get there")
+    @Test("The server's decision has a separate timeout, which can exceed the transmission timeout")
     func slowDecision() async throws {
         let server = try MailServer(["--think", "2"])
         let patient = try provider(server.port) { $0.timeout = 1 }
         #expect(await patient.send(Sample.message("a")) == .accepted(reference: nil))
         _ = try server.next()
         let hasty = try provider(server.port) { $0.decisionTimeout = 1 }
-        #expect(await hasty.send(Sample.message("b")) == .failed("the mail server did not answer in time"))
+        #expect(await hasty.send(Sample.message("b")) == .failed("the SMTP server timed out"))
     }
 
-    @Test("Whoever stops the node does not wait for the mail server")
+    @Test("Stopping the node does not wait for the SMTP server")
     func stop() async throws {
         let server = try MailServer(["--think", "60"])
         let smtp = try provider(server.port)
@@ -146,20 +149,20 @@ struct SMTPTests {
         _ = try server.next()
         let start = ContinuousClock.now
         task.cancel()
-        #expect(await task.value == .failed("the mail server did not answer in time"))
+        #expect(await task.value == .failed("the SMTP server timed out"))
         #expect(.now - start < .seconds(30))
     }
 
-    @Test("A server that is not there is tried again")
+    @Test("An unreachable server is a retryable failure")
     func unreachable() async throws {
         guard case .failed(let reason, _) = try await provider(1).send(Sample.message("a")) else {
-            Issue.record("it was sent to nobody")
+            Issue.record("expected a retryable failure")
             return
         }
-        #expect(reason.hasPrefix("the mail server can't be reached"))
+        #expect(reason.hasPrefix("the SMTP server can't be reached"))
     }
 
-    /// A mail taken apart.
+    /// A parsed email.
     private struct Parts {
         var headers: [String: String] = [:]
         var bodies: [String: String] = [:]

@@ -6,12 +6,14 @@ enum Sample {
     static let noon = Timestamp(millisecondsSinceEpoch: 1_769_860_800_000)
 
     static func number(_ digits: String) -> TelephoneNumber {
-        guard let number = TelephoneNumber(digits: digits) else { preconditionFailure("\(digits) is no number") }
+        guard let number = TelephoneNumber(digits: digits) else {
+            preconditionFailure("\(digits) is not a valid number")
+        }
         return number
     }
 
     private static func ocn(_ text: String) -> OCN {
-        guard let ocn = OCN(text) else { preconditionFailure("\(text) is no OCN") }
+        guard let ocn = OCN(text) else { preconditionFailure("\(text) is not a valid OCN") }
         return ocn
     }
 
@@ -25,7 +27,7 @@ enum Sample {
         return MessageWriter().message(event, cause: cause, to: .mail(address))
     }
 
-    /// One event of each kind, with values that are as nasty as they get.
+    /// One event of each kind, with `text` in every free-text value.
     static func events(_ text: String) -> [NotificationEvent] {
         let number = number("12125550123")
         let numbers = OrderedNumbers(first: number, count: 300)
@@ -52,12 +54,12 @@ enum Sample {
     }
 }
 
-/// A clock that tests set.
+/// A clock that tests advance manually.
 final class TestClock: MessageClock {
     private let time = Mutex(Sample.noon)
     private let waitCount = Mutex(0)
 
-    /// How often somebody began to wait.
+    /// The number of calls to `wait`.
     var waits: Int { waitCount.withLock { $0 } }
 
     var now: Timestamp { time.withLock { $0 } }
@@ -72,7 +74,7 @@ final class TestClock: MessageClock {
     }
 }
 
-/// A store in memory that can fail.
+/// An in-memory store that can be made to fail.
 final class TestStore: MessageStore {
     struct Broken: Error {}
 
@@ -95,7 +97,7 @@ final class TestStore: MessageStore {
     }
 }
 
-/// A provider that answers what a test says.
+/// A provider that returns a preset result.
 final class TestProvider: MessageProvider {
     private let state: Mutex<(sent: [Message], answer: Delivery)>
 

@@ -3,7 +3,7 @@ import Numbering
 import Synchronization
 import Testing
 
-@Suite("Sending what is queued")
+@Suite("Sending queued messages")
 struct SenderTests {
     let clock = TestClock()
     let store = TestStore()
@@ -19,7 +19,7 @@ struct SenderTests {
         )
     }
 
-    @Test("P12: a provider that is down for a while loses nothing, and gets each message once when it is back")
+    @Test("P12: after a provider outage, each message is delivered exactly once")
     func outage() async throws {
         let sender = sender()
         provider.setAnswer(.failed("down"))
@@ -41,7 +41,7 @@ struct SenderTests {
         #expect(store.entries.allSatisfy { $0.isDone })
     }
 
-    @Test("A provider that wants to be left alone is, and so are the messages behind")
+    @Test("A backoff that a provider requests also delays the other messages in its lane")
     func retryAfter() async throws {
         let sender = sender()
         provider.setAnswer(.failed("too many", wait: 600))
@@ -58,7 +58,7 @@ struct SenderTests {
         #expect(provider.sent.count == 3)
     }
 
-    @Test("Administrators see how a provider does, and hear when that changes")
+    @Test("Administrators can see a provider's health and are notified when it changes")
     func services() async throws {
         let heard = Mutex<[String?]>([])
         let sender = MessageSender(
@@ -77,7 +77,7 @@ struct SenderTests {
         await sender.sendDue()
         let failing = try #require(await sender.serviceStates.first)
         #expect(failing.trouble?.reason == "down" && failing.trouble?.since == Sample.noon)
-        // That a recipient is refused is no trouble of the provider's.
+        // A rejected recipient does not count as a provider failure.
         provider.setAnswer(.refused("no such mailbox"))
         clock.advance(seconds: 60)
         await sender.sendDue()
@@ -86,7 +86,7 @@ struct SenderTests {
         #expect(heard.withLock { $0 } == ["down", nil])
     }
 
-    @Test("A slow provider holds up no other channel", .timeLimit(.minutes(1)))
+    @Test("A slow provider does not delay other channels", .timeLimit(.minutes(1)))
     func slowProvider() async throws {
         let slow = SlowProvider()
         let sender = MessageSender(
@@ -123,7 +123,7 @@ struct SenderTests {
         await task.value
     }
 
-    /// Answers when nobody waits any more.
+    /// Responds only after its task is canceled.
     private final class SlowProvider: MessageProvider {
         private let sent = Mutex(0)
 
@@ -136,7 +136,7 @@ struct SenderTests {
         }
     }
 
-    @Test("Nothing is sent that could not be kept before")
+    @Test("A message is not sent unless its state was persisted first")
     func brokenStore() async throws {
         let sender = sender()
         _ = try await sender.enqueue(Sample.message("a"))
@@ -150,7 +150,7 @@ struct SenderTests {
         #expect(provider.sent.contains { $0.id == Sample.message("a").id })
     }
 
-    @Test("A node that comes back goes on with what it had kept")
+    @Test("A restarted node resumes its persisted messages")
     func restart() async throws {
         provider.setAnswer(.failed("down"))
         let first = sender()
@@ -164,7 +164,7 @@ struct SenderTests {
         #expect(store.entries.allSatisfy { $0.isDone })
     }
 
-    @Test("The list for administrators shows no codes, before and after sending")
+    @Test("The administrators' listing never shows codes, before or after sending")
     func list() async throws {
         let sender = sender()
         _ = try await sender.enqueue(Sample.message("a", isSecret: true), expires: Sample.seconds(600))
@@ -178,7 +178,7 @@ struct SenderTests {
         #expect(!String(describing: store.entries).contains("7Q4M"))
     }
 
-    @Test("It sends by itself what comes in, until it is cancelled", .timeLimit(.minutes(1)))
+    @Test("The sender delivers new messages until it is canceled", .timeLimit(.minutes(1)))
     func running() async throws {
         let sender = sender()
         let task = Task { await sender.run() }
@@ -191,7 +191,7 @@ struct SenderTests {
         #expect(provider.sent.count == 3)
     }
 
-    @Test("It rests when there is nothing to do, again and again", .timeLimit(.minutes(1)))
+    @Test("The sender goes back to sleep whenever it is idle", .timeLimit(.minutes(1)))
     func resting() async throws {
         let sender = sender()
         let task = Task { await sender.run() }
@@ -205,7 +205,7 @@ struct SenderTests {
         await task.value
     }
 
-    @Test("A channel without a provider refuses")
+    @Test("A channel with no provider rejects messages")
     func noProvider() async {
         let providers = ChannelProviders([.mail: provider])
         #expect(await providers.send(Sample.message("a")) == .accepted(reference: "r"))

@@ -8,12 +8,12 @@ import Numbering
 import Synchronization
 import Testing
 
-@Suite("Events to webhooks")
+@Suite("Webhook delivery")
 struct WebhookTests {
-    // MARK: - The guard
+    // MARK: - Address guard
 
     @Test(
-        "Addresses of the public internet are free",
+        "Public internet addresses are allowed",
         arguments: [
             "1.1.1.1", "9.255.255.255", "11.0.0.0", "100.63.255.255", "100.128.0.0", "126.255.255.255", "128.0.0.0",
             "169.253.255.255", "172.15.255.255", "172.32.0.0", "192.167.255.255", "192.169.0.0", "198.17.255.255",
@@ -23,7 +23,7 @@ struct WebhookTests {
     func free(address: String) throws { #expect(AddressGuard().verdict(on: address) == .isPublic) }
 
     @Test(
-        "What only this machine or its networks reach is refused, however it is written",
+        "Local and private addresses are rejected in any notation",
         arguments: [
             "0.0.0.0", "10.0.0.1", "100.64.0.1", "127.0.0.1", "127.255.0.9", "169.254.169.254", "172.16.0.1",
             "172.31.255.255",
@@ -41,7 +41,7 @@ struct WebhookTests {
         #expect(AddressGuard { _ in true }.verdict(on: address) == .isAllowed)
     }
 
-    @Test("What the operator allows is asked of the IPv4 address that one of IPv6 stands for")
+    @Test("The operator's allowlist applies to the IPv4 address embedded in an IPv6 address")
     func mapped() throws {
         let guarded = AddressGuard { $0 == [10, 0, 0, 1] }
         #expect(guarded.verdict(on: "::ffff:10.0.0.1") == .isAllowed)
@@ -50,7 +50,7 @@ struct WebhookTests {
 
     // MARK: - Sending
 
-    /// One webhook, whose address a test gives.
+    /// A directory with one webhook, whose URL the test sets.
     private final class Directory: WebhookDirectory {
         private let url: Mutex<String?>
         private let secrets: [[UInt8]]
@@ -90,7 +90,7 @@ struct WebhookTests {
         WebhookProvider(directory: directory, addresses: addresses, lookUp: lookUp) { Sample.noon }
     }
 
-    @Test("An event comes with its id, its time and a signature for each secret")
+    @Test("An event has an ID, a timestamp and one signature per secret")
     func request() async throws {
         let server = LocalServer { _, _ in .init(200, "thank\r\nyou  \u{1B}[1m" + String(repeating: "x", count: 5_000))
         }
@@ -112,7 +112,7 @@ struct WebhookTests {
     }
 
     @Test(
-        "What is not allowed is not even connected to, and a host is where it was found to be, whatever its name says next"
+        "Disallowed addresses get no connection, and a host is resolved only once per request"
     )
     func guarding() async throws {
         let server = LocalServer { _, _ in .init(200, "") }
@@ -125,7 +125,7 @@ struct WebhookTests {
             }
             #expect(reason.contains("webhooks.privateNetworks") && !reason.contains("127."))
             #expect(server.asked.isEmpty)
-            // Whoever asked again where this name leads would arrive.
+            // A second DNS lookup of this name would reach the server.
             let named = Directory(address.replacing("127.0.0.1", with: "localhost"))
             for (ip, count) in [("127.0.0.2", 0), ("127.0.0.1", 1)] {
                 let lookUp = HostLookUp { _, port in try? SocketAddress(ipAddress: ip, port: port) }
@@ -135,7 +135,7 @@ struct WebhookTests {
         }
     }
 
-    @Test("Redirects are not followed, who is gone is asked no more, and who wants to be left alone is")
+    @Test("Redirects are not followed, 410 disables the webhook, and Retry-After is honored")
     func answers() async throws {
         let server = LocalServer { asked, _ in
             switch asked.path {
@@ -150,14 +150,14 @@ struct WebhookTests {
             let gone = Directory(address + "/gone")
             #expect(await provider(gone).send(Self.message("b")) == .refused("410"))
             #expect(!gone.isThere)
-            #expect(await provider(gone).send(Self.message("c")) == .refused("the webhook is off"))
+            #expect(await provider(gone).send(Self.message("c")) == .refused("the webhook is disabled"))
             let busy = await provider(Directory(address + "/busy")).send(Self.message("d"))
             #expect(busy == .failed("429 slowly", wait: 120))
         }
         #expect(server.asked.map(\.path) == ["/moved", "/gone", "/busy"])
     }
 
-    @Test("A receiver that fails for an hour gets each event once it is back, under its id, and holds up no other")
+    @Test("After an hour's outage, an endpoint gets each event with its original ID and delays no other")
     func outage() async throws {
         let clock = TestClock()
         let isDown = Mutex(true)
@@ -179,7 +179,7 @@ struct WebhookTests {
             }
             #expect(server.asked.count { $0.path == "/other" } == 6)
             let knocks = server.asked.count { $0.path == "/one" }
-            #expect((6...60).contains(knocks), "\(knocks) tries of 6 events in an hour")
+            #expect((6...60).contains(knocks), "\(knocks) attempts for 6 events in an hour")
             isDown.withLock { $0 = false }
             for _ in 0..<20 {
                 clock.advance(seconds: 60)
@@ -200,16 +200,16 @@ struct WebhookTests {
         }
     }
 
-    // MARK: - Against the makers' own verifier
+    // MARK: - Reference verifier
 
-    @Test("The library of Standard Webhooks takes our signatures, and no others")
+    @Test("The Standard Webhooks library accepts our signatures and rejects others")
     func verifier() async throws {
         let secret = Array("0123456789abcdef0123456789abcdef".utf8)
         let time = UInt64(Date().timeIntervalSince1970)
         let body = #"{"type":"test","timestamp":"2026-01-31T12:00:00.000Z","data":{}}"#
         let signature = WebhookSignature.make(id: "e1", time: time, body: body, secrets: [[1], secret])
         guard let python = try Verifier.python() else {
-            print("standardwebhooks can't be installed here: not compared with it")
+            print("standardwebhooks can't be installed here: skipping the comparison")
             return
         }
         let key = "whsec_" + Data(secret).base64EncodedString()
@@ -218,11 +218,11 @@ struct WebhookTests {
     }
 }
 
-/// `standardwebhooks` of PyPI, in an environment that is made once.
+/// The `standardwebhooks` package from PyPI, in a virtual environment that is created once.
 private enum Verifier {
     private static let version = "1.1.0"
 
-    /// `nil` where there is neither network nor cache.
+    /// `nil` if neither the network nor a package cache is available.
     static func python() throws -> String? {
         let folder = FileManager.default.temporaryDirectory.path + "/e164-standardwebhooks-\(version)"
         let python = folder + "/bin/python"

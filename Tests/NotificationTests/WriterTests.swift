@@ -2,11 +2,11 @@ import Notification
 import Numbering
 import Testing
 
-@Suite("Messages from events")
+@Suite("Rendering events as messages")
 struct WriterTests {
     let writer = MessageWriter(service: "Example <Registry>")
 
-    @Test("Every event has a text for every channel, with its values in it", arguments: Channel.ofPeople)
+    @Test("Every event renders for every channel with its placeholders filled", arguments: Channel.ofPeople)
     func complete(channel: Channel) {
         for event in Sample.events("Acme Company") {
             switch writer.content(event, channel: channel) {
@@ -30,7 +30,7 @@ struct WriterTests {
         }
     }
 
-    @Test("A voice spells codes and numbers")
+    @Test("Voice calls spell out codes and numbers")
     func spelled() {
         let code = NotificationEvent.accessCode(code: "7Q4M-K2XD", expires: Sample.noon)
         #expect(
@@ -43,7 +43,7 @@ struct WriterTests {
     }
 
     @Test(
-        "What people have entered can't become markup, a header or another line",
+        "User input can't inject markup, headers or lines",
         arguments: [
             "<script>alert(1)</script>", "\"><img src=x onerror=1>", "A\r\nBcc: all@example.net", "A\u{2028}B",
             "\u{202e}evil", "&amp;", "{number}{x}", "</Say><Hangup/>", "A\u{0}B",
@@ -71,7 +71,7 @@ struct WriterTests {
         }
     }
 
-    @Test("The same cause makes the same id; another cause, recipient or event another one")
+    @Test("The same cause yields the same ID; a different cause, recipient or event yields a different one")
     func ids() {
         let code = NotificationEvent.accessCode(code: "1", expires: Sample.noon)
         let reset = NotificationEvent.passwordReset(code: "1", expires: Sample.noon)

@@ -1,12 +1,12 @@
-/// A way to reach somebody.
+/// A way to deliver a message.
 public enum Channel: String, CaseIterable, Codable, Sendable {
     case mail
     case sms
     /// A call that reads the message aloud.
     case voice
-    /// An event for a program.
+    /// An HTTP request that delivers an event to an application.
     case webhook
 
-    /// The ways to reach people.
+    /// The channels that reach people rather than applications.
     public static let ofPeople: [Channel] = [.mail, .sms, .voice]
 }

@@ -1,16 +1,16 @@
 /// One message to one recipient, ready to be sent.
 public struct Message: Hashable, Sendable {
-    /// Names the message everywhere, so that it is queued once and can be recognised by whoever receives it twice.
+    /// The message's cluster-wide ID, which lets the queue and the recipient detect duplicates.
     ///
-    /// Made from what caused the message (`MessageID.init(cause:recipient:)`), so that a repeated cause does not queue a
-    /// second one.
+    /// It is derived from the cause (`MessageID.init(cause:recipient:)`), so a repeated cause does not queue a second
+    /// message.
     public var id: MessageID
     public var recipient: Recipient
-    /// The event's name, for lists; says nothing about the content.
+    /// The event name, shown in listings. It reveals nothing about the content.
     public var event: String
     public var content: MessageContent
-    /// Whether the content holds a code or another secret. Such a message stays with the node that made it, is never
-    /// shown, and loses its content once it was sent.
+    /// Whether the content includes a code or another secret. A secret message stays on the node that created it and is
+    /// never displayed. Its content is erased once it is sent or fails.
     public var isSecret: Bool
 
     public init(id: MessageID, recipient: Recipient, event: String, content: MessageContent, isSecret: Bool) {
@@ -22,14 +22,14 @@ public struct Message: Hashable, Sendable {
     }
 }
 
-/// What a message says, in the form of its channel.
+/// The content of a message, in its channel's format.
 public enum MessageContent: Hashable, Sendable {
     case mail(subject: String, text: String, html: String)
     case sms(String)
-    /// Sentences that are read aloud. Codes are spelled, one character after the other.
+    /// Sentences that are read aloud. Codes are spelled out character by character.
     case voice([String])
-    /// What a program is told, as JSON. `id`: what it knows the event by, however often it is sent.
+    /// A webhook event with a JSON body. `id` is the same on every attempt, so the receiver can detect duplicates.
     case event(id: String, body: String)
-    /// The content was a secret, and is not needed any more.
+    /// Secret content that has been erased.
     case removed
 }

@@ -1,12 +1,12 @@
 public import Numbering
 
-/// Whom a message goes to, and how.
+/// A message's destination and channel.
 public enum Recipient: Hashable, Sendable {
-    /// A mail address as `mailbox@domain`.
+    /// An email address in the form `mailbox@domain`.
     case mail(String)
     case sms(TelephoneNumber)
     case voice(TelephoneNumber)
-    /// The webhook with this id, whose address its record says.
+    /// The webhook with this ID. Its URL is in the webhook's record.
     case webhook(String)
 
     public var channel: Channel {
@@ -20,7 +20,8 @@ public enum Recipient: Hashable, Sendable {
 
     public var lane: Lane { if case .webhook(let id) = self { .webhook(id) } else { .channel(channel) } }
 
-    /// The address as providers want it: the mail address, the number with a plus sign, or the webhook's id.
+    /// The address in the form that providers expect: the email address, the number with a plus sign, or the webhook
+    /// ID.
     public var address: String {
         switch self {
         case .mail(let address): address
@@ -29,16 +30,16 @@ public enum Recipient: Hashable, Sendable {
         }
     }
 
-    /// Whether the address can stand in a provider's request: a mail address of printable ASCII without anything that
-    /// ends a header or a command.
+    /// Whether the address is safe to put in a provider request. An email address must be printable ASCII, with no
+    /// character that could end a header or a command.
     ///
-    /// Whether somebody is there only sending tells. Source: RFC 5321, section 4.1.2, the unquoted forms.
+    /// This does not check that the mailbox exists. Source: RFC 5321, section 4.1.2, the unquoted forms.
     public var isWellFormed: Bool {
         guard case .mail(let address) = self else { return true }
         let parts = address.utf8.split(separator: 0x40, omittingEmptySubsequences: false)
         return parts.count == 2 && (1...64).contains(parts[0].count) && (1...255).contains(parts[1].count)
             && address.utf8.allSatisfy { byte in
-                // Space and control characters, quotation, brackets, comma, colon, semicolon, backslash.
+                // Rejects spaces, control characters, quotes, brackets, commas, colons, semicolons and backslashes.
                 (0x21...0x7E).contains(byte) && !Array("\"(),:;<>[]\\".utf8).contains(byte)
             }
     }

@@ -1,4 +1,4 @@
-/// One provider for each channel.
+/// Routes each message to the provider for its channel.
 public struct ChannelProviders: MessageProvider {
     private let providers: [Channel: any MessageProvider]
 

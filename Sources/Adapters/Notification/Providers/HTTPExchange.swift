@@ -3,32 +3,32 @@ import FoundationEssentials
 import NIOCore
 import NIOHTTP1
 
-/// One request to a provider, and what it means.
+/// Sends HTTP requests to a provider.
 struct HTTPExchange: Sendable {
     struct Response: Sendable {
         var status: Int
         var body: Data
-        /// How many seconds to wait before the next request (RFC 9110, section 10.2.3). The providers here send no dates.
+        /// The `Retry-After` delay in seconds (RFC 9110, section 10.2.3). The supported providers never send a date.
         var wait: Int?
 
-        /// A failure that says when to come back.
+        /// Returns a retryable failure that carries the requested delay.
         func failed(_ reason: String) -> Delivery { .failed(reason, wait: wait) }
     }
 
     let client: HTTPClient
     let timeout: TimeAmount
 
-    /// The most bytes of an answer that are read.
+    /// The maximum response size, in bytes.
     static let maximumByteCount = 256 << 10
 
-    /// `nil` when the provider can't be reached.
+    /// Sends a POST request. Returns `nil` if the provider is unreachable.
     func post(_ url: String, type: String, body: String, authorization: String? = nil) async -> Response? {
         var request = HTTPClientRequest(url: url)
         request.method = .POST
         request.headers.add(name: "Content-Type", value: type)
         if let authorization { request.headers.add(name: "Authorization", value: authorization) }
         request.body = .bytes(ByteBuffer(string: body))
-        // Errors are dropped: their descriptions might tell addresses.
+        // Discard errors, because their descriptions might reveal addresses.
         guard let response = try? await client.execute(request, timeout: timeout),
             let buffer = try? await response.body.collect(upTo: Self.maximumByteCount)
         else { return nil }
@@ -39,6 +39,6 @@ struct HTTPExchange: Sendable {
         )
     }
 
-    /// A base URL without a slash at its end.
+    /// Removes a trailing slash from a base URL.
     static func base(_ url: String) -> String { url.hasSuffix("/") ? String(url.dropLast()) : url }
 }

@@ -1,17 +1,16 @@
-/// Who mail comes from.
+/// The sender (`From`) of outgoing email.
 public struct MailSender: Hashable, Sendable {
-    /// A mail address.
     public let address: String
-    /// As people see it; may be empty.
+    /// The display name, which may be empty.
     public let name: String
 
-    /// `nil` unless the address is well-formed.
+    /// Returns `nil` if the email address is malformed.
     public init?(address: String, name: String = "") {
         guard Recipient.mail(address).isWellFormed else { return nil }
         self.address = address
         self.name = String(Escaping.plain(name).prefix(100))
     }
 
-    /// What stands behind the `@`.
+    /// The part of the address after the `@`.
     var domain: String { String(address[address.index(after: address.firstIndex(of: "@") ?? address.startIndex)...]) }
 }

@@ -1,9 +1,9 @@
 import FoundationEssentials
 import Numbering
 
-/// A mail as it goes over the wire: lines end in CR LF, nothing but ASCII.
+/// Formats an email for transmission: ASCII only, with CRLF line endings.
 ///
-/// Source: RFC 5322; RFC 2045 to 2047 for what is not ASCII.
+/// Source: RFC 5322, and RFC 2045 to 2047 for non-ASCII text.
 enum MailText {
     static func text(
         of message: Message,
@@ -21,7 +21,7 @@ enum MailText {
                 "To: <\(message.recipient.address)>",
                 "Subject: \(encodedWord(subject))",
                 "Date: \(date(now))",
-                // The same at each try, so that a mail that arrives twice is recognised.
+                // The ID is the same on every attempt, so that the receiver can detect duplicates.
                 "Message-ID: <\(message.id)@\(sender.domain)>",
                 "Auto-Submitted: auto-generated",
                 "MIME-Version: 1.0",
@@ -47,12 +47,12 @@ enum MailText {
         }
     }
 
-    /// A header's text as words of base64, each short enough and of whole characters.
+    /// Encodes header text as Base64 encoded-words that fit the line limit and never split a character.
     static func encodedWord(_ text: String) -> String {
         var words: [String] = []
         var part = ""
         for character in Escaping.plain(text) {
-            // 36 bytes are 48 characters of base64: with its frame and the header's name, a line has at most 76.
+            // 36 bytes encode to 48 characters. With the delimiters and the header name, a line has at most 76.
             if part.utf8.count + character.utf8.count > 36 {
                 words.append(part)
                 part = ""
@@ -63,7 +63,7 @@ enum MailText {
         return words.map { "=?utf-8?B?\(Data($0.utf8).base64EncodedString())?=" }.joined(separator: "\r\n ")
     }
 
-    /// As `Sat, 31 Jan 2026 12:00:00 +0000`.
+    /// Formats a time like `Sat, 31 Jan 2026 12:00:00 +0000`.
     static func date(_ time: Timestamp) -> String {
         let text = time.description
         let days = Int(time.millisecondsSinceEpoch / 86_400_000)

@@ -2,10 +2,10 @@ public import AsyncHTTPClient
 import FoundationEssentials
 import NIOCore
 
-/// Mandrill's HTTP API for mail.
+/// Sends email through Mandrill's HTTP API.
 ///
-/// Source: mailchimp.com/developer/transactional/api/messages/send-new-message, and what the `reject_reason`s mean by
-/// mandrillapp.com/api/docs/messages.html.
+/// Source: mailchimp.com/developer/transactional/api/messages/send-new-message. The `reject_reason` values are
+/// described at mandrillapp.com/api/docs/messages.html.
 public struct MandrillProvider: MessageProvider {
     private let exchange: HTTPExchange
     private let url: String
@@ -14,8 +14,10 @@ public struct MandrillProvider: MessageProvider {
 
     public static let standardURL = "https://mandrillapp.com"
 
-    /// `key`: The API key, from the configuration or the environment. It goes into requests only.
-    /// `timeout`: In whole seconds, for one message.
+    /// Creates a provider.
+    ///
+    /// `key` is the API key from the configuration or the environment, and appears only in requests. `timeout` applies
+    /// to each message and is rounded down to whole seconds.
     public init(
         client: HTTPClient,
         baseURL: String = standardURL,
@@ -31,7 +33,7 @@ public struct MandrillProvider: MessageProvider {
 
     public func send(_ message: Message) async -> Delivery {
         guard case .mail(let subject, let text, let html) = message.content else {
-            return .refused("the message has no content for mail")
+            return .refused("the message has no email content")
         }
         let body = Request(
             key: key,
@@ -48,7 +50,7 @@ public struct MandrillProvider: MessageProvider {
             )
         )
         guard let json = try? JSONEncoder().encode(body) else {
-            return .refused("the message can't be written as JSON")
+            return .refused("the message can't be encoded as JSON")
         }
         let text8 = String(decoding: json, as: UTF8.self)
         guard let answer = await exchange.post(url, type: "application/json", body: text8) else {
@@ -59,38 +61,38 @@ public struct MandrillProvider: MessageProvider {
 
     private static func delivery(_ answer: HTTPExchange.Response) -> Delivery {
         guard answer.status == 200 else {
-            // Mandrill answers errors of all kinds with 500 and a name.
+            // Mandrill reports every kind of error as status 500 with an error name.
             switch (try? JSONDecoder().decode(Failure.self, from: answer.body))?.name {
-            case "Invalid_Key": return answer.failed("Mandrill refuses the API key")
-            case "PaymentRequired": return answer.failed("Mandrill wants to be paid")
-            case "ValidationError": return .refused("Mandrill finds the message malformed")
-            default: return answer.failed("Mandrill answered with status \(answer.status)")
+            case "Invalid_Key": return answer.failed("Mandrill rejected the API key")
+            case "PaymentRequired": return answer.failed("the Mandrill account requires payment")
+            case "ValidationError": return .refused("Mandrill rejected the message as malformed")
+            default: return answer.failed("Mandrill returned HTTP status \(answer.status)")
             }
         }
         guard let result = (try? JSONDecoder().decode([Result].self, from: answer.body))?.first else {
-            return .failed("Mandrill's answer can't be read")
+            return .failed("Mandrill's response can't be parsed")
         }
         switch result.status {
-        // Whatever `queued_reason` says: Mandrill has it, and sends it.
+        // Regardless of `queued_reason`, Mandrill has the message and will send it.
         case "sent", "queued", "scheduled": return .accepted(reference: result._id.map { String($0.prefix(100)) })
         case "rejected": return rejection(result.reject_reason)
-        case "invalid": return .refused("Mandrill finds the recipient's address invalid")
-        default: return .failed("Mandrill's answer can't be read")
+        case "invalid": return .refused("Mandrill rejected the recipient's address as invalid")
+        default: return .failed("Mandrill's response can't be parsed")
         }
     }
 
-    /// Some reasons are about the sender's account and not about the recipient: somebody can put them right.
+    /// Classifies a rejection. Problems with the sender's account are retried, because an administrator can fix them.
     private static func rejection(_ reason: String?) -> Delivery {
         switch reason {
-        case "unsigned": .failed("Mandrill wants the sender's domain verified, with SPF and DKIM records")
-        case "invalid-sender": .failed("Mandrill refuses the sender's address")
-        case "test-mode-limit": .failed("Mandrill's test mode allows no more messages today")
-        case "rule": .failed("a rule of the Mandrill account rejects the message")
-        // Mandrill leaves such an address alone for some time only.
-        case "soft-bounce": .failed("Mandrill has had trouble with the recipient's mailbox")
-        case "hard-bounce": .refused("Mandrill knows that there is no such mailbox")
-        case "spam", "unsub": .refused("the recipient wants no mail from the Mandrill account")
-        default: .refused("Mandrill refuses the recipient")
+        case "unsigned": .failed("Mandrill requires a verified sender domain with SPF and DKIM records")
+        case "invalid-sender": .failed("Mandrill rejected the sender's address")
+        case "test-mode-limit": .failed("Mandrill's daily limit for test mode was reached")
+        case "rule": .failed("a rule in the Mandrill account rejected the message")
+        // Mandrill blocks such an address only temporarily.
+        case "soft-bounce": .failed("Mandrill temporarily blocked the recipient after a soft bounce")
+        case "hard-bounce": .refused("Mandrill reports that the mailbox does not exist (hard bounce)")
+        case "spam", "unsub": .refused("the recipient unsubscribed or reported the Mandrill account's email as spam")
+        default: .refused("Mandrill rejected the recipient")
         }
     }
 
@@ -109,7 +111,7 @@ public struct MandrillProvider: MessageProvider {
             var to: [To]
             var headers: [String: String]
             var metadata: [String: String]
-            /// `false` keeps the content out of Mandrill's own pages; left out otherwise.
+            /// `false` hides the content from Mandrill's dashboard. Omitted for messages that are not secret.
             var view_content_link: Bool?
         }
 

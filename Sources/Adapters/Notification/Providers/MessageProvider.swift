@@ -1,18 +1,18 @@
-/// Somebody who brings messages to people.
+/// A service that delivers messages.
 public protocol MessageProvider: Sendable {
-    /// Hands a message over. Never throws and never hangs: ends with what is known, in less time than a message's lease
-    /// (`QueuePolicy`), and soon after its task was cancelled.
+    /// Submits a message and returns the result. Must return within the message's lease (`QueuePolicy`), and soon after
+    /// its task is canceled.
     func send(_ message: Message) async -> Delivery
 }
 
-/// What became of a message at a provider. Reasons are for administrators: they never hold addresses, credentials or
-/// content.
+/// The result of submitting a message to a provider. Reasons are shown to administrators and never contain addresses,
+/// credentials or message content.
 public enum Delivery: Hashable, Sendable {
-    /// The provider takes care of it from here. `reference`: the provider's own name for it.
+    /// The provider accepted the message. `reference` is the provider's ID for it.
     case accepted(reference: String?)
-    /// It may work later: the provider is away, or refuses us, which somebody can put right. `wait`: for how many seconds it
-    /// wants to be left alone, if it said so.
+    /// A retry may succeed: the provider is unavailable, or it rejects this sender for a reason that an administrator
+    /// can fix. `wait` is the backoff that the provider requested, in seconds.
     case failed(String, wait: Int? = nil)
-    /// It will never work, because of the recipient or of the message itself.
+    /// A permanent failure, caused by the recipient or by the message itself.
     case refused(String)
 }

@@ -1,12 +1,12 @@
-/// A mail server and how to speak to it.
+/// The connection settings for an SMTP server.
 public struct SMTPConfiguration: Sendable {
-    /// How the way to the server is protected.
+    /// How the connection is encrypted.
     public enum Security: String, CaseIterable, Codable, Sendable {
-        /// In the clear at first, then TLS; without it nothing is sent. Port 587.
+        /// Connects in plaintext and upgrades to TLS. Nothing is sent if the upgrade fails. Usually port 587.
         case startTLS = "starttls"
-        /// TLS from the beginning. Port 465.
+        /// Uses TLS from the start. Usually port 465.
         case implicitTLS = "tls"
-        /// In the clear. For a server on the same machine.
+        /// No encryption. Allowed only for a server on the same machine.
         case none
     }
 
@@ -14,16 +14,15 @@ public struct SMTPConfiguration: Sendable {
     public var port: Int
     public var security: Security
     public var user: String?
-    /// From the configuration or the environment. It goes to the server only.
+    /// The password, from the configuration or the environment. It is sent only to the server.
     public var password: String?
-    /// A PEM file with the authorities to trust; `nil` for the system's.
+    /// The path of a PEM file with the CA certificates to trust; `nil` to use the system's.
     public var authorities: String?
-    /// Who the mail comes from.
     public var sender: MailSender
-    /// How long it may take until the server has the whole mail, in seconds. Busy servers greet after minutes.
+    /// The time allowed to transmit the whole message, in seconds. A busy server can take minutes to send its greeting.
     public var timeout = 300
-    /// How long the server may then think about it, in seconds. Whoever gives up earlier sends a mail twice that the server was
-    /// about to take. Source: RFC 5321, section 4.5.3.2.6.
+    /// The time allowed for the server to accept or reject the transmitted message, in seconds. Timing out sooner can
+    /// duplicate a message that the server was about to accept. Source: RFC 5321, section 4.5.3.2.6.
     public var decisionTimeout = 600
 
     public init(host: String, port: Int, security: Security, sender: MailSender) {
@@ -33,7 +32,7 @@ public struct SMTPConfiguration: Sendable {
         self.sender = sender
     }
 
-    /// Why nothing can be sent with it; `nil` when something can.
+    /// Why the configuration is invalid; `nil` if it is valid.
     public var problem: String? {
         let isHost =
             !host.isEmpty && host.utf8.count <= 255
@@ -41,10 +40,12 @@ public struct SMTPConfiguration: Sendable {
                 (0x30...0x39).contains(byte) || (0x41...0x5A).contains(byte) || (0x61...0x7A).contains(byte)
                     || [0x2D, 0x2E, 0x3A, 0x5B, 0x5D].contains(byte)
             }
-        guard isHost else { return "the mail server's name must be letters, digits, dots and hyphens" }
-        guard (1...65_535).contains(port) else { return "the mail server's port must be 1 to 65535" }
+        guard isHost else { return "the SMTP host must contain only letters, digits, dots and hyphens" }
+        guard (1...65_535).contains(port) else { return "the SMTP port must be between 1 and 65535" }
         let isNear = host == "localhost" || host == "::1" || host == "[::1]" || host.hasPrefix("127.")
-        guard security != .none || isNear else { return "mail goes unprotected to this machine only" }
+        guard security != .none || isNear else {
+            return "unencrypted SMTP is allowed only to localhost; use starttls or tls"
+        }
         return nil
     }
 

@@ -1,15 +1,15 @@
 import CCurl
 import Synchronization
 
-/// One mail, as libcurl takes it piece by piece, and what the server says meanwhile.
+/// The state of one SMTP transfer: the message that libcurl reads in chunks, and the server's replies.
 struct SMTPConversation {
     private let bytes: [UInt8]
     private var position = 0
-    /// Whether the server has the whole mail, and may take it from now on.
+    /// Whether the whole message has been transmitted, so the server may accept it at any moment.
     private(set) var isHandedOver = false
-    /// The last line with which the server refused something.
+    /// The server's last 5xx reply line.
     private(set) var refusal = ""
-    /// When to give up: the server has to have the mail, then to decide about it, then to take leave.
+    /// The deadline of the current phase: transmitting the message, awaiting the server's decision, or closing.
     private var end: ContinuousClock.Instant
     private let decisionTimeout: Duration
     private let stop: StopRequest
@@ -34,26 +34,26 @@ struct SMTPConversation {
         return length
     }
 
-    /// Whether it is of no use to go on.
+    /// Whether the transfer should be aborted.
     private var isOver: Bool {
-        // A mail that the server may be taking gets a last chance, or it would go out twice.
+        // Allow a grace period if the server may be accepting the message. Aborting now could send it twice.
         stop.isOlder(than: isHandedOver ? .seconds(3) : .zero) || .now > end
     }
 
     private mutating func hear(_ line: String) {
         if line.hasPrefix("5") { refusal = line }
-        // It has decided. Whether it says goodbye does not matter.
+        // The server has decided, so its reply to QUIT is not worth waiting long for.
         if isHandedOver { end = min(end, .now + .seconds(2)) }
     }
 
-    // MARK: - What libcurl calls
+    // MARK: - libcurl callbacks
 
     static let read: curl_read_callback = { buffer, size, count, context in
         guard let buffer, let conversation = context?.assumingMemoryBound(to: SMTPConversation.self) else { return 0 }
         return conversation.pointee.read(UnsafeMutableRawPointer(buffer), size * count)
     }
 
-    /// With each line of the server's.
+    /// Called with each reply line from the server.
     static let listen: curl_write_callback = { line, size, count, context in
         guard let line, let conversation = context?.assumingMemoryBound(to: SMTPConversation.self) else { return 0 }
         let text = UnsafeRawBufferPointer(start: line, count: min(size * count, 1_000))
@@ -61,14 +61,14 @@ struct SMTPConversation {
         return size * count
     }
 
-    /// Every second at least; anything but 0 ends it.
+    /// Called at least once a second. A nonzero result aborts the transfer.
     static let watch: curl_xferinfo_callback = { context, _, _, _, _ in
         guard let conversation = context?.assumingMemoryBound(to: SMTPConversation.self) else { return 1 }
         return conversation.pointee.isOver ? 1 : 0
     }
 }
 
-/// Tells a thread that waits for a server that nobody waits for it any more.
+/// Signals a thread that is blocked on an SMTP server that its task was canceled.
 final class StopRequest: Sendable {
     private let time = Mutex<ContinuousClock.Instant?>(nil)
 

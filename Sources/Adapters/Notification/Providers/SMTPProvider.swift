@@ -1,16 +1,16 @@
 import NIOPosix
 public import Numbering
 
-/// Mail through any SMTP server, by libcurl.
+/// Sends email through any SMTP server, using libcurl.
 ///
 /// Source: RFC 5321, RFC 3207 (STARTTLS), RFC 8314 (implicit TLS).
 public final class SMTPProvider: MessageProvider {
     private let configuration: SMTPConfiguration
     private let now: @Sendable () -> Timestamp
-    // libcurl waits; the threads of Swift's tasks must not. As many as there are messages under way.
+    // libcurl blocks, which Swift's cooperative threads must not do. There is one thread per message in flight.
     private let threads = NIOThreadPool(numberOfThreads: QueuePolicy.concurrency)
 
-    /// `now`: The node's wall clock, for the mail's date.
+    /// Creates a provider. `now` supplies the time for the `Date` header.
     public init(_ configuration: SMTPConfiguration, now: @escaping @Sendable () -> Timestamp) {
         self.configuration = configuration
         self.now = now
@@ -23,7 +23,7 @@ public final class SMTPProvider: MessageProvider {
 
     public func send(_ message: Message) async -> Delivery {
         guard case .mail(let subject, let text, let html) = message.content else {
-            return .refused("the message has no content for mail")
+            return .refused("the message has no email content")
         }
         if let problem = configuration.problem { return .failed(problem) }
         let configuration = configuration

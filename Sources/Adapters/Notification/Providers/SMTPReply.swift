@@ -1,12 +1,13 @@
-/// A mail server's refusal, and whom it is about.
+/// An SMTP error reply, classified by whether it concerns the recipient or the sender.
 struct SMTPReply {
-    /// As 554.
+    /// The reply code, such as 554.
     let code: Int
-    /// As `5.7.1`; `nil` when the server does not say. Source: RFC 3463.
+    /// The enhanced status code, such as `5.7.1`; `nil` if the server sent none. Source: RFC 3463.
     let enhancedCode: String?
     private let isAboutRelaying: Bool
 
-    /// `line`: the last refusal, as `554 5.7.1 <jane@example.net>: Relay access denied`. It may tell addresses, and is not kept.
+    /// Parses the last error line, such as `554 5.7.1 <jane@example.net>: Relay access denied`. The line may contain
+    /// addresses, so it is not stored.
     init(code: Int, line: String) {
         self.code = code
         let line = line.hasPrefix("\(code)") ? line : ""
@@ -17,18 +18,19 @@ struct SMTPReply {
         isAboutRelaying = line.lowercased().contains("relay")
     }
 
-    /// Whether the recipient can't get mail. Otherwise the server refuses us, our address or our mail: somebody can put that right.
+    /// Whether the recipient can't receive email. Otherwise the server rejected this node, the sender's address or the
+    /// message, which an administrator can fix.
     var isAboutRecipient: Bool {
         guard !isAboutRelaying else { return false }
         guard let enhancedCode, !enhancedCode.hasSuffix(".0.0") else {
-            // No such mailbox, not here, over its quota, a name that is not allowed. Source: RFC 5321, section 4.2.3.
+            // The mailbox is unknown, not local, over quota, or has an invalid name. Source: RFC 5321, section 4.2.3.
             return (550...553).contains(code)
         }
-        // Addresses, but not the sender's; mailboxes.
+        // Address errors, except those about the sender's address, and mailbox errors.
         return enhancedCode.hasPrefix("5.1.") && !["5.1.7", "5.1.8"].contains(enhancedCode)
             || enhancedCode.hasPrefix("5.2.")
     }
 
-    /// As `554 5.7.1`.
+    /// Both codes, such as `554 5.7.1`.
     var codes: String { enhancedCode.map { "\(code) \($0)" } ?? "\(code)" }
 }

@@ -1,11 +1,11 @@
 import CCurl
 
-/// One mail through libcurl.
+/// Sends one email with libcurl.
 enum SMTPTransfer {
-    // Once for the process, as libcurl wants it.
+    // libcurl must be initialized once per process.
     private static let isReady = curl_global_init(Int(CURL_GLOBAL_DEFAULT)) == CURLE_OK
 
-    /// Blocks for the times of the configuration at most, and for some seconds after a stop was asked for.
+    /// Sends the message. Blocks for at most the configured timeouts, or for a few seconds after a stop request.
     static func send(
         _ mail: String,
         to recipient: String,
@@ -19,11 +19,11 @@ enum SMTPTransfer {
             stop: stop
         )
         return withUnsafeMutablePointer(to: &conversation) { conversation in
-            guard isReady, let handle = curl_easy_init() else { return .failed("libcurl can't be used") }
+            guard isReady, let handle = curl_easy_init() else { return .failed("libcurl could not be initialized") }
             defer { curl_easy_cleanup(handle) }
             let recipients: UnsafeMutablePointer<curl_slist>? = curl_slist_append(nil, "<\(recipient)>")
             defer { curl_slist_free_all(recipients) }
-            guard recipients != nil else { return .failed("there is no memory for a mail") }
+            guard recipients != nil else { return .failed("out of memory while preparing the email") }
             set(handle, configuration)
             _ = e164_curl_set_pointer(handle, CURLOPT_MAIL_RCPT, recipients)
             _ = e164_curl_set_pointer(handle, CURLOPT_READDATA, conversation)
@@ -49,12 +49,12 @@ enum SMTPTransfer {
         set(CURLOPT_TIMEOUT, configuration.timeout + configuration.decisionTimeout)
         set(CURLOPT_SERVER_RESPONSE_TIMEOUT, max(configuration.timeout, configuration.decisionTimeout))
         set(CURLOPT_CONNECTTIMEOUT, min(30, configuration.timeout))
-        // Without it nobody asks whether to go on.
+        // Enables the progress callback, which enforces deadlines and stop requests.
         set(CURLOPT_NOPROGRESS, 0)
-        // Otherwise the connection is closed later, when nobody asks any more.
+        // Otherwise libcurl closes the connection later, when the progress callback can no longer abort it.
         set(CURLOPT_FORBID_REUSE, 1)
         set(CURLOPT_MAIL_FROM, "<\(configuration.sender.address)>")
-        // A proxy of the environment has no business here.
+        // Ignore proxy settings in the environment.
         set(CURLOPT_PROXY, "")
         switch configuration.security {
         case .startTLS: set(CURLOPT_USE_SSL, Int(CURLUSESSL_ALL.rawValue))
@@ -66,23 +66,23 @@ enum SMTPTransfer {
         if let password = configuration.password { set(CURLOPT_PASSWORD, password) }
     }
 
-    /// `reply`: the server's last one; its code is 0 when there was none.
+    /// Classifies the result. `reply` is the server's last reply, with code 0 if there was none.
     private static func delivery(_ result: CURLcode, _ reply: SMTPReply) -> Delivery {
         switch result {
         case CURLE_OK: return .accepted(reference: nil)
-        case CURLE_LOGIN_DENIED: return .failed("the mail server refuses the user or the password")
-        case CURLE_PEER_FAILED_VERIFICATION: return .failed("the mail server's certificate is not trusted")
-        case CURLE_USE_SSL_FAILED: return .failed("the mail server offers no STARTTLS")
+        case CURLE_LOGIN_DENIED: return .failed("the SMTP server rejected the username or password")
+        case CURLE_PEER_FAILED_VERIFICATION: return .failed("the SMTP server's certificate is not trusted")
+        case CURLE_USE_SSL_FAILED: return .failed("the SMTP server does not support STARTTLS")
         case CURLE_OPERATION_TIMEDOUT where reply.code > 0, CURLE_ABORTED_BY_CALLBACK:
-            return .failed("the mail server did not answer in time")
+            return .failed("the SMTP server timed out")
         default: break
         }
         if (500...599).contains(reply.code) {
             return reply.isAboutRecipient
-                ? .refused("the mail server refuses the recipient with \(reply.codes)")
-                : .failed("the mail server refuses this node, its sender's address or its mail with \(reply.codes)")
+                ? .refused("the SMTP server rejected the recipient with \(reply.codes)")
+                : .failed("the SMTP server rejected this node, the sender address or the message with \(reply.codes)")
         }
-        if reply.code > 0 { return .failed("the mail server answered \(reply.code)") }
-        return .failed("the mail server can't be reached (\(String(cString: curl_easy_strerror(result))))")
+        if reply.code > 0 { return .failed("the SMTP server replied with \(reply.code)") }
+        return .failed("the SMTP server can't be reached (\(String(cString: curl_easy_strerror(result))))")
     }
 }

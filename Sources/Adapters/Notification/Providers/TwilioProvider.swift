@@ -4,9 +4,9 @@ import FoundationEssentials
 import NIOCore
 public import Numbering
 
-/// Twilio's HTTP API for short messages and calls.
+/// Sends SMS messages and places voice calls through Twilio's HTTP API.
 ///
-/// Source: twilio.com/docs/messaging/api/message-resource and twilio.com/docs/voice/api/call-resource; TwiML by
+/// Source: twilio.com/docs/messaging/api/message-resource, twilio.com/docs/voice/api/call-resource and
 /// twilio.com/docs/voice/twiml.
 public struct TwilioProvider: MessageProvider {
     private let exchange: HTTPExchange
@@ -16,10 +16,15 @@ public struct TwilioProvider: MessageProvider {
 
     public static let standardURL = "https://api.twilio.com"
 
-    /// `account`: The account's SID; letters and digits.
-    /// `token`: The account's token, from the configuration or the environment. It goes into requests only.
-    /// `sender`: The number that messages and calls come from.
-    /// `timeout`: In whole seconds, for one message.
+    /// Creates a provider.
+    ///
+    /// - Parameters:
+    ///   - client: The HTTP client to send requests with.
+    ///   - baseURL: The URL of the API, without a path.
+    ///   - account: The account SID, which consists of letters and digits.
+    ///   - token: The auth token, from the configuration or the environment. It appears only in requests.
+    ///   - sender: The number that messages and calls come from.
+    ///   - timeout: The timeout for each message, rounded down to whole seconds.
     public init(
         client: HTTPClient,
         baseURL: String = standardURL,
@@ -59,19 +64,21 @@ public struct TwilioProvider: MessageProvider {
         return Self.delivery(answer)
     }
 
-    /// The sentences, read twice.
+    /// Returns TwiML that reads the sentences twice.
     static func twiml(_ sentences: [String]) -> String {
         let once = sentences.map { "<Say>\(Escaping.markup($0))</Say>" }.joined(separator: "<Pause length=\"1\"/>")
         return """
-            <?xml version="1.0" encoding="UTF-8"?><Response>\(once)<Pause length="2"/><Say>Once more.</Say>\(once)</Response>
+            <?xml version="1.0" encoding="UTF-8"?>\
+            <Response>\(once)<Pause length="2"/><Say>Repeating.</Say>\(once)</Response>
             """
     }
 
-    /// The errors that are about the number called: it is none, or a short code (21211, 21217, 21265), can't be reached (21214),
-    /// wants no messages (21610), has no SMS (21614, 21635), is the sender's own (21266), or is a premium or information service (21202, 21268).
+    /// The error codes that concern the destination number. It is invalid or a short code (21211, 21217, 21265), is
+    /// unreachable (21214), has opted out (21610), can't receive SMS (21614, 21635), is the sender's own (21266), or is
+    /// a premium or information service (21202, 21268).
     ///
-    /// Every other one, as 21606 for a sender without SMS, is about the account or its number, and somebody can put it right.
-    /// Source: twilio.com/docs/api/errors.
+    /// All other codes, such as 21606 for a sender that can't send SMS, concern the account or its number, and an
+    /// administrator can fix them. Source: twilio.com/docs/api/errors.
     private static let recipientErrors: Set<Int> = [
         21_202, 21_211, 21_214, 21_217, 21_265, 21_266, 21_268, 21_610, 21_614, 21_635,
     ]
@@ -82,14 +89,14 @@ public struct TwilioProvider: MessageProvider {
         case 200...299:
             let reference = (try? JSONDecoder().decode(Created.self, from: answer.body))?.sid
             return .accepted(reference: reference.map { String($0.prefix(100)) })
-        case 401: return answer.failed("Twilio refuses the account's credentials")
-        case 429: return answer.failed("Twilio wants fewer requests")
+        case 401: return answer.failed("Twilio rejected the account's credentials")
+        case 429: return answer.failed("Twilio's rate limit was exceeded")
         case 400...499:
-            guard let code else { return answer.failed("Twilio answered with status \(answer.status)") }
+            guard let code else { return answer.failed("Twilio returned HTTP status \(answer.status)") }
             return recipientErrors.contains(code)
-                ? .refused("Twilio refuses the recipient's number with error \(code)")
-                : answer.failed("Twilio refuses this account or its number with error \(code)")
-        default: return answer.failed("Twilio answered with status \(answer.status)")
+                ? .refused("Twilio rejected the recipient's number with error \(code)")
+                : answer.failed("Twilio rejected this account or its sending number with error \(code)")
+        default: return answer.failed("Twilio returned HTTP status \(answer.status)")
         }
     }
 

@@ -1,24 +1,26 @@
 public import Numbering
 
-/// The messages of a node: which to send next, what became of them, and which of other nodes to take over.
+/// A node's message queue. It decides what to send next, tracks delivery, and takes over messages from unreachable
+/// nodes.
 ///
-/// A value without clock and store. Each transition returns what a store must keep *before* anything is done about it:
+/// The queue is a value with no clock and no storage. Each transition returns writes that must be persisted *before*
+/// the caller acts on them:
 ///
 ///     enqueue -> waiting -> sending -> sent
 ///                   ^          |  \-> failed
 ///                   +- retry --+
 ///
-/// A message is sent at least once: when a node dies between handing it to a provider and keeping that it did, it is
-/// handed over again, under the same id.
+/// Delivery is at least once. If a node crashes after handing a message to a provider but before recording that, the
+/// message is sent again with the same ID.
 public struct MessageQueue: Sendable {
     public let node: UInt16
     public let policy: QueuePolicy
     private var entries: [MessageID: QueuedMessage] = [:]
-    /// When each other node was heard last, or when this queue began to wait for it.
+    /// When each peer was last heard from, or when this queue started waiting for it.
     private var heard: [UInt16: Timestamp] = [:]
     private var waitingCount = 0
 
-    /// What a transition asks to be kept.
+    /// A change that the caller must persist.
     public enum Write: Hashable, Sendable {
         case put(QueuedMessage)
         case remove(MessageID)
@@ -26,35 +28,34 @@ public struct MessageQueue: Sendable {
 
     public enum Enqueued: Hashable, Sendable {
         case queued(QueuedMessage)
-        /// The cause is known already; nothing is queued.
+        /// A message with this ID already exists, so nothing was queued.
         case duplicate
-        /// Too many messages wait. The change that causes one goes on without it.
+        /// The queue is full. The change that caused the message proceeds without it.
         case full
     }
 
-    /// `node`: This node.
-    /// `stored`: What the store has kept.
+    /// Creates the queue of the local node `node`, restoring the persisted messages in `stored`.
     public init(node: UInt16, policy: QueuePolicy = QueuePolicy(), stored: [QueuedMessage] = []) {
         self.node = node
         self.policy = policy
         for entry in stored { set(entry) }
     }
 
-    // MARK: - In
+    // MARK: - Enqueuing
 
-    /// Takes a message up. A message whose address can't stand in a request counts as failed from the beginning.
+    /// Adds a message. A message with a malformed address is marked as failed immediately.
     public mutating func enqueue(_ message: Message, expires: Timestamp? = nil, now: Timestamp) -> Enqueued {
         guard entries[message.id] == nil else { return .duplicate }
         guard waitingCount < policy.waitingLimit else { return .full }
         var entry = QueuedMessage(message: message, owner: node, queuedAt: now, expires: expires)
-        if !message.recipient.isWellFormed { fail(&entry, "the address is not well-formed", now) }
+        if !message.recipient.isWellFormed { fail(&entry, "the recipient's address is malformed", now) }
         set(entry)
         return .queued(entry)
     }
 
-    /// Takes up what another node has kept of one of its messages, as replication brings it.
+    /// Merges the replicated state of a peer's message.
     ///
-    /// What is further along counts; secrets of other nodes are not taken up.
+    /// The more advanced state wins. Secret messages owned by peers are ignored.
     public mutating func merge(_ other: QueuedMessage, now: Timestamp) {
         guard !other.message.isSecret || other.owner == node else { return }
         if other.owner != node, heard[other.owner] == nil { heard[other.owner] = now }
@@ -66,18 +67,17 @@ public struct MessageQueue: Sendable {
         set(other)
     }
 
-    /// A node was heard.
+    /// Records that a peer was reachable at the given time.
     public mutating func heard(_ node: UInt16, at now: Timestamp) {
         heard[node] = max(now, heard[node] ?? .epoch)
     }
 
-    // MARK: - Out
+    // MARK: - Sending
 
-    /// The next message to send, marked as being sent; `nil` when none is due.
+    /// Returns the next message to send and marks it as sending, or returns `nil` if none is due.
     ///
-    /// Oldest due time first, then by id. The write is to be kept before the message is handed to a provider.
-    ///
-    /// `busy`: Lanes that can take no message now.
+    /// Messages are ordered by due time, then by ID, and lanes in `busy` are skipped. Persist the result before handing
+    /// the message to a provider.
     public mutating func next(now: Timestamp, busy: Set<Lane> = []) -> QueuedMessage? {
         let due = entries.values.filter { entry in
             entry.owner == node && (entry.due.map { $0 <= now } ?? false)
@@ -87,7 +87,7 @@ public struct MessageQueue: Sendable {
         return begin(entry.message.id, now: now)
     }
 
-    /// Marks a message as being sent, due or not; `nil` for one that is done, or not there.
+    /// Marks a message as sending, even if it is not due. Returns `nil` if it is finished or unknown.
     public mutating func begin(_ id: MessageID, now: Timestamp) -> QueuedMessage? {
         guard var entry = entries[id], !entry.isDone else { return nil }
         entry.attempts += 1
@@ -96,14 +96,14 @@ public struct MessageQueue: Sendable {
         return entry
     }
 
-    /// Puts a message off that could not be kept as being sent.
+    /// Postpones a message whose sending state could not be persisted.
     public mutating func postpone(_ id: MessageID, now: Timestamp) {
         guard var entry = entries[id], !entry.isDone else { return }
         entry.state = .waiting(until: now.adding(milliseconds: policy.lease))
         set(entry)
     }
 
-    /// When `next`, `expire` or `takeOver` may have something to do; `nil` when nothing waits.
+    /// The earliest time at which `next`, `expire` or `takeOver` may have work, or `nil` if nothing is pending.
     public func nextDue(busy: Set<Lane> = []) -> Timestamp? {
         entries.values.compactMap { entry in
             guard let due = entry.due else { return nil }
@@ -116,11 +116,11 @@ public struct MessageQueue: Sendable {
         (entry.due ?? .latest, entry.message.id)
     }
 
-    // MARK: - Afterwards
+    // MARK: - Results and expiration
 
-    /// What a provider answered.
+    /// Records a provider's response.
     ///
-    /// - Returns: what to keep; `nil` when the message is gone or done already.
+    /// - Returns: The write to persist, or `nil` if the message is unknown or already finished.
     public mutating func report(_ id: MessageID, _ delivery: Delivery, now: Timestamp) -> Write? {
         guard var entry = entries[id], !entry.isDone else { return nil }
         switch delivery {
@@ -140,12 +140,12 @@ public struct MessageQueue: Sendable {
         return .put(entry)
     }
 
-    /// Ends messages that came too late, and forgets done ones that are old or too many.
+    /// Fails expired messages, and removes finished ones that exceed the retention period or count.
     public mutating func expire(now: Timestamp) -> [Write] {
         var writes: [Write] = []
         let late = entries.values.filter { !$0.isDone && $0.owner == node && end(of: $0) <= now }
         for var entry in late.sorted(by: { $0.message.id < $1.message.id }) {
-            fail(&entry, entry.problem ?? "it could not be sent in time", now)
+            fail(&entry, entry.problem ?? "the message expired before it could be sent", now)
             set(entry)
             writes.append(.put(entry))
         }
@@ -153,7 +153,7 @@ public struct MessageQueue: Sendable {
             (entry.doneAt ?? .epoch).adding(milliseconds: policy.memory) <= now
         }
         var done = entries.values.filter(\.isDone)
-        // Asked after each message: mostly there is nothing to forget, and nothing to sort.
+        // This runs after every message. Usually nothing needs to be removed, so skip the sort.
         guard done.count > policy.doneLimit || done.contains(where: isOld) else { return writes }
         done.sort { ($1.doneAt ?? .epoch, $1.message.id) < ($0.doneAt ?? .epoch, $0.message.id) }
         for (index, entry) in done.enumerated() {
@@ -164,11 +164,11 @@ public struct MessageQueue: Sendable {
         return writes
     }
 
-    // MARK: - Take-over
+    // MARK: - Failover
 
-    /// Makes messages of silent nodes this node's own.
+    /// Takes ownership of the messages of unreachable nodes.
     ///
-    /// `members`: All nodes, ascending. The one behind the silent node waits the shortest.
+    /// `members` lists all nodes in ascending order. The node that follows the unreachable one has the shortest wait.
     public mutating func takeOver(members: [UInt16], now: Timestamp) -> [Write] {
         var writes: [Write] = []
         let others = entries.values.filter { !$0.isDone && $0.owner != node }
@@ -190,34 +190,34 @@ public struct MessageQueue: Sendable {
         return max(since.adding(milliseconds: policy.takeOver), entry.leaseEnd)
     }
 
-    /// How many members stand between the silent node and this one, going round.
+    /// The number of members between the unreachable node and this one, wrapping around the list.
     private static func rank(of node: UInt16, behind owner: UInt16, _ members: [UInt16]) -> Int {
         guard let own = members.firstIndex(of: node), let silent = members.firstIndex(of: owner) else { return 0 }
         return (own - silent + members.count) % members.count - 1
     }
 
-    // MARK: - Looking
+    // MARK: - Inspection
 
     public subscript(id: MessageID) -> QueuedMessage? { entries[id] }
 
-    /// All messages, the latest first, then by id.
+    /// All messages, newest first, then by ID.
     public var all: [QueuedMessage] {
         entries.values.sorted { ($1.queuedAt, $0.message.id) < ($0.queuedAt, $1.message.id) }
     }
 
     public var count: Int { entries.count }
 
-    /// Messages that are not done, whoever sends them, in no order.
+    /// The unfinished messages of all nodes, in no particular order.
     public var unfinished: [QueuedMessage] { entries.values.filter { !$0.isDone } }
 
-    /// How many messages of each lane are not done, whoever sends them.
+    /// The number of unfinished messages in each lane, including those that peers own.
     public var waitingCounts: [Lane: Int] {
         entries.values.reduce(into: [:]) { counts, entry in
             if !entry.isDone { counts[entry.message.recipient.lane, default: 0] += 1 }
         }
     }
 
-    // MARK: - Parts
+    // MARK: - Helpers
 
     private func end(of entry: QueuedMessage) -> Timestamp {
         entry.expires ?? entry.queuedAt.adding(milliseconds: policy.lifetime)

@@ -1,20 +1,20 @@
 public import Numbering
 
-/// Where the queue is kept. The node brings it.
+/// Persistent storage for the queue, provided by the node.
 public protocol MessageStore: Sendable {
-    /// Keeps writes, all or none, before it returns.
+    /// Persists the writes atomically before returning.
     func keep(_ writes: [MessageQueue.Write]) async throws
 }
 
-/// Time, for whoever waits for messages to become due. The node brings it.
+/// The clock that the sender uses to wait for messages to become due, provided by the node.
 public protocol MessageClock: Sendable {
     var now: Timestamp { get }
 
-    /// Returns at that time, or earlier when the task is cancelled.
+    /// Returns at the given time, or earlier if the task is canceled.
     func wait(until time: Timestamp) async
 }
 
-/// Sends what is in the queue: keeps first, then acts.
+/// Sends queued messages. Each state change is persisted before the sender acts on it.
 public actor MessageSender {
     private var queue: MessageQueue
     private let members: [UInt16]
@@ -23,21 +23,22 @@ public actor MessageSender {
     private let clock: any MessageClock
     private var services: [Channel: ServiceState]
     private let onTrouble: @Sendable (ServiceState) -> Void
-    /// How many messages of each lane are with its provider now.
+    /// The number of messages in flight in each lane.
     private var underWay: [Lane: Int] = [:]
-    /// Until when providers asked to be left alone.
+    /// When each lane's backoff ends, for providers that asked for one.
     private var closed: [Lane: Timestamp] = [:]
-    /// Where `run` rests; `nil` while it works.
+    /// Resumes `run` from its sleep; `nil` while it is working.
     private var resting: CheckedContinuation<Void, Never>?
-    /// Whether something new came while `run` was at work.
+    /// Whether new work arrived while `run` was busy.
     private var isWoken = false
 
-    /// How long to wait when nothing is due, in milliseconds: done messages are forgotten meanwhile.
+    /// The longest sleep when nothing is due, in milliseconds. Old finished messages are removed on waking.
     private static let longestRest: Int64 = 60_000
 
-    /// * `members`: All nodes of the cluster, this one too, ascending.
-    /// * `services`: The names of the providers, as administrators know them.
-    /// * `onTrouble`: Hears when a provider begins to fail, and when it works again.
+    /// Creates a sender.
+    ///
+    /// `members` lists all nodes of the cluster, including this one, in ascending order. `services` has the provider
+    /// names that administrators see. `onTrouble` is called when a provider starts failing and when it recovers.
     public init(
         queue: MessageQueue,
         members: [UInt16],
@@ -58,11 +59,11 @@ public actor MessageSender {
         self.onTrouble = onTrouble
     }
 
-    // MARK: - In
+    // MARK: - Enqueuing
 
-    /// Keeps a message and sends it soon.
+    /// Persists a message and schedules it for sending.
     ///
-    /// A message that was queued before, or for which there is no room, is not queued.
+    /// Nothing is queued if the message is a duplicate or the queue is full.
     public func enqueue(_ message: Message, expires: Timestamp? = nil) async throws -> MessageQueue.Enqueued {
         let result = queue.enqueue(message, expires: expires, now: clock.now)
         if case .queued(let entry) = result {
@@ -72,9 +73,9 @@ public actor MessageSender {
         return result
     }
 
-    /// Sends a message at once, even where others have to wait.
+    /// Sends a message immediately, even if its lane is busy or backing off.
     ///
-    /// - Returns: what became of it; `nil` for one that was queued before, or for which there is no room.
+    /// - Returns: The message's resulting state, or `nil` if it is a duplicate or the queue is full.
     public func sendNow(_ message: Message, expires: Timestamp) async -> QueuedMessage? {
         guard case .queued = queue.enqueue(message, expires: expires, now: clock.now),
             let entry = queue.begin(message.id, now: clock.now)
@@ -82,35 +83,35 @@ public actor MessageSender {
         underWay[message.recipient.lane, default: 0] += 1
         await send(entry)
         let sent = queue[message.id]
-        // Who takes this one takes the others.
+        // The provider accepted this message, so end the lane's backoff.
         if case .sent = sent?.state { closed[message.recipient.lane] = nil }
         return sent
     }
 
-    /// Takes up what another node has kept.
+    /// Merges the replicated state of a peer's message.
     public func merge(_ entry: QueuedMessage) {
         queue.merge(entry, now: clock.now)
         if !entry.isDone { wakeUp() }
     }
 
-    /// A node was heard.
+    /// Records that a peer is reachable.
     public func heard(_ node: UInt16) { queue.heard(node, at: clock.now) }
 
-    // MARK: - Looking
+    // MARK: - Inspection
 
-    /// All messages with their states, the latest first. Secrets show no content.
+    /// All messages with their states, newest first. The content of secret messages is removed.
     public var messages: [QueuedMessage] { queue.all.map(Self.shown) }
 
-    /// One message with its state.
+    /// Returns one message with its state. The content of a secret message is removed.
     public func message(_ id: MessageID) -> QueuedMessage? { queue[id].map(Self.shown) }
 
-    /// Messages that are not done, whoever sends them, in no order.
+    /// The unfinished messages of all nodes, in no particular order.
     public var unfinished: [QueuedMessage] { queue.unfinished.map(Self.shown) }
 
-    /// How many messages of each lane are not done, whoever sends them.
+    /// The number of unfinished messages in each lane, including those that peers own.
     public var waitingCounts: [Lane: Int] { queue.waitingCounts }
 
-    /// How the providers do, in the order of the channels.
+    /// The health of each provider, in channel order.
     public var serviceStates: [ServiceState] { Channel.allCases.compactMap { services[$0] } }
 
     private static func shown(_ entry: QueuedMessage) -> QueuedMessage {
@@ -119,9 +120,10 @@ public actor MessageSender {
         return entry
     }
 
-    // MARK: - Out
+    // MARK: - Sending
 
-    /// Sends until the task is cancelled, several messages at a time. What the store can't keep is tried again later.
+    /// Sends messages, several at a time, until the task is canceled. A message whose state can't be persisted is
+    /// retried later.
     public func run() async {
         await withDiscardingTaskGroup { group in
             while !Task.isCancelled {
@@ -139,19 +141,19 @@ public actor MessageSender {
         }
     }
 
-    /// Sends everything that is due now, one message after the other.
+    /// Sends all messages that are due now, one at a time.
     public func sendDue() async {
         await keepHouse()
         while let entry = await take() { await send(entry) }
     }
 
-    /// Ends and forgets messages that are old, and takes over those of silent nodes.
+    /// Expires and removes old messages, and takes over those of unreachable nodes.
     private func keepHouse() async {
         let writes = queue.expire(now: clock.now) + queue.takeOver(members: members, now: clock.now)
         if !writes.isEmpty { try? await store.keep(writes) }
     }
 
-    /// The next message to hand to its provider, kept as being sent.
+    /// Returns the next message to send, after persisting its sending state.
     private func take() async -> QueuedMessage? {
         guard !Task.isCancelled, let entry = queue.next(now: clock.now, busy: busy(at: clock.now)) else { return nil }
         do {
@@ -170,7 +172,7 @@ public actor MessageSender {
         underWay[recipient.lane] = underWay[recipient.lane].flatMap { $0 > 1 ? $0 - 1 : nil }
         note(delivery, of: recipient)
         if let write = queue.report(entry.message.id, delivery, now: clock.now) {
-            // When this is lost, the lease ends after a restart and the message goes out again.
+            // If this write is lost, the lease expires after a restart and the message is sent again.
             try? await store.keep([write])
         }
         wakeUp()
@@ -190,21 +192,21 @@ public actor MessageSender {
 
     private var hasRoom: Bool { underWay.values.reduce(0, +) < queue.policy.totalConcurrency }
 
-    /// The lanes whose providers have enough to do, or want to be left alone.
+    /// The lanes that are at their concurrency limit or backing off.
     private func busy(at now: Timestamp) -> Set<Lane> {
         let full = underWay.filter { $0.value >= QueuePolicy.concurrency }.keys
         return Set(full).union(closed.filter { $0.value > now }.keys)
     }
 
-    // MARK: - Resting
+    // MARK: - Sleeping
 
-    /// Returns at that time, when something new came, or when the task is cancelled.
+    /// Sleeps until the given time, until new work arrives, or until the task is canceled.
     private func rest(until time: Timestamp) async {
         guard !isWoken else {
             isWoken = false
             return
         }
-        // Ends with the rest: it is cancelled below.
+        // The timer is canceled below, so it does not outlive the sleep.
         let timer = Task { [clock] in
             await clock.wait(until: time)
             if !Task.isCancelled { wakeUp() }

@@ -1,27 +1,27 @@
 public import Numbering
 
-/// A message on its way, and how far it has come. What a store keeps of it.
+/// A message and its delivery state, as the store persists them.
 public struct QueuedMessage: Hashable, Sendable {
     public var message: Message
-    /// The node that sends it: the one that coordinated what caused it, or one that took it over.
+    /// The node that sends the message: the one that coordinated the triggering change, or one that took over.
     public var owner: UInt16
     public var state: State
-    /// How often sending was tried.
+    /// The number of delivery attempts so far.
     public var attempts: Int
     public var queuedAt: Timestamp
-    /// After when it is of no use; `nil` when it never is.
+    /// When the message expires; `nil` if only `QueuePolicy.lifetime` applies.
     public var expires: Timestamp?
-    /// Why the last try failed, for the administrator: never with an address, a credential or content.
+    /// Why the last attempt failed, for administrators. Never contains an address, a credential or message content.
     public var problem: String?
 
     public enum State: Hashable, Sendable {
         /// To be sent at this time or later.
         case waiting(until: Timestamp)
-        /// Handed to a provider; when nothing is heard until then, it counts as not sent.
+        /// Handed to a provider. If there is no response by this time, the message counts as not sent.
         case sending(until: Timestamp)
-        /// A provider took it. `reference`: the provider's own name for it.
+        /// Accepted by a provider. `reference` is the provider's ID for the message.
         case sent(at: Timestamp, reference: String?)
-        /// It will not be sent: a provider refused it for good, it expired, or it was tried often enough.
+        /// Permanently failed: the provider rejected the message, it expired, or the retry period ended.
         case failed(at: Timestamp)
     }
 
@@ -34,7 +34,7 @@ public struct QueuedMessage: Hashable, Sendable {
         attempts = 0
     }
 
-    /// Whether nothing will happen to it any more.
+    /// Whether the message is in a final state.
     public var isDone: Bool {
         switch state {
         case .waiting, .sending: false
@@ -42,7 +42,7 @@ public struct QueuedMessage: Hashable, Sendable {
         }
     }
 
-    /// When it may be tried next; `nil` when it is done.
+    /// When the next attempt may start; `nil` if the message is finished.
     var due: Timestamp? {
         switch state {
         case .waiting(let until), .sending(let until): until
@@ -50,10 +50,10 @@ public struct QueuedMessage: Hashable, Sendable {
         }
     }
 
-    /// Until when a provider may be at it; long ago when none is.
+    /// When the current attempt's lease ends; the epoch if no attempt is in progress.
     var leaseEnd: Timestamp { if case .sending(let until) = state { until } else { .epoch } }
 
-    /// When it was done; `nil` when it is not.
+    /// When the message reached its final state; `nil` if it has not.
     var doneAt: Timestamp? {
         switch state {
         case .waiting, .sending: nil

@@ -1,19 +1,19 @@
 public import Numbering
 
-/// How the provider of a channel has done since this node started.
+/// The health of a channel's provider since this node started.
 public struct ServiceState: Hashable, Sendable {
     public let channel: Channel
-    /// As an administrator knows it: `Twilio`.
+    /// The provider's display name, such as `Twilio`.
     public let name: String
-    /// Messages that it took.
+    /// The number of messages that the provider accepted.
     public private(set) var acceptedCount = 0
-    /// Messages that it refused because of the recipient.
+    /// The number of messages that the provider rejected because of the recipient.
     public private(set) var refusedCount = 0
-    /// Tries that failed, and may be repeated.
+    /// The number of attempts that failed and can be retried.
     public private(set) var failedCount = 0
-    /// When it last took a message.
+    /// When the provider last accepted a message.
     public private(set) var lastAccepted: Timestamp?
-    /// Why the last message could not go out, and since when none could; `nil` when it works, or was not needed yet.
+    /// Why the last attempt failed, and when the failures began; `nil` if the provider is working or has not been used.
     public private(set) var trouble: Trouble?
 
     public struct Trouble: Hashable, Sendable {

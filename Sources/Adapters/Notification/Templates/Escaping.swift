@@ -1,7 +1,7 @@
-/// Makes values fit for where they go. Values come from people: a company's name can hold anything.
+/// Escapes values for the format they are inserted into. Values are user input: a company name can contain anything.
 public enum Escaping {
-    /// For text that people read: no control or direction characters, and no line breaks, which could look like a
-    /// header or another line of ours.
+    /// Sanitizes plain text. Removes control and text-direction characters, and line breaks, which could forge a header
+    /// or an extra line of the message.
     public static func plain(_ text: String) -> String {
         var plain = String.UnicodeScalarView()
         for scalar in text.unicodeScalars {
@@ -14,7 +14,7 @@ public enum Escaping {
         return String(plain)
     }
 
-    /// For text and attribute values of HTML and XML.
+    /// Escapes text and attribute values for HTML and XML.
     public static func markup(_ text: String) -> String {
         var escaped = ""
         for scalar in plain(text).unicodeScalars {
@@ -30,7 +30,7 @@ public enum Escaping {
         return escaped
     }
 
-    /// For a voice: digits and letters one by one, with a pause after each.
+    /// Spells out digits and letters for a voice call, with a pause after each.
     public static func spelled(_ text: String) -> String {
         text.filter { $0.isLetter || $0.isNumber }.map { "\($0)." }.joined(separator: " ")
     }

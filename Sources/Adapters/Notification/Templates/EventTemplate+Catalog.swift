@@ -1,7 +1,7 @@
 import Numbering
 
 extension EventTemplate {
-    /// The English texts of an event.
+    /// Returns the English templates for an event.
     static func english(_ event: NotificationEvent) -> EventTemplate {
         switch event {
         case .invitation: invitation
@@ -35,24 +35,30 @@ extension EventTemplate {
     }
 
     private static let test = EventTemplate(
-        subject: "Test of {service}",
-        mail: [
-            "Whoever looks after {service} wants to know whether its messages arrive. This one did: there is nothing to do."
-        ],
-        sms: "{service}: a test of whether messages arrive. There is nothing to do.",
-        voice: ["This is {service}.", "It is a test of whether calls arrive. There is nothing to do."]
+        subject: "Test message from {service}",
+        mail: ["An administrator of {service} sent this message to test email delivery. No action is needed."],
+        sms: "{service}: this is a test message. No action is needed.",
+        voice: ["This is {service}.", "This is a test call. No action is needed."]
     )
 
-    static let notYou = "If this was not you, tell your carrier at once."
+    static let notYou = "If you did not request this, contact your carrier immediately."
+
+    /// For port notices, which also go to carriers' port desks.
+    static let notYourPort = "If you are the subscriber and did not request this, contact your carrier immediately."
+
+    private static let notYourPassword = "If this was not you, contact your carrier or administrator immediately."
+
+    private static let holdAfterContactChange =
+        "As a precaution, ports requested with a PIN in the next few days have a hold period before they take effect."
 
     private static let invitation = EventTemplate(
         subject: "You are invited to {service}",
         mail: [
-            "{inviter} invites you to {service}, as {role}.",
-            "Set your password with this code, which is good once, until {expires}:",
+            "{inviter} invited you to {service} with the role of {role}.",
+            "Use this code to set your password. It works once and expires at {expires}:",
             "{code}",
         ],
-        sms: "{service}: your invitation code is {code}, good until {expires}.",
+        sms: "{service}: your invitation code is {code}. It expires at {expires}.",
         voice: ["This is {service}. Your invitation code is", "{code}"]
     )
 
@@ -67,21 +73,24 @@ extension EventTemplate {
     )
 
     private static let passwordReset = EventTemplate(
-        subject: "Set a new password for {service}",
+        subject: "Reset your {service} password",
         mail: [
-            "Somebody asked to set a new password for your account. This code does it, once, until {expires}:",
+            "We received a request to reset your password. Use this code, which works once and expires at {expires}:",
             "{code}",
-            "If this was not you, do nothing: your password stays as it is.",
+            "If you did not request this, ignore this email. Your password will not change.",
         ],
-        sms: "{service}: the code for a new password is {code}, good until {expires}. Give it to nobody.",
-        voice: ["This is {service}. Your code for a new password is", "{code}"]
+        sms: "{service}: your password reset code is {code}. It expires at {expires}. Do not share it.",
+        voice: ["This is {service}. Your password reset code is", "{code}"]
     )
 
     private static let passwordChanged = EventTemplate(
         subject: "Your password was changed",
-        mail: ["The password of your account at {service} was changed, and all its sessions were ended.", notYou],
-        sms: "{service}: your password was changed. " + notYou,
-        voice: ["This is {service}. Your password was changed.", notYou]
+        mail: [
+            "Your {service} password was changed, and you were logged out of all sessions.",
+            notYourPassword,
+        ],
+        sms: "{service}: your password was changed. " + notYourPassword,
+        voice: ["This is {service}. Your password was changed.", notYourPassword]
     )
 
     private static let subscriberPasswordReset = EventTemplate(
@@ -96,173 +105,197 @@ extension EventTemplate {
     )
 
     private static let wrongPasswords = EventTemplate(
-        subject: "Wrong passwords for your account",
+        subject: "Failed login attempts on your account",
         mail: [
-            "Somebody tried to log in to your account at {service} with wrong passwords. Logging in is locked until {until}.",
-            "If this was you, wait and try again, or set a new password.",
+            "An incorrect password was entered too many times for your {service} account. "
+                + "Login is blocked until {until}.",
+            "If this was you, try again after that time or reset your password.",
         ],
-        sms: "{service}: wrong passwords for your account. Logging in is locked until {until}.",
-        voice: ["This is {service}.", "Somebody tried to log in to your account with wrong passwords."]
+        sms: "{service}: too many incorrect passwords for your account. Login is blocked until {until}.",
+        voice: ["This is {service}.", "An incorrect password was entered too many times for your account."]
     )
 
     private static let accessCode = EventTemplate(
         subject: "Your access code",
         mail: [
-            "Your access code for {service}, good once, until {expires}:",
+            "Here is your {service} access code. It works once and expires at {expires}:",
             "{code}",
-            "Give it to nobody. If you did not ask for it, do nothing.",
+            "Do not share this code. If you did not request it, ignore this email.",
         ],
-        sms: "{service}: your access code is {code}, good until {expires}. Give it to nobody.",
+        sms: "{service}: your access code is {code}. It expires at {expires}. Do not share it.",
         voice: ["This is {service}. Your access code is", "{code}"]
     )
 
     private static let pinSet = EventTemplate(
-        subject: "The porting PIN of {number} was set",
-        mail: ["A porting PIN was set for {number}. Whoever has it can move the number to another carrier.", notYou],
+        subject: "A porting PIN was set for {number}",
+        mail: [
+            "A porting PIN was set for {number}. Anyone who has the PIN can port the number to another carrier.",
+            notYou,
+        ],
         sms: "{service}: a porting PIN was set for {number}. " + notYou,
         voice: ["This is {service}. A porting PIN was set for the number", "{number}", notYou]
     )
 
     private static let pinCleared = EventTemplate(
-        subject: "The porting PIN of {number} was cleared",
-        mail: ["The porting PIN of {number} was cleared: the number can't be moved with it any more.", notYou],
-        sms: "{service}: the porting PIN of {number} was cleared. " + notYou,
+        subject: "The porting PIN for {number} was cleared",
+        mail: [
+            "The porting PIN for {number} was cleared and can no longer be used to port the number.",
+            notYou,
+        ],
+        sms: "{service}: the porting PIN for {number} was cleared. " + notYou,
         voice: ["This is {service}. The porting PIN was cleared for the number", "{number}", notYou]
     )
 
     private static let customerPINSet = EventTemplate(
-        subject: "One porting PIN for {count} numbers of {customer}",
+        subject: "A porting PIN was set for {count} of {customer}'s numbers",
         mail: [
-            "A porting PIN was set for {count} numbers of {customer}. Whoever has it can move them to another carrier.",
+            "A single porting PIN was set for {count} of {customer}'s numbers.",
+            "Anyone who has the PIN can port those numbers to another carrier.",
             notYou,
         ],
-        sms: "{service}: a porting PIN was set for {count} numbers of {customer}. " + notYou,
-        voice: ["This is {service}. A porting PIN was set for {count} numbers of {customer}.", notYou]
+        sms: "{service}: a porting PIN was set for {count} of {customer}'s numbers. " + notYou,
+        voice: ["This is {service}. A porting PIN was set for {count} of {customer}'s numbers.", notYou]
     )
 
     private static let blockRequested = EventTemplate(
-        subject: "{carrier} asks for a block in {areaCode}",
+        subject: "{carrier} requested a block in area code {areaCode}",
         mail: [
-            "{carrier} asks for a block in area code {areaCode}, and waits for your answer at {service}.", "{purpose}",
+            "{carrier} requested a block of numbers in area code {areaCode}. Review the request at {service}.",
+            "{purpose}",
         ],
-        sms: "{service}: {carrier} asks for a block in {areaCode}.",
-        voice: ["This is {service}. {carrier} asks for a block of numbers."]
+        sms: "{service}: {carrier} requested a block in area code {areaCode}.",
+        voice: ["This is {service}. {carrier} requested a block of numbers."]
     )
 
     private static let blockRequestAnswered = EventTemplate(
-        subject: "Your request for a block in {areaCode}",
-        mail: ["Your request for a block in area code {areaCode} was answered.", "{outcome}"],
-        sms: "{service}: your request for a block in {areaCode} was answered. {outcome}",
-        voice: ["This is {service}. Your request for a block was answered.", "{outcome}"]
+        subject: "Decision on your block request in area code {areaCode}",
+        mail: ["Your request for a block in area code {areaCode} has been reviewed.", "{outcome}"],
+        sms: "{service}: your request for a block in area code {areaCode} has been reviewed. {outcome}",
+        voice: ["This is {service}. Your request for a block has been reviewed.", "{outcome}"]
     )
 
     private static let contactSet = EventTemplate(
-        subject: "The contact of {number} was changed",
-        mail: [
-            "The subscriber of {number} is reached at another address from now on.",
-            "For some days ports with a PIN wait before they take effect.",
-            notYou,
-        ],
-        sms: "{service}: the contact of {number} was changed. " + notYou,
-        voice: ["This is {service}. The contact was changed of the number", "{number}", notYou]
+        subject: "The contact information for {number} was changed",
+        mail: ["The contact information for {number} was changed.", holdAfterContactChange, notYou],
+        sms: "{service}: the contact information for {number} was changed. " + notYou,
+        voice: ["This is {service}. The contact information was changed for the number", "{number}", notYou]
     )
 
     private static let contactRemoved = EventTemplate(
-        subject: "A contact of {number} was removed",
+        subject: "A contact was removed from {number}",
         mail: [
-            "An address of the subscriber of {number} was taken away.",
-            "For some days ports with a PIN wait before they take effect.",
+            "A contact email address or phone number was removed from {number}.",
+            holdAfterContactChange,
             notYou,
         ],
-        sms: "{service}: a contact of {number} was removed. " + notYou,
+        sms: "{service}: a contact was removed from {number}. " + notYou,
         voice: ["This is {service}. A contact was removed from the number", "{number}", notYou]
     )
 
     private static let portRequested = EventTemplate(
-        subject: "{gaining} asks for {number}",
+        subject: "Request to port {number} to {gaining}",
         mail: [
-            "{gaining} asks to take over {number}.",
-            "The present carrier answers until {deadline}.",
-            notYou,
+            "A request was submitted to port {number} to {gaining}.",
+            "The current carrier has until {deadline} to respond.",
+            notYourPort,
         ],
-        sms: "{service}: {gaining} asks to take over {number}. The present carrier answers until {deadline}.",
-        voice: ["This is {service}. {gaining} asks to take over the number", "{number}", notYou]
+        sms: "{service}: a port of {number} to {gaining} was requested. "
+            + "The current carrier has until {deadline} to respond.",
+        voice: ["This is {service}. A port to {gaining} was requested for the number", "{number}", notYourPort]
     )
 
     private static let portPending = EventTemplate(
-        subject: "{number} moves to {gaining}",
+        subject: "{number} will be ported to {gaining}",
         mail: [
-            "{gaining} takes over {number} at {completes}, with the right PIN.",
-            "Until then you can stop it on your page at {service}.",
-            notYou,
+            "{number} will be ported to {gaining} on {completes}.",
+            "Until then, the subscriber can stop the port on the number's page at {service}.",
+            notYourPort,
         ],
-        sms: "{service}: {number} moves to {gaining} at {completes}. Stop it on your page if this was not you.",
-        voice: ["This is {service}. {gaining} is about to take over the number", "{number}", notYou]
+        sms: "{service}: {number} will be ported to {gaining} on {completes}. "
+            + "If you did not request this, log in to stop it.",
+        voice: ["This is {service}. A port to {gaining} is scheduled for the number", "{number}", notYourPort]
     )
 
     private static let portCompleted = EventTemplate(
-        subject: "{number} has moved to {gaining}",
+        subject: "{number} was ported to {gaining}",
         mail: [
-            "{number} has moved from {losing} to {gaining}.",
-            "The porting PIN is used up, and certificates for the number are void.",
-            notYou,
+            "{number} was ported from {losing} to {gaining}.",
+            "Any porting PIN or certificate that the number had is no longer valid.",
+            notYourPort,
         ],
-        sms: "{service}: {number} has moved from {losing} to {gaining}. " + notYou,
-        voice: ["This is {service}. {gaining} has taken over the number", "{number}", notYou]
+        sms: "{service}: {number} was ported from {losing} to {gaining}. " + notYou,
+        voice: ["This is {service}. A port to {gaining} was completed for the number", "{number}", notYourPort]
     )
 
     private static let portRejected = EventTemplate(
-        subject: "{number} does not move to {gaining}",
-        mail: ["The request of {gaining} to take over {number} was rejected.", "The reason: {reason}"],
-        sms: "{service}: the request of {gaining} to take over {number} was rejected. {reason}",
-        voice: ["This is {service}. {gaining} may not take over the number", "{number}"]
+        subject: "Port of {number} to {gaining} was rejected or disputed",
+        mail: ["The request to port {number} to {gaining} was rejected or disputed.", "Reason: {reason}"],
+        sms: "{service}: the port of {number} to {gaining} was rejected or disputed. {reason}",
+        voice: ["This is {service}. A port to {gaining} was rejected or disputed for the number", "{number}"]
     )
 
     private static let portStopped = EventTemplate(
-        subject: "{number} stays where it is",
-        mail: ["The move of {number} to {gaining} was stopped. The porting PIN is cleared.", notYou],
-        sms: "{service}: the move of {number} to {gaining} was stopped.",
-        voice: ["This is {service}. Nobody takes over the number", "{number}"]
+        subject: "Port of {number} to {gaining} was canceled",
+        mail: [
+            "The port of {number} to {gaining} was canceled. The number stays with its current carrier.",
+            "If the port used a PIN, that PIN is no longer valid.",
+            "If this is your number and you did not expect this, contact your carrier immediately.",
+        ],
+        sms: "{service}: the port of {number} to {gaining} was canceled.",
+        voice: ["This is {service}. A port to {gaining} was canceled for the number", "{number}"]
     )
 
     private static let wrongPINs = EventTemplate(
-        subject: "Wrong PINs for {number}",
+        subject: "Incorrect porting PINs were entered for {number}",
         mail: [
-            "Somebody tried to move {number} with wrong PINs. Porting with a PIN is locked until {until}.",
-            "You need do nothing. You can lock the number on your page at {service}.",
+            "Too many attempts were made to port {number} with an incorrect PIN. PIN ports are blocked until {until}.",
+            "No action is needed. To block all ports, set a port lock on the number's page at {service}.",
         ],
-        sms: "{service}: somebody tried wrong PINs for {number}. Porting with a PIN is locked until {until}.",
-        voice: ["This is {service}. Somebody tried wrong PINs for the number", "{number}"]
+        sms: "{service}: too many incorrect porting PINs for {number}. PIN ports are blocked until {until}.",
+        voice: ["This is {service}. Too many incorrect porting PINs were entered for the number", "{number}"]
     )
 
     private static let portLocked = EventTemplate(
-        subject: "{number} is locked against porting",
-        mail: ["{number} can't be moved to another carrier until the lock is lifted.", notYou],
-        sms: "{service}: {number} is locked against porting. " + notYou,
-        voice: ["This is {service}. A port lock was set for the number", "{number}", notYou]
+        subject: "A port lock was set on {number}",
+        mail: [
+            "A port lock was set on {number}. It can't be ported to another carrier until the lock is removed.",
+            notYou,
+        ],
+        sms: "{service}: a port lock was set on {number}. " + notYou,
+        voice: ["This is {service}. A port lock was set on the number", "{number}", notYou]
     )
 
     private static let portUnlocked = EventTemplate(
-        subject: "{number} is not locked against porting any more",
-        mail: ["The port lock of {number} was lifted: it can be moved to another carrier.", notYou],
-        sms: "{service}: the port lock of {number} was lifted. " + notYou,
-        voice: ["This is {service}. The port lock was lifted for the number", "{number}", notYou]
+        subject: "The port lock on {number} was removed",
+        mail: [
+            "The port lock on {number} was removed. The number can now be ported to another carrier.",
+            notYou,
+        ],
+        sms: "{service}: the port lock on {number} was removed. " + notYou,
+        voice: ["This is {service}. The port lock was removed from the number", "{number}", notYou]
     )
 
     private static let certificateEnding = EventTemplate(
-        subject: "The certificate for the calls of {ocn} ends soon",
+        subject: "The call-signing certificate for OCN {ocn} expires soon",
         mail: [
-            "The last certificate by which OCN {ocn} signs calls ends on {ends}. From then on nobody can verify them.",
-            "Get a new one from your authority, add it with e164 ocn certificate add {ocn} FILE, and sign by it.",
+            "The last call-signing certificate for OCN {ocn} expires on {ends}. "
+                + "After that, its calls can't be verified.",
+            "Get a new certificate from your certificate authority (CA), add it with this command, "
+                + "and start signing with it:",
+            "e164 ocn certificate add {ocn} FILE",
         ],
-        sms: "{service}: the last certificate for the calls of OCN {ocn} ends on {ends}. Add a new one.",
-        voice: ["This is {service}.", "The certificate for your signed calls ends soon. Add a new one."]
+        sms: "{service}: the last call-signing certificate for OCN {ocn} expires on {ends}. Add a new one.",
+        voice: ["This is {service}.", "Your call-signing certificate expires soon. Please add a new one."]
     )
 
     private static let released = EventTemplate(
-        subject: "{number} was given back",
-        mail: ["{number} was given back. It rests until {until}; its last holder can take it back before.", notYou],
-        sms: "{service}: {number} was given back and rests until {until}. " + notYou,
-        voice: ["This is {service}. This number was given back", "{number}", notYou]
+        subject: "{number} was released",
+        mail: [
+            "{number} was released and is no longer in service.",
+            "The number is aging until {until}. Until then, its previous holder can reclaim it.",
+            notYou,
+        ],
+        sms: "{service}: {number} was released and can be reclaimed until {until}. " + notYou,
+        voice: ["This is {service}. The following number was released", "{number}", notYou]
     )
 }

@@ -1,51 +1,61 @@
-/// What is said of port orders, in English. `{others}` is empty for somebody with one number.
+/// The English templates for port orders. `{others}` is empty if only one of the recipient's numbers is affected.
+///
+/// They go to carriers' port desks as well as to subscribers and customers' users.
 extension EventTemplate {
     static let portOrderRequested = EventTemplate(
-        subject: "{gaining} asks for {number}{others}",
+        subject: "Request to port {number}{others} to {gaining}",
         mail: [
-            "{gaining} asks to take over {number}{others} on {due}.",
-            "Until then you can stop it for each number on its page at {service}.",
-            notYou,
+            "{gaining} placed an order to port {number}{others} on {due}.",
+            "Until a minute before then, the subscriber can stop the port for any number on its page at {service}.",
+            notYourPort,
         ],
-        sms: "{service}: {gaining} asks to take over {number}{others} on {due}. " + notYou,
-        voice: ["This is {service}. {gaining} asks to take over the number", "{number}{others}", notYou]
+        sms: "{service}: {gaining} placed an order to port {number}{others} on {due}. " + notYou,
+        voice: [
+            "This is {service}. {gaining} placed an order to port the number",
+            "{number}{others}",
+            notYourPort,
+        ]
     )
 
     static let portOrderApproved = EventTemplate(
-        subject: "{number}{others}: agreed for {due}",
+        subject: "Port of {number}{others} was approved for {due}",
         mail: [
-            "It is agreed that {gaining} takes over {number}{others} on {due}.",
-            "Until a minute before it can be stopped for each number on its page at {service}.",
+            "The port was approved. {number}{others} will be ported to {gaining} on {due}.",
+            "Until a minute before then, the subscriber can stop the port for any number on its page at {service}.",
         ],
-        sms: "{service}: it is agreed that {gaining} takes over {number}{others} on {due}.",
-        voice: ["This is {service}. It is agreed that {gaining} takes over the number", "{number}{others}"]
+        sms: "{service}: port approved. {number}{others} will be ported to {gaining} on {due}.",
+        voice: ["This is {service}. A port to {gaining} was approved for the number", "{number}{others}"]
     )
 
     static let portOrderMoved = EventTemplate(
-        subject: "{number}{others}: another time, {due}",
-        mail: ["{gaining} is to take over {number}{others} at another time: {due}."],
-        sms: "{service}: {gaining} is to take over {number}{others} at another time: {due}.",
-        voice: ["This is {service}. {gaining} is to take over at another time the number", "{number}{others}"]
+        subject: "Port of {number}{others} was rescheduled to {due}",
+        mail: ["The port of {number}{others} to {gaining} was rescheduled. The new due date is {due}."],
+        sms: "{service}: the port of {number}{others} to {gaining} was rescheduled to {due}.",
+        voice: ["This is {service}. A port to {gaining} was rescheduled for the number", "{number}{others}"]
     )
 
     static let portOrderCompleted = EventTemplate(
-        subject: "{gaining} has taken over {number}{others}",
+        subject: "Port of {number}{others} to {gaining} is complete",
         mail: [
-            "{gaining} has taken over {number}{others} from {losing}.",
-            "Their porting PINs are used up, and certificates for them are void.",
-            notYou,
+            "The port of {number}{others} from {losing} to {gaining} is complete.",
+            "Any porting PIN or certificate that a ported number had is no longer valid.",
+            notYourPort,
         ],
-        sms: "{service}: {gaining} has taken over {number}{others} from {losing}. " + notYou,
-        voice: ["This is {service}. {gaining} has taken over the number", "{number}{others}", notYou]
+        sms: "{service}: the port of {number}{others} from {losing} to {gaining} is complete. " + notYou,
+        voice: [
+            "This is {service}. A port to {gaining} was completed for the number",
+            "{number}{others}",
+            notYourPort,
+        ]
     )
 
     static let portOrderStopped = EventTemplate(
-        subject: "{number}{others}: no move to {gaining}",
+        subject: "{number}{others} will not be ported to {gaining}",
         mail: [
-            "{gaining} does not take over {number}{others}. {reason}",
-            "More numbers that it asked for may have been taken out within the hour.",
+            "{number}{others} will not be ported to {gaining}. {reason}",
+            "If more numbers are removed from this order within the same hour, you may not get another notice.",
         ],
-        sms: "{service}: {gaining} does not take over {number}{others}. {reason}",
-        voice: ["This is {service}. Nobody takes over the number", "{number}{others}"]
+        sms: "{service}: {number}{others} will not be ported to {gaining}. {reason}",
+        voice: ["This is {service}. A port to {gaining} was stopped for the number", "{number}{others}"]
     )
 }

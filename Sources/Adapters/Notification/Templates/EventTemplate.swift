@@ -1,8 +1,8 @@
-/// The texts of one event.
+/// The templates for one event.
 ///
-/// `mail`: paragraphs; the same ones make the text and the HTML.
-/// `sms`: one or two message parts of 160 characters.
-/// `voice`: sentences; the one with the code is read twice.
+/// - `mail` lists the email's paragraphs, which make up both the plain-text and the HTML body.
+/// - `sms` fits in one or two SMS segments of 160 characters.
+/// - `voice` lists the sentences of a call, which reads them twice.
 struct EventTemplate: Hashable, Sendable {
     let subject: Template
     let mail: [Template]

@@ -1,18 +1,18 @@
 import Numbering
 
-/// Writes messages from events.
+/// Renders events as messages.
 public struct MessageWriter: Sendable {
-    /// What the registry calls itself in messages.
+    /// The registry's name in messages.
     public let service: String
 
-    /// `service`: At most 40 characters of it are used.
+    /// Creates a writer. `service` is truncated to 40 characters.
     public init(service: String = "e164.space") {
         self.service = String(Escaping.plain(service).prefix(40))
     }
 
-    /// The message that an event brings to a recipient.
+    /// Returns the message that notifies a recipient of an event.
     ///
-    /// `cause`: What happened, as a record's key with its version: the same cause makes the same message id.
+    /// `cause` identifies what happened, such as a record's key and version. The same cause yields the same message ID.
     public func message(_ event: NotificationEvent, cause: String, to recipient: Recipient) -> Message {
         Message(
             id: MessageID(cause: "\(event.name)\u{0}\(cause)", recipient: recipient),
@@ -23,7 +23,7 @@ public struct MessageWriter: Sendable {
         )
     }
 
-    /// What a message about an event says.
+    /// Renders an event for one channel.
     public func content(_ event: NotificationEvent, channel: Channel) -> MessageContent {
         let template = EventTemplate.english(event)
         let values = values(of: event)
@@ -34,7 +34,7 @@ public struct MessageWriter: Sendable {
                 text: template.mail.map { $0.filled(values, fit: Escaping.plain) }.joined(separator: "\n\n") + "\n",
                 html: html(template, values)
             )
-        // Programs get events of their own. Should one be sent this, it is the short text.
+        // Webhooks have their own events. If one is ever sent a notice, it gets the SMS text.
         case .sms, .webhook:
             return .sms(template.sms.filled(values, fit: Escaping.plain))
         case .voice:
@@ -47,7 +47,7 @@ public struct MessageWriter: Sendable {
         let subject = template.subject.filled(values, fit: Escaping.markup)
         let paragraphs = template.mail.map { paragraph in
             let text = paragraph.filled(values, fit: Escaping.markup)
-            // A paragraph that is the code alone is made to be read off easily.
+            // Emphasize a paragraph that contains only the code, so that it is easy to read.
             return paragraph.parts == [.value("code")]
                 ? "<p style=\"font: bold 1.5em monospace; letter-spacing: 0.1em\">\(text)</p>" : "<p>\(text)</p>"
         }
@@ -119,7 +119,7 @@ public struct MessageWriter: Sendable {
         ["number": numbers.first.description, "others": numbers.others]
     }
 
-    /// Values that a voice must spell.
+    /// The values that a voice call spells out character by character.
     private func spelledValues(of event: NotificationEvent) -> [String: String] {
         var values: [String: String] = [:]
         if let code = event.code { values["code"] = Escaping.spelled(code) }
@@ -127,7 +127,7 @@ public struct MessageWriter: Sendable {
         return values
     }
 
-    /// As `2026-01-31 12:00 UTC`.
+    /// Formats a time like `2026-01-31 12:00 UTC`.
     private static func text(_ time: Timestamp) -> String {
         let text = time.description
         return "\(text.prefix(10)) \(text.dropFirst(11).prefix(5)) UTC"

@@ -1,4 +1,4 @@
-/// A text with places for values, as `The PIN of {number} was changed.`
+/// A text with placeholders, such as `The PIN for {number} was changed.`
 struct Template: Hashable, Sendable {
     enum Part: Hashable, Sendable {
         case text(String)
@@ -7,7 +7,7 @@ struct Template: Hashable, Sendable {
 
     let parts: [Part]
 
-    /// Braces are for names of values only; a brace without its partner stands for itself.
+    /// Parses a template. Braces enclose placeholder names; an unmatched brace is literal text.
     init(_ text: String) {
         var parts: [Part] = []
         var rest = text[...]
@@ -20,14 +20,14 @@ struct Template: Hashable, Sendable {
         self.parts = parts
     }
 
-    /// The names of the values that the text has places for.
+    /// The placeholder names, in order.
     var names: [String] {
         parts.compactMap { part in
             if case .value(let name) = part { name } else { nil }
         }
     }
 
-    /// The text with its values, each made fit for where the text goes.
+    /// Replaces each placeholder with its value, escaped by `fit`.
     func filled(_ values: [String: String], fit: (String) -> String) -> String {
         parts.reduce(into: "") { text, part in
             switch part {

@@ -1,18 +1,18 @@
 public import Numbering
 
-/// Knows where the events of webhooks go. The node brings it.
+/// Looks up the endpoints of webhooks. Provided by the node.
 public protocol WebhookDirectory: Sendable {
-    /// `nil` for a webhook that is told of nothing any more.
+    /// Returns the webhook's endpoint, or `nil` if the webhook no longer receives events.
     func receiver(of hook: String) async -> WebhookReceiver?
 
-    /// The receiver said that it is gone for good.
+    /// Called when the endpoint responds with 410 Gone.
     func receiverIsGone(_ hook: String) async
 }
 
-/// Where the events of a webhook go now, and what signs them.
+/// A webhook's current URL and signing secrets.
 public struct WebhookReceiver: Sendable {
     public var address: WebAddress
-    /// The present one first; empty when this node can't open them.
+    /// The signing secrets, current one first. Empty if this node can't decrypt them.
     public var secrets: [[UInt8]]
 
     public init(address: WebAddress, secrets: [[UInt8]]) {

@@ -5,19 +5,19 @@ import NIOHTTP1
 public import Numbering
 import Synchronization
 
-/// Sends events to the addresses of webhooks.
+/// Delivers events to webhook endpoints.
 ///
-/// By a guarded client, because carriers choose the addresses.
+/// It uses `GuardedClient` because carriers choose the URLs.
 public final class WebhookProvider: MessageProvider {
     private let directory: any WebhookDirectory
     private let client: GuardedClient
     private let clock: @Sendable () -> Timestamp
-    /// Tries that failed in a row, by webhook.
+    /// The number of consecutive failures for each webhook.
     private let failures = Mutex<[String: Int]>([:])
 
-    /// The key of `node.yaml` that allows networks besides the public internet.
+    /// The `node.yaml` key that allows networks other than the public internet.
     public static let setting = "webhooks.privateNetworks"
-    /// The most bytes of an answer that are read, and the most characters that are kept.
+    /// The maximum number of response bytes to read, and of response characters to store.
     private static let answerBytes = 1_024
     private static let answerLength = 200
 
@@ -34,11 +34,11 @@ public final class WebhookProvider: MessageProvider {
 
     public func send(_ message: Message) async -> Delivery {
         guard case .webhook(let hook) = message.recipient, case .event(let id, let body) = message.content else {
-            return .refused("the message is none for a webhook")
+            return .refused("the message is not a webhook event")
         }
-        guard let receiver = await directory.receiver(of: hook) else { return .refused("the webhook is off") }
+        guard let receiver = await directory.receiver(of: hook) else { return .refused("the webhook is disabled") }
         guard !receiver.secrets.isEmpty else {
-            return failed("its secret can't be opened, as after a restore: make a new one", hook)
+            return failed("the signing secret can't be decrypted, which happens after a restore; rotate it", hook)
         }
         switch await attempt(id, body, receiver) {
         case .success(let answer): return await delivery(answer, hook)
@@ -46,7 +46,7 @@ public final class WebhookProvider: MessageProvider {
         }
     }
 
-    // MARK: - What the answer means
+    // MARK: - Responses
 
     private func delivery(_ answer: ReceiverResponse, _ hook: String) async -> Delivery {
         let text = answer.text.isEmpty ? "\(answer.status)" : "\(answer.status) \(answer.text)"
@@ -62,7 +62,7 @@ public final class WebhookProvider: MessageProvider {
         }
     }
 
-    /// Leaves the receiver alone for longer each time, so that the events that wait for it don't all knock in vain.
+    /// Records a failure and backs off exponentially, so that queued events don't all hit a failing endpoint.
     private func failed(_ reason: String, _ hook: String, wait: Int? = nil) -> Delivery {
         let count = failures.withLock { failures in
             failures[hook, default: 0] += 1
@@ -71,12 +71,12 @@ public final class WebhookProvider: MessageProvider {
         return .failed(reason, wait: max(wait ?? 0, min(5 << min(count - 1, 10), 900)))
     }
 
-    // MARK: - One request
+    // MARK: - Requests
 
     private struct ReceiverResponse: Sendable {
         var status: Int
         var text: String
-        /// How many seconds to wait before the next request (RFC 9110, section 10.2.3); dates are not read.
+        /// The `Retry-After` delay in seconds (RFC 9110, section 10.2.3). Dates are ignored.
         var wait: Int?
     }
 
@@ -110,7 +110,7 @@ public final class WebhookProvider: MessageProvider {
         return request
     }
 
-    /// The beginning of an answer on one line, without what can't be printed.
+    /// Returns the start of a response body as a single line of printable ASCII.
     private static func text(of bytes: [UInt8]) -> String {
         let printable = bytes.map { (0x20...0x7E).contains($0) ? $0 : 0x20 }
         return String(decoding: printable, as: UTF8.self).split(separator: " ").joined(separator: " ")

@@ -1,13 +1,13 @@
 import Crypto
 import FoundationEssentials
 
-/// How receivers tell that an event comes from the registry, and is as it was sent.
+/// Signs events so that receivers can verify that they come from the registry and were not modified.
 ///
-/// Source: Standard Webhooks, "Signature scheme": HMAC-SHA256 of id, time and body.
+/// Source: Standard Webhooks, "Signature scheme": HMAC-SHA256 of the ID, timestamp and body.
 public enum WebhookSignature {
-    /// The value of `webhook-signature`: a signature for each secret, apart by spaces.
+    /// Returns the `webhook-signature` header value: one signature per secret, separated by spaces.
     ///
-    /// `time`: When it is sent, in seconds since 1970.
+    /// `time` is the time of sending, in seconds since 1970.
     public static func make(id: String, time: UInt64, body: String, secrets: [[UInt8]]) -> String {
         let signed = Array("\(id).\(time).\(body)".utf8)
         return secrets.map { secret in
