@@ -6,7 +6,7 @@ import SwiftASN1
 import Testing
 import X509
 
-@Suite("A chain by which a carrier signs calls, and the list of revoked ones")
+@Suite("Carrier call-signing certificates and revocation lists")
 struct CarrierTests {
     private let verizon: OCN
     private let telnyx: OCN
@@ -28,23 +28,23 @@ struct CarrierTests {
         }
     }
 
-    @Test("It names the carrier by its code, and nothing else")
+    @Test("The leaf must list only the carrier's service provider code")
     func scope() throws {
         let authority = Sample.carrier(nil)
         #expect(try rule([.leaf(Sample.verizon), authority, .root()], for: verizon) == nil)
         #expect(try rule([.leaf(Sample.verizon), authority, .root()], for: telnyx) == .numbers)
         #expect(try rule([.leaf(Sample.oneNumber), authority, .root()], for: verizon) == .numbers)
         #expect(try rule([.leaf(nil), authority, .root()], for: verizon) == .numbers)
-        // Two codes, and a number beside the code.
+        // Two codes, then a number in addition to the code.
         let twoCodes = "3010a006160439313034a006160430373348"
         #expect(try rule([.leaf(twoCodes), authority, .root()], for: verizon) == .numbers)
         let withNumber = "3017a006160439313034a20d160b3132313235353530313233"
         #expect(try rule([.leaf(withNumber), authority, .root()], for: verizon) == .numbers)
-        // The issuer has authority over another carrier.
+        // The issuer's scope covers a different carrier.
         #expect(try rule([.leaf(Sample.verizon), .carrier("3008a006160430373348"), .root()], for: verizon) == .scope)
     }
 
-    @Test("A file that verifiers would not read whole is refused")
+    @Test("A chain that is too large for verifiers is rejected")
     func size() throws {
         let long = Certificate.Extension(
             oid: [1, 3, 6, 1, 4, 1, 99_999, 1],
@@ -56,8 +56,8 @@ struct CarrierTests {
         #expect(try rule([leaf, .root()], for: verizon) == .size)
     }
 
-    /// What reads the list is ours, too, so that `scripts/test-verifiers` has openssl judge it.
-    @Test("A list names issuers and serial numbers, and its signature holds")
+    /// This test parses the CRL with our own code, so `scripts/test-verifiers` also checks it with OpenSSL.
+    @Test("A CRL lists issuers and serial numbers and has a valid signature")
     func list() throws {
         var signer = Sample.leaf(nil)
         signer.subject = "signer"
@@ -86,7 +86,7 @@ struct CarrierTests {
         #expect(bytes.firstRange(of: serial) != nil && bytes.firstRange(of: revoked.issuer) != nil)
     }
 
-    @Test("A key that is not the certificate's signs no list")
+    @Test("A key that does not match the certificate can't sign a CRL")
     func otherKey() throws {
         let certificate = try Sample.leaf(nil).certificate(by: .root())
         #expect(throws: NumberCertificateError.self) {

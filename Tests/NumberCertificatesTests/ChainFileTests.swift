@@ -4,7 +4,7 @@ import SwiftASN1
 import Testing
 import X509
 
-@Suite("Files with certificates")
+@Suite("Certificate files")
 struct ChainFileTests {
     private let chain: [Certificate]
     private let pem: String
@@ -23,14 +23,14 @@ struct ChainFileTests {
     }
 
     @Test(
-        "The chain is brought into order, however it is written",
+        "The chain is sorted regardless of the order in the file",
         arguments: [[0, 1, 2], [2, 1, 0], [1, 0, 2], [0, 0, 2, 1]]
     )
     func order(places: [Int]) throws {
         #expect(try read(try Sample.pem(places.map { chain[$0] })) == pem)
     }
 
-    @Test("Text around the certificates, and lines of any system, do no harm")
+    @Test("Surrounding text and all line endings are accepted")
     func surroundings() throws {
         let text = try chain.reversed().map { certificate in
             "Bag Attributes\n    friendlyName: é\nsubject=CN = x\n" + (try certificate.serializeAsPEM().pemString)
@@ -52,7 +52,7 @@ struct ChainFileTests {
         #expect(try read(PEMDocument(type: "PKCS7", derBytes: message).pemString) == pem)
     }
 
-    /// As `openssl crl2pkcs7 -nocrl -certfile` writes it: signed by nobody, of no content.
+    /// Matches the output of `openssl crl2pkcs7 -nocrl -certfile`: no signers and no content.
     private func message(of certificates: [Certificate]) throws -> [UInt8] {
         var serializer = DER.Serializer()
         let data: ASN1ObjectIdentifier = [1, 2, 840, 113549, 1, 7, 1]
@@ -75,7 +75,7 @@ struct ChainFileTests {
         return serializer.serializedBytes
     }
 
-    @Test("Authorities that have nothing to do with it are left out, another number's certificate is not")
+    @Test("Unrelated CA certificates are ignored, but a second leaf certificate is an error")
     func strangers() throws {
         let stranger = try Sample(subject: "stranger", isAuthority: true).certificate(by: nil)
         #expect(try read(try Sample.pem([stranger] + chain)) == pem)
@@ -83,7 +83,7 @@ struct ChainFileTests {
         #expect(throws: ChainFileError.severalChains) { try read(try Sample.pem([other] + chain)) }
     }
 
-    @Test("What is no chain is refused by what it is, with a command where one helps")
+    @Test("A file without a chain gets a specific error, with a command if one helps")
     func refusals() throws {
         let key = P256.Signing.PrivateKey().pemRepresentation
         #expect(throws: ChainFileError.privateKey) { try read(pem + key) }
@@ -92,7 +92,7 @@ struct ChainFileTests {
         #expect(throws: ChainFileError.damaged) { try read(String(pem.dropLast(40))) }
         let request = pem.replacing("CERTIFICATE-----", with: "CERTIFICATE REQUEST-----")
         #expect(throws: ChainFileError.request) { try read(request) }
-        // The beginning of every .p12: version 3, a message, what guards it.
+        // The outline of every .p12 file: version 3, the content and the MAC data.
         let locked: [UInt8] = [0x30, 0x07, 0x02, 0x01, 0x03, 0x30, 0x00, 0x30, 0x00]
         #expect(throws: ChainFileError.pkcs12) { try ChainFile.chain(in: locked) }
         let sentence = ChainFileError.pkcs12.sentence(about: "it's.p12")

@@ -6,7 +6,7 @@ import SwiftASN1
 import Testing
 import X509
 
-@Suite("A chain that is to prove authority over a number")
+@Suite("Number certificate validation")
 struct CheckerTests {
     private func check(
         _ chain: [Certificate],
@@ -17,7 +17,7 @@ struct CheckerTests {
         try NumberCertificateChecker(anchors: anchors).checked(try Sample.pem(chain), for: number, at: now)
     }
 
-    /// The rule that a chain breaks; `nil` when it breaks none.
+    /// Returns the rule that a chain violates, or `nil` if it is valid.
     private func rule(
         _ chain: [Certificate],
         anchors: [Certificate] = [],
@@ -33,14 +33,14 @@ struct CheckerTests {
         }
     }
 
-    // MARK: - What is right
+    // MARK: - Valid chains
 
-    @Test("P7: a chain is read, and what is stored of it")
+    @Test("P7: a valid chain is parsed into its stored form")
     func valid() throws {
         let chain = try Sample.chain(.leaf(), .carrier(), .root())
         let checked = try check(chain)
         #expect(checked.number == Sample.number)
-        #expect(checked.carriers == [try #require(OCN("9104"))], "its authority comes from the carrier's code")
+        #expect(checked.carriers == [try #require(OCN("9104"))], "the carrier's code determines its scope")
         let stored = checked.certificate
         let text = try Sample.pem(chain)
         #expect(stored.pemChain == text)
@@ -51,7 +51,7 @@ struct CheckerTests {
         #expect(stored.fingerprint == Array(SHA256.hash(data: document.derBytes)))
     }
 
-    @Test("A chain that openssl made is read; the fingerprint and serial number are those that openssl prints")
+    @Test("A chain from OpenSSL is accepted, with the fingerprint and serial number that OpenSSL prints")
     func openSSL() throws {
         let now = Timestamp(millisecondsSinceEpoch: OpenSSLChain.now)
         let checker = try NumberCertificateChecker(anchorsPEM: OpenSSLChain.root)
@@ -61,7 +61,7 @@ struct CheckerTests {
         #expect(checked.carriers == [try #require(OCN("9104"))])
     }
 
-    @Test("Spaces around the certificates and Windows' line ends do not matter; the stored form is the same")
+    @Test("Surrounding whitespace and Windows line endings don't affect the stored form")
     func whiteSpace() throws {
         let text = try Sample.pem(try Sample.chain(.leaf(), .root()))
         let odd = "\r\n \n" + text.replacingOccurrences(of: "\n", with: "\r\n") + "\n\n"
@@ -73,7 +73,7 @@ struct CheckerTests {
         #expect(checked.certificate.pemChain == text)
     }
 
-    @Test("What is pasted may have the root first and text around it")
+    @Test("A pasted chain may have the root first and surrounding text")
     func pasted() throws {
         let chain = try Sample.chain(.leaf(), .root())
         let text = "subject=CN = root\n" + (try Sample.pem(chain.reversed()))
@@ -85,13 +85,13 @@ struct CheckerTests {
         }
     }
 
-    @Test("A list with the carrier's code beside the number binds the certificate to that carrier")
+    @Test("Listing a carrier's code with the number binds the certificate to that carrier")
     func carrierInLeaf() throws {
         let checked = try check(
             try Sample.chain(.leaf("3017a006160439313034a20d160b3132313235353530313233"), .root())
         )
         #expect(checked.carriers == [try #require(OCN("9104"))])
-        #expect(try check(try Sample.chain(.leaf(), .root())).carriers == nil, "the number alone binds to none")
+        #expect(try check(try Sample.chain(.leaf(), .root())).carriers == nil, "the number alone binds no carrier")
     }
 
     // MARK: - Dates
@@ -108,7 +108,7 @@ struct CheckerTests {
         #expect(try rule(try Sample.chain(samples[0], samples[1], samples[2])) == .validity)
     }
 
-    // MARK: - Keys and uses
+    // MARK: - Keys and key usage
 
     @Test("Keys and signatures other than P-256 with SHA-256 are refused")
     func algorithms() throws {
@@ -120,7 +120,7 @@ struct CheckerTests {
         #expect(try rule(try Sample.chain(.leaf(), root)) == .algorithm)
     }
 
-    @Test("The leaf signs calls and is no authority; the others are authorities and sign certificates")
+    @Test("The leaf must be able to sign calls and not be a CA; issuers must be CAs that sign certificates")
     func uses() throws {
         var leaf = Sample.leaf()
         leaf.isAuthority = true
@@ -143,7 +143,7 @@ struct CheckerTests {
         #expect(try rule(try Sample.chain(.leaf(), .carrier(), root)) == nil)
     }
 
-    @Test("Unknown critical extensions and doubled claim constraints are refused")
+    @Test("Unknown critical extensions and duplicate claim constraints are rejected")
     func extensions() throws {
         var leaf = Sample.leaf()
         leaf.extra = [Certificate.Extension(oid: [1, 2, 3, 4], critical: true, value: [5, 0])]
@@ -162,9 +162,9 @@ struct CheckerTests {
     // MARK: - Numbers
 
     @Test(
-        "The leaf must have authority over exactly the number",
+        "The leaf must cover exactly the number",
         arguments: [
-            // None; the carrier's code alone; a range around it; another number; the number and another one.
+            // No list; only the carrier's code; a range containing the number; another number; the number plus another.
             nil, Sample.verizon, "3015a1133011160b3132313235353530313030020203e8",
             "300fa20d160b3132313235353530313234",
             "301ea20d160b3132313235353530313233a20d160b3132313235353530313234",
@@ -185,7 +185,7 @@ struct CheckerTests {
     @Test(
         "A subordinate's scope is within its issuer's",
         arguments: [
-            // The same number; a range with it; a range beside it; a range of shorter numbers.
+            // The same number; a range containing it; an adjacent range; a range of shorter numbers.
             (Sample.oneNumber, true), ("3015a1133011160b3132313235353530313030020203e8", true),
             ("3015a1133011160b3132313235353531303030020203e8", false), ("300ca10a3008160332313202010a", false),
             // Another number.
@@ -196,7 +196,7 @@ struct CheckerTests {
         #expect(try rule(try Sample.chain(.leaf(), .carrier(list), .root())) == (isInside ? nil : .scope))
     }
 
-    @Test("Once a list stands above, all below have one")
+    @Test("If an issuer has a TNAuthList, all certificates below it must have one")
     func scopeIsInherited() throws {
         var middle = Sample.carrier(nil)
         middle.subject = "middle"
@@ -221,12 +221,12 @@ struct CheckerTests {
         #expect(try rule([chain[0], chain[0]]) == .order)
     }
 
-    @Test("An issuer of the same name with another key is not the issuer")
+    @Test("An issuer with the same name but a different key is rejected")
     func forgedIssuer() throws {
         let leaf = try Sample.leaf().certificate(by: .carrier())
         let other = try Sample.carrier().certificate(by: .root())
         #expect(try rule([leaf, other]) == .keyIdentifiers)
-        // Without the identifiers only the signature tells.
+        // Without key identifiers, only the signature reveals the mismatch.
         var impostor = Sample.leaf()
         let carrier = Sample.carrier()
         impostor.keyIdentifier = Array(
@@ -235,7 +235,7 @@ struct CheckerTests {
         #expect(try rule([try impostor.certificate(by: .carrier()), try carrier.certificate(by: .root())]) == .order)
     }
 
-    @Test("A certificate that issued itself proves nothing")
+    @Test("A self-signed leaf is rejected")
     func selfIssued() throws {
         #expect(try rule(try Sample.chain(.leaf())) == .order)
     }

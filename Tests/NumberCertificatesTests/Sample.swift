@@ -5,7 +5,7 @@ import Numbering
 import SwiftASN1
 import X509
 
-/// Makes certificates to order.
+/// Builds certificates for tests.
 struct Sample {
     var subject: String
     var issuerName: String?
@@ -19,7 +19,7 @@ struct Sample {
     var extra: [Certificate.Extension] = []
     var keyIdentifier: [UInt8]?
     let key = P256.Signing.PrivateKey()
-    /// Another key than P-256, when wanted.
+    /// An optional key to use instead of a P-256 key.
     var otherKey: Certificate.PrivateKey?
 
     /// 2026-01-31T12:00:00Z.
@@ -42,7 +42,7 @@ struct Sample {
         Sample(subject: "leaf", list: list, isAuthority: false, keyUsage: KeyUsage(digitalSignature: true))
     }
 
-    /// `issuer`: who signs; `nil` for itself.
+    /// Builds the certificate. It is self-signed if `issuer` is `nil`.
     func certificate(by issuer: Sample?) throws -> Certificate {
         let issuer = issuer ?? self
         let own = otherKey ?? Certificate.PrivateKey(key)
@@ -85,7 +85,7 @@ struct Sample {
 
     // MARK: - Chains
 
-    /// The chain of these, each issued by the next, the last by itself.
+    /// Builds a chain in which each certificate is issued by the next and the last is self-signed.
     static func chain(_ samples: Sample...) throws -> [Certificate] {
         try samples.indices.map { index in
             try samples[index].certificate(by: index + 1 < samples.count ? samples[index + 1] : nil)
@@ -97,7 +97,9 @@ struct Sample {
     }
 
     static func number(_ digits: String) -> TelephoneNumber {
-        guard let number = TelephoneNumber(digits: digits) else { preconditionFailure("\(digits) are no number") }
+        guard let number = TelephoneNumber(digits: digits) else {
+            preconditionFailure("\(digits) is not a valid number")
+        }
         return number
     }
 

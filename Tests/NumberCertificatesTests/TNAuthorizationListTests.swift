@@ -5,7 +5,7 @@ import Testing
 struct TNAuthorizationListTests {
     static let number = Sample.number("12125550123")
 
-    /// Made and checked with openssl; the last is the list of the certificate that RFC 9118, section 5 prints.
+    /// Generated and verified with OpenSSL. The last vector comes from the example certificate in RFC 9118, section 5.
     static let vectors: [(der: String, entries: [TNEntry])] = [
         ("300fa20d160b3132313235353530313233", [.one(number)]),
         (
@@ -17,23 +17,23 @@ struct TNAuthorizationListTests {
         ("3008a006160431323334", [.serviceProviderCode("1234")]),
     ]
 
-    @Test("Lists are read as the standard encodes them", arguments: vectors.indices)
+    @Test("Lists in the standard encoding are parsed", arguments: vectors.indices)
     func reading(index: Int) throws {
         let vector = Self.vectors[index]
         #expect(try TNAuthorizationList(derEncoded: Sample.bytes(vector.der)[...]).entries == vector.entries)
     }
 
     @Test(
-        "What is no list is refused",
+        "Malformed lists are rejected",
         arguments: [
             "", "3000", "300f", "300fa20d160b31323132353535303132", "3003020101",
             // The number with a plus sign, with a star, empty, with 16 digits, beginning with 0.
             "3010a20e160c2b3132313235353530313233", "3006a2041602312a", "3004a2021600",
             "3014a212161031323334353637383930313233343536", "3006a20416023031",
-            // A range of one; one that grows longer; one with a negative count.
+            // A range of one number; a range that overflows into more digits; a range with a negative count.
             "3014a1123010160b3132313235353531303030020101", "300ca10a3008160339393902010a",
             "3014a1123010160b31323132353535313030300201ff",
-            // Tag 3, an implicit tag, a value too many, something behind the list.
+            // Tag 3, an implicit tag, an extra value, and trailing data.
             "300fa30d160b3132313235353530313233", "300d820b3132313235353530313233",
             "3011a20f160b31323132353535303132330500", "300fa20d160b31323132353535303132330500",
         ]
@@ -44,7 +44,7 @@ struct TNAuthorizationListTests {
         }
     }
 
-    @Test("A list longer than the bound is refused")
+    @Test("A list with too many entries is rejected")
     func tooLong() throws {
         let one = Sample.bytes("a20d160b3132313235353530313233")
         for count in [TNAuthorizationList.maximumEntryCount, TNAuthorizationList.maximumEntryCount + 1] {

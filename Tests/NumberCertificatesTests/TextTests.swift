@@ -6,7 +6,7 @@ import SwiftASN1
 import Testing
 import X509
 
-@Suite("The text of a chain")
+@Suite("PEM chain parsing")
 struct TextTests {
     private func rule(_ text: String) -> NumberCertificateError.Rule? {
         do throws(NumberCertificateError) {
@@ -28,7 +28,7 @@ struct TextTests {
         #expect(rule(text + "\n" + (try chain())) == (text.isEmpty ? nil : .text))
     }
 
-    @Test("Other things in PEM are refused, and a private key is named")
+    @Test("Other PEM types are rejected, with a specific error for a private key")
     func otherPEM() throws {
         let key = P256.Signing.PrivateKey().pemRepresentation
         #expect(rule(try chain() + key + "\n") == .text)
@@ -46,16 +46,16 @@ struct TextTests {
         }
     }
 
-    @Test("PEM around something else than a certificate is refused")
+    @Test("A PEM block that does not contain a certificate is rejected")
     func notACertificate() {
         let text = "-----BEGIN CERTIFICATE-----\nMAA=\n-----END CERTIFICATE-----\n"
         #expect(rule(text) == .form)
         #expect(rule(text.replacing("MAA=", with: "%%%%")) == .text)
     }
 
-    @Test("A signature that claims to end within a byte is refused")
+    @Test("A signature with unused bits is rejected")
     func paddedSignature() throws {
-        // Half of all signatures end in a bit that can be claimed to be none.
+        // Half of all signatures end in a zero bit, which can be declared unused.
         var encoded: [UInt8] = [1]
         var signatureCount = 0
         while encoded.last.map({ $0 % 2 == 1 }) == true {
@@ -70,11 +70,11 @@ struct TextTests {
         #expect(rule(PEMDocument(type: "CERTIFICATE", derBytes: encoded).pemString) == .form)
     }
 
-    @Test("Every cut of a chain, and every byte changed in it, ends in a refusal or the same certificate")
+    @Test("Any truncation or changed byte yields either an error or the same certificate")
     func damage() throws {
         let chain = try Sample.chain(.leaf(), .root())
         let text = try Sample.pem(chain)
-        // Without an anchor, another name for its issuer would make the root a link to an authority unknown here.
+        // Without a trust anchor, changing the root's issuer name would turn it into an intermediate of an unknown CA.
         let checker = NumberCertificateChecker(anchors: Array(chain.suffix(1)))
         // The leaf alone is a chain too.
         let leaf = try Sample.pem(Array(chain.prefix(1))).count

@@ -4,12 +4,12 @@ import Numbering
 import SwiftASN1
 import X509
 
-/// One certificate of a chain, with what its profile asks of it by itself.
+/// One certificate in a chain, with the checks that apply to it individually.
 struct ChainCertificate {
-    /// Counted from 1, the leaf.
+    /// The position in the chain, where 1 is the leaf.
     let position: Int
     let certificate: Certificate
-    /// `nil` when the certificate has none.
+    /// The TNAuthList extension, if present.
     let numbers: TNAuthorizationList?
     let basicConstraints: BasicConstraints?
     let keyUsage: KeyUsage?
@@ -17,8 +17,8 @@ struct ChainCertificate {
     /// `id-pe-JWTClaimConstraints` and its successor, `id-pe-eJWTClaimConstraints`.
     private static let claimConstraints: ASN1ObjectIdentifier = [1, 3, 6, 1, 5, 5, 7, 1, 27]
     private static let enhancedClaimConstraints: ASN1ObjectIdentifier = [1, 3, 6, 1, 5, 5, 7, 1, 33]
-    /// Extensions whose meaning is known here, so that they may be critical. Constraints of claims bind whoever verifies
-    /// a call, not the registry; policies are not asked for.
+    /// The recognized extensions, which may be marked critical. Claim constraints apply to call verifiers, not to the
+    /// registry, and no certificate policy is required.
     private static let known: Set<ASN1ObjectIdentifier> = [
         .X509ExtensionID.basicConstraints, .X509ExtensionID.keyUsage, .X509ExtensionID.subjectKeyIdentifier,
         .X509ExtensionID.authorityKeyIdentifier, [2, 5, 29, 32], TNAuthorizationList.identifier, claimConstraints,
@@ -30,12 +30,13 @@ struct ChainCertificate {
         do {
             certificate = try Certificate(derEncoded: bytes)
         } catch {
-            throw NumberCertificateError(.form, at: position, "must be X.509 in DER")
+            throw NumberCertificateError(.form, at: position, "must be a DER-encoded X.509 certificate")
         }
-        // The parser takes a signature that claims to end within a byte; others refuse it, or have another fingerprint.
+        // The parser accepts a signature with unused trailing bits. Other implementations reject it or compute a
+        // different fingerprint.
         let signature = certificate.signature.rawRepresentation
         guard bytes.dropLast(signature.count).last == 0, bytes.suffix(signature.count) == signature[...] else {
-            throw NumberCertificateError(.form, at: position, "must have a signature of whole bytes")
+            throw NumberCertificateError(.form, at: position, "must have a signature with no unused bits")
         }
         try self.init(certificate, position: position)
     }
@@ -47,7 +48,7 @@ struct ChainCertificate {
             basicConstraints = try certificate.extensions.basicConstraints
             keyUsage = try certificate.extensions.keyUsage
         } catch {
-            throw NumberCertificateError(.extensions, at: position, "must have extensions that can be read")
+            throw NumberCertificateError(.extensions, at: position, "must have well-formed extensions")
         }
         numbers = try Self.numbers(of: certificate, position)
         try checkForm()
@@ -63,14 +64,14 @@ struct ChainCertificate {
         do {
             return try TNAuthorizationList(derEncoded: value)
         } catch {
-            let clause = (error as? TNListError)?.clause ?? "a list must be DER of a TNAuthorizationList"
-            throw NumberCertificateError(.numbers, at: position, "must have a TNAuthList that can be read: \(clause);")
+            let clause = (error as? TNListError)?.clause ?? "the list must be a DER-encoded TNAuthorizationList"
+            throw NumberCertificateError(.numbers, at: position, "must have a well-formed TNAuthList (\(clause))")
         }
     }
 
     private func checkForm() throws(NumberCertificateError) {
         guard certificate.version == .v3 else {
-            throw NumberCertificateError(.form, at: position, "must have version 3")
+            throw NumberCertificateError(.form, at: position, "must be X.509 version 3")
         }
         let bytes = certificate.serialNumber.bytes
         guard (1...20).contains(bytes.count), bytes.contains(where: { $0 != 0 }) else {
@@ -80,10 +81,10 @@ struct ChainCertificate {
 
     private func checkAlgorithms() throws(NumberCertificateError) {
         guard P256.Signing.PublicKey(certificate.publicKey) != nil else {
-            throw NumberCertificateError(.algorithm, at: position, "must have a key on the curve P-256")
+            throw NumberCertificateError(.algorithm, at: position, "must have a P-256 key")
         }
         guard certificate.signatureAlgorithm == .ecdsaWithSHA256 else {
-            throw NumberCertificateError(.algorithm, at: position, "must be signed by ECDSA with SHA-256")
+            throw NumberCertificateError(.algorithm, at: position, "must be signed with ECDSA and SHA-256")
         }
     }
 
@@ -92,7 +93,7 @@ struct ChainCertificate {
             throw NumberCertificateError(
                 .extensions,
                 at: position,
-                "must have no critical extension that is unknown here, as \(item.oid)"
+                "must not have the unrecognized critical extension \(item.oid)"
             )
         }
         guard
@@ -107,47 +108,51 @@ struct ChainCertificate {
         }
     }
 
-    /// Whether it may be used at a time.
+    /// Checks that the certificate is valid at the given time.
     func checkValidity(at now: Timestamp) throws(NumberCertificateError) {
         guard notBefore <= now else {
-            throw NumberCertificateError(.validity, at: position, "must be valid already, not from \(notBefore) on,")
+            throw NumberCertificateError(.validity, at: position, "must already be valid (starts \(notBefore))")
         }
         guard now <= notAfter else {
-            throw NumberCertificateError(.validity, at: position, "must not have expired, as it did on \(notAfter)")
+            throw NumberCertificateError(.validity, at: position, "must not be expired (ended \(notAfter))")
         }
     }
 
-    /// That it can sign calls, and nothing beneath it.
+    /// Checks that the certificate can sign calls but can't issue certificates.
     func checkAsLeaf() throws(NumberCertificateError) {
         if case .isCertificateAuthority? = basicConstraints {
             throw NumberCertificateError(
                 .basicConstraints,
                 at: position,
-                "must begin with a certificate of no authority"
+                "must start with an end-entity certificate, not a CA certificate"
             )
         }
         guard keyUsage?.digitalSignature == true else {
             throw NumberCertificateError(.keyUsage, at: position, "must have the key usage digitalSignature")
         }
         guard certificate.issuer != certificate.subject else {
-            throw NumberCertificateError(.order, at: position, "must be issued by an authority, not by itself,")
+            throw NumberCertificateError(.order, at: position, "must be issued by a CA, not self-signed")
         }
     }
 
-    /// That it may issue certificates.
+    /// Checks that the certificate may issue others.
     ///
-    /// `authorities`: how many authorities stand between it and the leaf.
+    /// `authorities` is the number of intermediate CAs between it and the leaf.
     func checkAsIssuer(authorities: Int) throws(NumberCertificateError) {
         guard case .isCertificateAuthority(let length)? = basicConstraints,
             certificate.extensions[oid: .X509ExtensionID.basicConstraints]?.critical == true
         else {
-            throw NumberCertificateError(.basicConstraints, at: position, "must be an authority, marked as critical,")
+            throw NumberCertificateError(
+                .basicConstraints,
+                at: position,
+                "must have critical basic constraints that mark it as a CA"
+            )
         }
         if let length, authorities > length {
             throw NumberCertificateError(
                 .basicConstraints,
                 at: position,
-                "must keep to the path length of \(length)"
+                "must not exceed the path length limit of \(length)"
             )
         }
         guard keyUsage?.keyCertSign == true else {
@@ -155,7 +160,7 @@ struct ChainCertificate {
         }
     }
 
-    /// That another certificate issued this one.
+    /// Checks that `issuer` issued this certificate.
     func checkIssuer(_ issuer: ChainCertificate) throws(NumberCertificateError) {
         guard certificate.issuer == issuer.certificate.subject else {
             throw NumberCertificateError(.order, at: position, "must be followed by its issuer")
@@ -166,11 +171,11 @@ struct ChainCertificate {
             throw NumberCertificateError(
                 .keyIdentifiers,
                 at: position,
-                "must name its issuer's subject key identifier"
+                "must have an authority key identifier that matches its issuer's subject key identifier"
             )
         }
         guard issuer.certificate.publicKey.isValidSignature(certificate.signature, for: certificate) else {
-            throw NumberCertificateError(.order, at: position, "must have its issuer's signature")
+            throw NumberCertificateError(.order, at: position, "must have a valid signature from its issuer")
         }
     }
 

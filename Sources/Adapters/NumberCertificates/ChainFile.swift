@@ -2,19 +2,20 @@ import Foundation
 import SwiftASN1
 import X509
 
-/// A file with certificates as programs and authorities write it: PEM with text around it, DER, or PKCS #7 (`.p7b`) in
-/// either form, in any order.
+/// Reads a certificate file in the formats that tools and CAs produce: PEM with surrounding text, DER, or PKCS #7
+/// (`.p7b`) in either encoding. The certificates can be in any order.
 ///
 /// Sources: RFC 7468, section 5; RFC 5652, sections 3 and 5.1.
 public enum ChainFile {
-    /// The most bytes of a file: far more than a chain that a node takes, with the text that openssl writes beside it.
+    /// The maximum file size in bytes. It is far above the largest chain that a node accepts, to allow for the text
+    /// that OpenSSL adds.
     public static let maximumByteCount = 256 << 10
 
-    /// The chain in PEM as `NumberCertificateChecker` reads it: the leaf, then each issuer.
+    /// Returns the chain as PEM in the order that `NumberCertificateChecker` expects: the leaf, then each issuer.
     ///
-    /// - Throws: where there is no chain in the file, or more than one.
+    /// - Throws: `ChainFileError` unless the file contains exactly one chain.
     public static func chain(in file: [UInt8]) throws(ChainFileError) -> String {
-        // Half of UTF-16's bytes are zeros; what matters here is ASCII.
+        // PEM is ASCII, so dropping the zero bytes is enough to decode UTF-16.
         let isWide = file.starts(with: [0xFF, 0xFE]) || file.starts(with: [0xFE, 0xFF])
         let bytes = isWide ? file.dropFirst(2).filter { $0 != 0 } : file
         var certificates: [Certificate] = []
@@ -29,14 +30,14 @@ public enum ChainFile {
         return text
     }
 
-    // MARK: - Forms
+    // MARK: - Formats
 
-    /// All certificates in a file, as they come; at least one.
+    /// Returns all certificates in file order. Throws if there are none.
     static func certificates(in bytes: [UInt8]) throws(ChainFileError) -> [Certificate] {
         guard bytes.first != 0x30 else { return try certificates(encoded: bytes) }
         let text = String(decoding: bytes, as: UTF8.self)
         guard text.contains("-----BEGIN ") else {
-            // Some programs leave the first and the last line out.
+            // Some tools omit the BEGIN and END lines.
             guard text.utf8.contains(where: { $0 > 0x20 }), let bytes = decoded(text) else {
                 throw .noCertificate
             }
@@ -57,7 +58,7 @@ public enum ChainFile {
         return certificates
     }
 
-    /// What stands between the lines that begin and end something, by what they call it.
+    /// Returns the label and content of each BEGIN/END block.
     private static func blocks(in text: String) throws(ChainFileError) -> [(label: String, content: String)] {
         var blocks: [(label: String, content: String)] = []
         var open: String?
@@ -78,18 +79,18 @@ public enum ChainFile {
         return blocks
     }
 
-    /// What base 64 stands for, in lines of any length; `nil` when it is none.
+    /// Decodes Base64 with lines of any length. Returns `nil` if the text is empty or invalid.
     private static func decoded(_ content: String) -> [UInt8]? {
         guard let data = Data(base64Encoded: content.filter { !$0.isWhitespace }), !data.isEmpty else { return nil }
         return Array(data)
     }
 
-    /// One certificate in DER, or those of a PKCS #7 message.
+    /// Parses one DER certificate, or the certificates in a PKCS #7 message.
     private static func certificates(encoded bytes: [UInt8]) throws(ChainFileError) -> [Certificate] {
         if let certificate = try? Certificate(derEncoded: bytes) { return [certificate] }
         guard let root = try? BER.parse(bytes), case .constructed(let parts) = root.content else { throw .damaged }
         var nodes = parts.makeIterator()
-        // A PFX (RFC 7292, section 4) begins with its version, a message with what it is.
+        // A PFX (RFC 7292, section 4) starts with a version number, and a PKCS #7 message with its content type.
         guard let first = nodes.next(), first.identifier == .objectIdentifier else {
             throw nodes.next()?.identifier == .sequence && nodes.next() != nil ? .pkcs12 : .damaged
         }
@@ -99,7 +100,7 @@ public enum ChainFile {
         return certificates
     }
 
-    /// The certificates of `SignedData`: version, algorithms, content, then these under the tag 0.
+    /// Extracts the certificates from `SignedData`. They have tag 0 and follow the version, algorithms and content.
     private static func signedCertificates(_ content: ASN1Node?) throws -> [Certificate] {
         guard case .constructed(let wrapped)? = content?.content else { return [] }
         var outer = wrapped.makeIterator()
@@ -114,12 +115,12 @@ public enum ChainFile {
 
     // MARK: - Order
 
-    /// From the one certificate that issued none of the others up to the last issuer that is there.
+    /// Orders the chain from the leaf, the one certificate that issued no other, to the last issuer in the file.
     private static func chain(of certificates: [Certificate]) throws(ChainFileError) -> [Certificate] {
         let leaves = certificates.filter { certificate in
             !certificates.contains { $0 != certificate && $0.issuer == certificate.subject }
         }
-        // Authorities of other chains do no harm.
+        // Ignore CA certificates that belong to other chains.
         let numbers = leaves.count > 1 ? leaves.filter { !isAuthority($0) } : leaves
         guard numbers.count == 1 else { throw .severalChains }
         var chain = numbers

@@ -1,36 +1,36 @@
-/// Why no chain can be taken out of a file.
+/// The reason a file does not yield a certificate chain.
 public enum ChainFileError: Error, Hashable, Sendable {
     case noCertificate
-    /// Something begins and does not end, or is not what it says it is.
+    /// A block is unterminated, or its content does not match its label.
     case damaged
-    /// A request for a certificate, which an authority has to answer first.
+    /// The file is a certificate signing request (CSR), not a certificate.
     case request
-    /// A private key is with the certificates. It belongs nowhere else.
+    /// The file contains a private key, which must not be uploaded.
     case privateKey
-    /// PKCS #12 (`.p12`, `.pfx`), which a password closes.
+    /// The file is password-protected PKCS #12 (`.p12`, `.pfx`).
     case pkcs12
-    /// Certificates of several numbers, or an issuer that is there twice.
+    /// The file has several leaf certificates, or several certificates for the same issuer.
     case severalChains
 
-    /// A sentence for whoever named the file, with the command that makes the right one where there is one.
+    /// Returns an error message about the file, including a command that fixes the problem if there is one.
     public func sentence(about path: String) -> String {
         let file = "'" + path.replacing("'", with: "'\\''") + "'"
         return switch self {
         case .noCertificate:
-            "\(path) has no certificate in it"
+            "\(path) does not contain a certificate"
         case .damaged:
-            "\(path) is damaged, or no file of certificates. If openssl can read it, this makes the right one: "
+            "\(path) is corrupt or is not a certificate file. If OpenSSL can read it, convert it with: "
                 + "openssl x509 -in \(file) -out chain.pem"
         case .request:
-            "\(path) is a request for a certificate: give what the authority made of it"
+            "\(path) is a certificate signing request (CSR). Use the certificate that your CA issued for it."
         case .privateKey:
-            "\(path) has a private key in it: keep that, and give the certificates alone. This takes them out: "
+            "\(path) contains a private key, which must not be uploaded. Extract only the certificates with: "
                 + "openssl crl2pkcs7 -nocrl -certfile \(file) | openssl pkcs7 -print_certs -out chain.pem"
         case .pkcs12:
-            "\(path) is closed with a password. This takes the certificates out: "
+            "\(path) is a password-protected PKCS #12 file. Extract the certificates with: "
                 + "openssl pkcs12 -in \(file) -nokeys -out chain.pem"
         case .severalChains:
-            "\(path) has several chains of certificates in it: give one, with the number's own certificate first, as by "
+            "\(path) contains more than one certificate chain. Provide one, leaf certificate first, for example: "
                 + "cat number.pem issuer.pem > chain.pem"
         }
     }

@@ -3,34 +3,35 @@ public import Numbering
 import SwiftASN1
 public import X509
 
-/// Checks chains of certificates that are to prove authority over a number.
+/// Validates certificate chains that assert authority over a number.
 ///
-/// The chain is in PEM, the leaf first; each certificate is issued by the next, keeps within the next one's scope, and is
-/// valid now. The leaf has authority over exactly the number, and perhaps over all numbers of its carrier.
-/// Source: RFC 8226, RFC 9060 and RFC 9118; RFC 5280 for what they build upon.
+/// A chain is PEM, leaf first. Each certificate must be issued by the next one, stay within that one's scope, and be
+/// currently valid. The leaf must cover the number and no other, although it may also name the number's carrier.
+/// Source: RFC 8226, RFC 9060 and RFC 9118, which build on RFC 5280.
 public struct NumberCertificateChecker: Sendable {
     private let anchors: [Certificate]
 
-    /// `anchors`: authorities that chains must end at. When there are none, whoever signed the last certificate is
-    /// taken at the word of whoever sends it: good for trials only.
+    /// Creates a checker that requires chains to end at one of the trusted CAs in `anchors`.
+    ///
+    /// With no anchors, any issuer is accepted. Use that only for testing.
     public init(anchors: [Certificate] = []) {
         self.anchors = anchors
     }
 
-    /// Reads anchors in PEM.
+    /// Creates a checker from PEM trust anchors.
     ///
-    /// - Throws: `NumberCertificateError` for anything but certificates that may issue others.
+    /// - Throws: `NumberCertificateError` if the text does not contain at least one readable certificate.
     public init(anchorsPEM text: String) throws {
         do {
             anchors = try ChainFile.certificates(in: Array(text.utf8))
         } catch {
-            throw NumberCertificateError(.trust, "must be at least one certificate in PEM")
+            throw NumberCertificateError(.trust, "must contain at least one PEM certificate")
         }
     }
 
-    /// Checks what somebody pasted as the certificate of a number: in any form and order that `ChainFile` reads.
+    /// Validates a pasted chain for a number. Accepts any format and order that `ChainFile` can read.
     ///
-    /// - Throws: `NumberCertificateError`, as `checked`.
+    /// - Throws: `NumberCertificateError`, like `checked(_:for:at:)`.
     public func checked(
         pasted text: String,
         for number: TelephoneNumber,
@@ -41,13 +42,13 @@ public struct NumberCertificateChecker: Sendable {
 
     private static func chain(in text: String) -> String {
         let isShort = text.utf8.count <= ChainFile.maximumByteCount
-        // What is no chain at all is refused for what it is by the rules of a text.
+        // If the text is not a chain, pass it on unchanged so that `ChainText` reports the specific error.
         return (isShort ? try? ChainFile.chain(in: Array(text.utf8)) : nil) ?? text
     }
 
-    /// Checks a text as the certificate of a number.
+    /// Validates a strict PEM chain for a number.
     ///
-    /// - Throws: `NumberCertificateError`, naming the rule, its source and the certificate.
+    /// - Throws: `NumberCertificateError` with the rule, its source and the offending certificate.
     public func checked(
         _ text: String,
         for number: TelephoneNumber,
@@ -58,9 +59,9 @@ public struct NumberCertificateChecker: Sendable {
         return CheckedCertificate(certificate: certificate, number: number, carriers: carriers)
     }
 
-    /// Checks what somebody pasted as a certificate by which a carrier signs calls from all of its numbers.
+    /// Validates a pasted chain that a carrier uses to sign calls from any of its numbers.
     ///
-    /// Its list names the carrier, and nothing else. Source: ATIS-1000080.
+    /// The leaf's TNAuthList must name the carrier and nothing else. Source: ATIS-1000080.
     public func checked(
         pasted text: String,
         for carrier: OCN,
@@ -71,16 +72,16 @@ public struct NumberCertificateChecker: Sendable {
             throw NumberCertificateError(
                 .numbers,
                 at: 1,
-                "must have a TNAuthList with the service provider code \(carrier) alone"
+                "must have a TNAuthList that contains only the service provider code \(carrier)"
             )
         }
         guard case .oneOf(let carriers) = try Self.scope(of: chain), carriers.contains(carrier) else {
-            throw NumberCertificateError(.scope, at: 1, "must have its issuer's authority over \(carrier)")
+            throw NumberCertificateError(.scope, at: 1, "must have an issuer whose scope covers \(carrier)")
         }
         guard certificate.pemChain.utf8.count <= Self.fileByteCount else {
             throw NumberCertificateError(
                 .size,
-                "must have at most \(Self.fileByteCount) bytes in PEM, as verifiers read no more: leave out the root"
+                "must be at most \(Self.fileByteCount) bytes of PEM, the most that verifiers read; omit the root"
             )
         }
         return certificate
@@ -90,7 +91,7 @@ public struct NumberCertificateChecker: Sendable {
 
     // MARK: - Path
 
-    /// What is stored of a chain, and the chain up to its anchor.
+    /// Validates the path. Returns the certificate to store and the chain including its trust anchor.
     private func path(
         in text: String,
         at now: Timestamp
@@ -100,7 +101,7 @@ public struct NumberCertificateChecker: Sendable {
             chain.append(try ChainCertificate(derEncoded: bytes, position: chain.count + 1))
         }
         guard let leaf = chain.first else {
-            throw NumberCertificateError(.text, "must be certificates in PEM")
+            throw NumberCertificateError(.text, "must be one or more PEM certificates")
         }
         let text = try Self.text(of: chain)
         try addAnchor(to: &chain)
@@ -115,7 +116,7 @@ public struct NumberCertificateChecker: Sendable {
         return (certificate, chain)
     }
 
-    /// Makes the trusted authority the last of the chain.
+    /// Appends the trust anchor unless the chain already ends with it.
     private func addAnchor(to chain: inout [ChainCertificate]) throws(NumberCertificateError) {
         guard !anchors.isEmpty, let last = chain.last, !anchors.contains(last.certificate) else { return }
         let issuer = anchors.first { anchor in
@@ -123,7 +124,7 @@ public struct NumberCertificateChecker: Sendable {
                 && anchor.publicKey.isValidSignature(last.certificate.signature, for: last.certificate)
         }
         guard let issuer else {
-            throw NumberCertificateError(.trust, at: last.position, "must be issued by an authority trusted here")
+            throw NumberCertificateError(.trust, at: last.position, "must be issued by a trusted CA")
         }
         chain.append(try ChainCertificate(issuer, position: chain.count + 1))
     }
@@ -138,39 +139,39 @@ public struct NumberCertificateChecker: Sendable {
             }
             if index + 1 < chain.count { try certificate.checkIssuer(chain[index + 1]) }
         }
-        // A root shows that it holds its own key.
+        // Verify a root's self-signature.
         if let last = chain.last, last.certificate.issuer == last.certificate.subject { try last.checkIssuer(last) }
     }
 
     // MARK: - Scope
 
-    /// The carriers that the number may belong to; `nil` when it does not matter.
+    /// Returns the carriers that the number may belong to, or `nil` if the chain allows any carrier.
     private static func carriers(
         for number: TelephoneNumber,
         _ chain: [ChainCertificate]
     ) throws(NumberCertificateError) -> [OCN]? {
         guard let list = chain.first?.numbers else {
-            throw NumberCertificateError(.numbers, at: 1, "must have a TNAuthList by value")
+            throw NumberCertificateError(.numbers, at: 1, "must include a TNAuthList extension")
         }
         guard list.entries.contains(.one(number)) else {
-            throw NumberCertificateError(.numbers, at: 1, "must have authority over \(number) by a TNAuthList")
+            throw NumberCertificateError(.numbers, at: 1, "must list \(number) in its TNAuthList")
         }
         for entry in list.entries where entry != .one(number) {
             guard case .serviceProviderCode = entry else {
-                throw NumberCertificateError(.numbers, at: 1, "must have authority over no number but \(number)")
+                throw NumberCertificateError(.numbers, at: 1, "must not cover any number other than \(number)")
             }
         }
         switch try scope(of: chain) {
         case .any: return nil
         case .oneOf(let carriers):
             guard !carriers.isEmpty else {
-                throw NumberCertificateError(.numbers, at: 1, "must name one service provider at most, by its OCN,")
+                throw NumberCertificateError(.numbers, at: 1, "must name at most one service provider, by its OCN")
             }
             return carriers.sorted()
         }
     }
 
-    /// The carriers by whose codes a chain has its authority.
+    /// Returns the carrier condition that the chain's service provider codes impose.
     private static func scope(of chain: [ChainCertificate]) throws(NumberCertificateError) -> CarrierCondition {
         var condition = CarrierCondition.any
         for case .serviceProviderCode(let code) in chain.first?.numbers?.entries ?? [] {
@@ -182,7 +183,7 @@ public struct NumberCertificateChecker: Sendable {
                 throw NumberCertificateError(
                     .scope,
                     at: certificate.position,
-                    "must have a TNAuthList, as its issuer has,"
+                    "must have a TNAuthList because its issuer has one"
                 )
             }
             for entry in own.entries { condition.formIntersection(scope.carriers(encompassing: entry)) }
@@ -190,21 +191,21 @@ public struct NumberCertificateChecker: Sendable {
                 throw NumberCertificateError(
                     .scope,
                     at: certificate.position,
-                    "must have authority over nothing that its issuer has none over"
+                    "must stay within the scope of its issuer's TNAuthList"
                 )
             }
         }
         return condition
     }
 
-    // MARK: - What is stored
+    // MARK: - Stored form
 
-    /// The certificates as they were sent, in one form.
+    /// Returns the submitted certificates as normalized PEM.
     private static func text(of chain: [ChainCertificate]) throws(NumberCertificateError) -> String {
         var text = ""
         for item in chain {
             guard let document = try? item.certificate.serializeAsPEM() else {
-                throw NumberCertificateError(.form, at: item.position, "must be X.509 in DER")
+                throw NumberCertificateError(.form, at: item.position, "must be a DER-encoded X.509 certificate")
             }
             text += document.pemString + "\n"
         }
@@ -216,7 +217,7 @@ public struct NumberCertificateChecker: Sendable {
         do {
             try serializer.serialize(leaf.certificate)
         } catch {
-            throw NumberCertificateError(.form, at: leaf.position, "must be X.509 in DER")
+            throw NumberCertificateError(.form, at: leaf.position, "must be a DER-encoded X.509 certificate")
         }
         return Array(SHA256.hash(data: serializer.serializedBytes))
     }

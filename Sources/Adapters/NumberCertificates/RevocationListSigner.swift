@@ -4,20 +4,21 @@ public import Numbering
 import SwiftASN1
 import X509
 
-/// Writes lists of revoked certificates and signs them: lists of whoever holds the key, about certificates of any issuer.
+/// Encodes and signs certificate revocation lists (CRLs). The lists are indirect CRLs, so they can cover certificates
+/// from any issuer.
 ///
-/// Source: RFC 5280, section 5; such a list is called indirect there.
+/// Source: RFC 5280, section 5.
 public struct RevocationListSigner: Sendable {
     private let certificate: Certificate
     private let privateKey: P256.Signing.PrivateKey
 
-    /// Whether the certificate says that its key may sign such lists. Strict verifiers ask.
+    /// Whether the certificate has the `cRLSign` key usage, which strict verifiers require.
     public var isMeantForLists: Bool {
         let usage = try? certificate.extensions.keyUsage
         return usage?.cRLSign ?? false
     }
 
-    /// - Throws: `NumberCertificateError` for anything but a certificate with its key on the curve P-256, both in PEM.
+    /// - Throws: `NumberCertificateError` unless the arguments are a PEM certificate and its PEM P-256 private key.
     public init(certificatePEM: String, privateKeyPEM: String) throws(NumberCertificateError) {
         let files = try? (
             ChainFile.certificates(in: Array(certificatePEM.utf8)),
@@ -25,12 +26,12 @@ public struct RevocationListSigner: Sendable {
         )
         guard let (certificates, privateKey) = files,
             let certificate = certificates.first(where: { $0.publicKey == Certificate.PublicKey(privateKey.publicKey) })
-        else { throw NumberCertificateError(.algorithm, "must be a certificate with its key, on the curve P-256") }
+        else { throw NumberCertificateError(.algorithm, "must be a certificate and its P-256 private key") }
         self.certificate = certificate
         self.privateKey = privateKey
     }
 
-    /// The list in DER.
+    /// Returns the signed CRL in DER.
     public func sign(_ list: RevocationList) throws -> [UInt8] {
         var content = DER.Serializer()
         try write(list, to: &content)
@@ -40,7 +41,7 @@ public struct RevocationListSigner: Sendable {
             whole.serializeRawBytes(content.serializedBytes)
             Self.writeAlgorithm(to: &whole)
             whole.appendPrimitiveNode(identifier: .bitString) { bytes in
-                // No unused bits at its end.
+                // The number of unused bits in the last byte.
                 bytes.append(0)
                 bytes += signature
             }
@@ -48,7 +49,7 @@ public struct RevocationListSigner: Sendable {
         return whole.serializedBytes
     }
 
-    // MARK: - Parts
+    // MARK: - Encoding
 
     private func write(_ list: RevocationList, to writer: inout DER.Serializer) throws {
         try writer.appendConstructedNode(identifier: .sequence) { writer in
@@ -62,7 +63,7 @@ public struct RevocationListSigner: Sendable {
                 try writer.appendConstructedNode(identifier: .sequence) { writer in
                     var issuer: [UInt8] = []
                     for entry in list.entries {
-                        // An issuer counts for all entries up to the next one.
+                        // An entry's issuer applies to the following entries until another issuer is named.
                         try Self.write(entry, issuer: entry.issuer == issuer ? nil : entry.issuer, to: &writer)
                         issuer = entry.issuer
                     }
@@ -84,7 +85,7 @@ public struct RevocationListSigner: Sendable {
             }
         }
         try Self.writeExtension([2, 5, 29, 20], to: &writer) { try $0.serialize(list.number) }
-        // That the list is indirect.
+        // The issuing distribution point extension, which marks the CRL as indirect.
         try Self.writeExtension([2, 5, 29, 28], isCritical: true, to: &writer) { writer in
             writer.appendConstructedNode(identifier: .sequence) { writer in
                 let identifier = ASN1Identifier(tagWithNumber: 4, tagClass: .contextSpecific)
@@ -93,7 +94,7 @@ public struct RevocationListSigner: Sendable {
         }
     }
 
-    /// `issuer`: `nil` for that of the entry before.
+    /// Writes one entry. Pass `nil` as `issuer` if it is the same as the previous entry's.
     private static func write(
         _ entry: RevokedCertificate,
         issuer: [UInt8]?,
@@ -101,7 +102,7 @@ public struct RevocationListSigner: Sendable {
     ) throws {
         try writer.appendConstructedNode(identifier: .sequence) { writer in
             writer.appendPrimitiveNode(identifier: .integer) { bytes in
-                // A first bit that is set would make it negative.
+                // Add a leading zero if the high bit is set, because the integer would otherwise be negative.
                 if entry.serialNumber.first.map({ $0 >= 0x80 }) ?? true { bytes.append(0) }
                 bytes += entry.serialNumber
             }
@@ -145,7 +146,8 @@ public struct RevocationListSigner: Sendable {
         }
     }
 
-    /// Two digits of the year up to 2049, four from then on. Source: RFC 5280, section 5.1.2.4.
+    /// Writes a time with a two-digit year through 2049, and a four-digit year after that. Source: RFC 5280, section
+    /// 5.1.2.4.
     private static func write(_ time: Timestamp, to writer: inout DER.Serializer) {
         let digits = "\(time)".utf8.filter { (0x30...0x39).contains($0) }.prefix(14)
         let isShort = digits.lexicographicallyPrecedes("2050".utf8)
@@ -156,7 +158,7 @@ public struct RevocationListSigner: Sendable {
 }
 
 extension RevokedCertificate {
-    /// `nil` for a certificate that can't be read.
+    /// Returns `nil` if the certificate can't be parsed.
     public init?(_ certificate: NumberCertificate, since time: Timestamp, _ reason: Reason) {
         guard let leaf = try? ChainFile.certificates(in: Array(certificate.pemChain.utf8)).first else { return nil }
         var issuer = DER.Serializer()

@@ -1,7 +1,7 @@
 import Numbering
 import SwiftASN1
 
-/// The numbers and service providers that a certificate has authority over. The entries add up.
+/// The numbers and service providers that a certificate covers. Its scope is the union of the entries.
 ///
 /// Source: RFC 8226, section 9.
 public struct TNAuthorizationList: Hashable, Sendable {
@@ -9,29 +9,29 @@ public struct TNAuthorizationList: Hashable, Sendable {
 
     /// `id-pe-TNAuthList`.
     public static let identifier: ASN1ObjectIdentifier = [1, 3, 6, 1, 5, 5, 7, 1, 26]
-    /// The most entries that are read.
+    /// The maximum number of entries in a list.
     public static let maximumEntryCount = 100
 
-    /// Reads the value of the certificate's extension.
+    /// Parses the value of the certificate extension.
     ///
-    /// - Throws: for anything but DER of a list with 1 to `maximumEntryCount` entries.
+    /// - Throws: An error unless the value is a DER-encoded list of 1 to `maximumEntryCount` entries.
     public init(derEncoded bytes: ArraySlice<UInt8>) throws {
         entries = try DER.sequence(try DER.parse(bytes), identifier: .sequence) { nodes in
             var entries: [TNEntry] = []
             while let node = nodes.next() {
                 guard entries.count < Self.maximumEntryCount else {
-                    throw TNListError("a list must have at most \(Self.maximumEntryCount) entries")
+                    throw TNListError("the list must have at most \(Self.maximumEntryCount) entries")
                 }
                 entries.append(try TNEntry(derEncoded: node))
             }
             return entries
         }
         guard !entries.isEmpty else {
-            throw TNListError("a list must have an entry")
+            throw TNListError("the list must not be empty")
         }
     }
 
-    /// The service providers named, as the registry's OCNs. Codes of another form belong to none.
+    /// The listed service provider codes that are valid OCNs. Other codes are ignored.
     var carriers: Set<OCN> {
         Set(
             entries.compactMap { entry in
@@ -41,11 +41,11 @@ public struct TNAuthorizationList: Hashable, Sendable {
         )
     }
 
-    /// Whose numbers an entry of a subordinate must be, so that it is within this list.
+    /// Returns the carriers that a subordinate certificate's entry must belong to in order to be within this list.
     ///
-    /// A service provider's code stands for the numbers that the provider has now, and only the registry knows
-    /// these. So a number outside the ranges is within the list as long as its carrier is one of those named.
-    /// Source: RFC 9060, section 4.1.
+    /// A service provider code covers the numbers that the provider currently holds, which only the registry knows. A
+    /// number outside the listed ranges is therefore in scope as long as its carrier is listed. Source: RFC 9060,
+    /// section 4.1.
     func carriers(encompassing entry: TNEntry) -> CarrierCondition {
         if case .serviceProviderCode = entry {
             return entries.contains(entry) ? .any : .oneOf([])
@@ -53,19 +53,19 @@ public struct TNAuthorizationList: Hashable, Sendable {
         guard let bounds = entry.bounds else { return .oneOf([]) }
         let isInside = entries.contains { own in
             guard let range = own.bounds else { return false }
-            // Numbers of different lengths are not in one range.
+            // A range never contains numbers of different lengths.
             return range.lowerBound <= bounds.lowerBound && bounds.upperBound <= range.upperBound
         }
         return isInside ? .any : .oneOf(carriers)
     }
 }
 
-/// Which carriers a number may belong to, so that a chain has authority over it.
+/// The carriers that a number must belong to for a chain to cover it.
 enum CarrierCondition: Hashable {
     case any
     case oneOf(Set<OCN>)
 
-    /// Both conditions.
+    /// Narrows this condition so that `other` must also hold.
     mutating func formIntersection(_ other: CarrierCondition) {
         switch (self, other) {
         case (_, .any): break

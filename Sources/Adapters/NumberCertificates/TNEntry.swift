@@ -1,27 +1,27 @@
 import Numbering
 import SwiftASN1
 
-/// One part of what a certificate has authority over.
+/// One entry of a TN authorization list.
 ///
-/// Source: RFC 8226, section 9 (`TNEntry`); tags are explicit.
+/// Source: RFC 8226, section 9 (`TNEntry`). Tags are explicit.
 public enum TNEntry: Hashable, Sendable {
-    /// Every number of a service provider, named by its code; in the registry that is an OCN.
+    /// All numbers of the service provider with this code, which is an OCN in this registry.
     case serviceProviderCode(String)
-    /// `count` numbers from `start` on, at least 2, all with as many digits as `start`.
+    /// `count` consecutive numbers beginning at `start`. There are at least 2, all of the same length.
     case range(start: TelephoneNumber, count: UInt64)
     case one(TelephoneNumber)
 
-    /// The longest service provider code that is read, in characters.
+    /// The maximum length of a service provider code, in characters.
     static let codeLength = 32
 
-    /// Reads one element of the list.
+    /// Parses one entry.
     init(derEncoded node: ASN1Node) throws {
         guard node.identifier.tagClass == .contextSpecific, case .constructed(let content) = node.content else {
-            throw TNListError("an entry must have one of the tags 0, 1 and 2")
+            throw TNListError("an entry must have tag 0, 1 or 2")
         }
         var inner = content.makeIterator()
         guard let value = inner.next(), inner.next() == nil else {
-            throw TNListError("an entry must hold one value")
+            throw TNListError("an entry must contain exactly one value")
         }
         switch node.identifier.tagNumber {
         case 0:
@@ -37,26 +37,26 @@ public enum TNEntry: Hashable, Sendable {
                 let start = try Self.number(try ASN1IA5String(derEncoded: &nodes))
                 let count = try UInt64(derEncoded: &nodes)
                 guard count >= 2, start.advanced(by: Int(clamping: count - 1)) != nil else {
-                    throw TNListError("a range must count 2 or more numbers of the same length")
+                    throw TNListError("a range must contain 2 or more numbers of the same length")
                 }
                 return .range(start: start, count: count)
             }
         case 2:
             self = .one(try Self.number(try ASN1IA5String(derEncoded: value)))
         default:
-            throw TNListError("an entry must have one of the tags 0, 1 and 2")
+            throw TNListError("an entry must have tag 0, 1 or 2")
         }
     }
 
-    /// Numbers with `*` and `#` are permitted by the standard; nobody can hold one in the registry.
+    /// Parses a number. The standard allows `*` and `#`, but registry numbers never contain them, so they are rejected.
     private static func number(_ text: ASN1IA5String) throws -> TelephoneNumber {
         guard let number = TelephoneNumber(utf8: text.bytes) else {
-            throw TNListError("a number must be 1 to 15 digits without a plus sign, the first of which is not 0")
+            throw TNListError("a number must have 1 to 15 digits, with no plus sign or leading 0")
         }
         return number
     }
 
-    /// The first and the last number; `nil` for a service provider's.
+    /// The range of numbers covered; `nil` for a service provider code.
     var bounds: ClosedRange<TelephoneNumber>? {
         switch self {
         case .serviceProviderCode: nil
@@ -67,7 +67,7 @@ public enum TNEntry: Hashable, Sendable {
     }
 }
 
-/// What is wrong with a list, as a clause.
+/// An error in a TN authorization list, described as a clause.
 struct TNListError: Error {
     let clause: String
 
