@@ -6,7 +6,7 @@ import OpenIDConnect
 import Synchronization
 import Testing
 
-@Suite("Answers of identity providers")
+@Suite("ID token validation")
 struct IDTokenTests {
     private typealias State = TestProvider.State
 
@@ -14,7 +14,7 @@ struct IDTokenTests {
 
     private static func time(_ offset: Double) -> JSONValue { .number("\(seconds + offset)") }
 
-    /// Whom the client takes the answer for.
+    /// Returns the identity that the client derives from the provider's response.
     private func outcome(
         _ change: @Sendable (inout TestProvider.State) throws -> Void
     ) async throws -> Result<ProvidedIdentity, ProviderProblem> {
@@ -28,7 +28,7 @@ struct IDTokenTests {
         return try #require(await stream.first { _ in true })
     }
 
-    @Test("A right one says whom the provider has logged in, whatever its clock says within two minutes")
+    @Test("A valid token identifies the user, allowing two minutes of clock skew")
     func right() async throws {
         let changes: [@Sendable (inout State) -> Void] = [
             { _ in }, { $0.claims["exp"] = Self.time(-100) }, { $0.claims["iat"] = Self.time(100) },
@@ -44,28 +44,29 @@ struct IDTokenTests {
         }
     }
 
-    @Test("A wrong issuer, audience, nonce or time, or a mail address that nobody has checked, is refused by name")
+    @Test("An invalid issuer, audience, nonce or time, or an unverified email address, gets a specific error")
     func wrongClaims() async throws {
         let changes: [(String, JSONValue, String)] = [
             ("iss", "https://other.example", "another provider"), ("iss", .null, "another provider"),
             ("aud", "other", "another service"), ("aud", [], "another service"),
             ("aud", ["registry", "other"], "another service"), ("azp", "other", "another service"),
-            ("nonce", "other", "another log-in"), ("nonce", .null, "another log-in"),
-            ("exp", Self.time(-121), "is over"), ("exp", .null, "how long"), ("exp", "soon", "how long"),
-            ("iat", Self.time(121), "not good yet"), ("nbf", Self.time(121), "not good yet"),
-            ("sub", .null, "whom it is about"), ("email_verified", false, "made sure"),
-            ("email_verified", "false", "made sure"), ("email", "nobody", "is none"),
+            ("nonce", "other", "another login"), ("nonce", .null, "another login"),
+            ("exp", Self.time(-121), "has expired"), ("exp", .null, "issue or expiration time"),
+            ("exp", "soon", "issue or expiration time"),
+            ("iat", Self.time(121), "not valid yet"), ("nbf", Self.time(121), "not valid yet"),
+            ("sub", .null, "no valid subject"), ("email_verified", false, "has not verified"),
+            ("email_verified", "false", "has not verified"), ("email", "nobody", "invalid email address"),
         ]
         for (claim, value, reason) in changes {
             guard case .failure(let problem) = try await outcome({ $0.claims[claim] = value }) else {
-                Issue.record("\(claim) \(value) is taken")
+                Issue.record("\(claim) \(value) was accepted")
                 continue
             }
             #expect(problem.sentence.contains(reason), "\(claim) \(value)")
         }
     }
 
-    @Test("No signature, another's, one by a secret that both know, and one that a key is not for, count for nothing")
+    @Test("Missing, forged, shared-secret and wrong-algorithm signatures are rejected")
     func wrongSignatures() async throws {
         let changes: [@Sendable (inout State) -> Void] = [
             {
@@ -78,7 +79,7 @@ struct IDTokenTests {
                 state.sign = { (try? other.signature(for: $0)).map { Array($0.rawRepresentation) } ?? [] }
             },
             { state in
-                // By the public key as if it were a secret.
+                // Sign with HMAC, using the public key as the secret.
                 let key = SymmetricKey(data: state.keys[0].curve.publicKey.x963Representation)
                 state.header["alg"] = "HS256"
                 state.sign = { Array(HMAC<SHA256>.authenticationCode(for: $0, using: key)) }
@@ -88,13 +89,13 @@ struct IDTokenTests {
         ]
         for (index, change) in changes.enumerated() {
             guard case .failure = try await outcome(change) else {
-                Issue.record("change \(index) is taken")
+                Issue.record("change \(index) was accepted")
                 continue
             }
         }
     }
 
-    @Test("Tokens that no client expects end nothing", arguments: ["1e300", "[]", "{}", "\"\"", "null"])
+    @Test("Unexpected claim values don't crash the client", arguments: ["1e300", "[]", "{}", "\"\"", "null"])
     func strange(value: String) async throws {
         let value = try JSONValue(parsing: value)
         for claim in ["aud", "exp", "iat", "iss", "sub", "nonce", "email_verified"] where value != .null {
@@ -103,7 +104,7 @@ struct IDTokenTests {
         _ = try await outcome { $0.header["x"] = value }
     }
 
-    @Test("RSA keys sign, too")
+    @Test("RSA signatures are accepted")
     func rsa() async throws {
         let key = try _RSA.Signing.PrivateKey(keySize: .bits2048)
         let parts = try key.publicKey.getKeyPrimitives()

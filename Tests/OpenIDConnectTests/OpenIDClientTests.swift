@@ -8,9 +8,9 @@ import OpenIDConnect
 import Synchronization
 import Testing
 
-@Suite("Talking to identity providers")
+@Suite("OpenID Connect client")
 struct OpenIDClientTests {
-    @Test("The browser goes to the provider with a challenge, and the code comes back with what it was made from")
+    @Test("The authorization URL has a PKCE challenge, and the token request has its verifier")
     func exchange() async throws {
         let provider = TestProvider()
         try await provider.run { client in
@@ -31,7 +31,7 @@ struct OpenIDClientTests {
         #expect(asked.headers[.authorization] == "Basic " + Data("registry:secret".utf8).base64EncodedString())
     }
 
-    @Test("A new key is found, and one that nobody knows makes no request each time")
+    @Test("A rotated key is fetched, but an unknown key does not trigger a fetch every time")
     func rotation() async throws {
         let provider = TestProvider()
         try await provider.run { client in
@@ -46,7 +46,7 @@ struct OpenIDClientTests {
             provider.state.withLock { $0.header["kid"] = "three" }
             for _ in 0..<5 {
                 guard case .failure = await client.identity(for: "code", provider.logIn) else {
-                    Issue.record("taken")
+                    Issue.record("the login was accepted")
                     return
                 }
             }
@@ -54,7 +54,7 @@ struct OpenIDClientTests {
         }
     }
 
-    @Test("A mail address that is not in the token is asked for, of the same person")
+    @Test("If the token has no email address, it is fetched from UserInfo for the same subject")
     func person() async throws {
         let provider = TestProvider()
         provider.state.withLock { $0.claims["email"] = .null }
@@ -65,7 +65,7 @@ struct OpenIDClientTests {
             for person: JSONValue in [["sub": "43", "email": "joe@carrier-a.example"], ["sub": "42"], []] {
                 provider.state.withLock { $0.person = person }
                 guard case .failure(let problem) = await client.identity(for: "code", provider.logIn) else {
-                    Issue.record("taken")
+                    Issue.record("the login was accepted")
                     return
                 }
                 #expect(problem.sentence.contains("'email'"))
@@ -73,12 +73,13 @@ struct OpenIDClientTests {
         }
     }
 
-    @Test("A test says what would keep everybody out")
+    @Test("The configuration test reports problems that would block all logins")
     func check() async throws {
         let changes: [(String?, [String: JSONValue], String?)] = [
-            ("invalid_grant", [:], nil), ("invalid_client", [:], "client id"),
-            (nil, ["issuer": "https://login.example/"], "calls itself https://login.example/"),
-            (nil, ["token_endpoint": .null], "token_endpoint"), (nil, ["issuer": .null], "no description"),
+            ("invalid_grant", [:], nil), ("invalid_client", [:], "client ID"),
+            (nil, ["issuer": "https://login.example/"], "issuer is https://login.example/"),
+            (nil, ["token_endpoint": .null], "token_endpoint"),
+            (nil, ["issuer": .null], "did not return an OpenID Connect discovery document"),
         ]
         for (error, metadata, reason) in changes {
             let provider = TestProvider()
@@ -93,7 +94,7 @@ struct OpenIDClientTests {
         }
     }
 
-    @Test("An address that is not public is refused, unless the operator allows it")
+    @Test("A non-public address is rejected unless the operator allows it")
     func privateNetworks() async throws {
         let provider = TestProvider()
         try await provider.run { _ in

@@ -8,7 +8,7 @@ import Numbering
 import OpenIDConnect
 import Synchronization
 
-/// An identity provider on loopback that says what a test wants it to.
+/// An identity provider on loopback whose responses the test controls.
 final class TestProvider: Sendable {
     struct Key: Sendable {
         var id: String
@@ -26,12 +26,12 @@ final class TestProvider: Sendable {
 
     struct State: Sendable {
         var keys = [Key(id: "one")]
-        /// What stands in the token, besides what is right.
+        /// Claims that override or extend those of a valid token.
         var claims: [String: JSONValue] = [:]
         var header: [String: JSONValue] = ["alg": "ES256", "kid": "one"]
-        /// Signs in place of the key; `nil` for the last key.
+        /// A custom signing function; `nil` to sign with the last key.
         var sign: (@Sendable ([UInt8]) -> [UInt8])?
-        /// A key of another kind, beside the others.
+        /// An additional key of a different type.
         var rsa: JSONValue?
         var person: JSONValue = [:]
         var tokenError: String?
@@ -62,7 +62,7 @@ final class TestProvider: Sendable {
         )
     }
 
-    /// `body`: Gets a client whose clock is `clock`.
+    /// Runs the provider, and calls `body` with a client that uses `clock`.
     func run(_ body: @escaping @Sendable (OpenIDClient) async throws -> Void) async throws {
         let server = LocalServer { [self] asked, _ in .init(200, answer(asked)) }
         self.server.withLock { $0 = server }
@@ -114,7 +114,7 @@ final class TestProvider: Sendable {
         return text + "." + Self.base64(state.sign?(bytes) ?? own ?? [])
     }
 
-    /// `null` takes a member away.
+    /// A `null` value removes the member.
     private func merged(_ members: [String: JSONValue], _ changes: [String: JSONValue]) -> JSONValue {
         let all = members.merging(changes) { $1 }.filter { $0.value != .null }
         return .object(all.sorted { $0.key < $1.key }.map { .init($0.key, $0.value) })

@@ -1,42 +1,44 @@
 import Glibc
 
-/// Which IP addresses a node may ask in somebody's name: those of the public internet, and those that the operator allows besides.
+/// Decides which IP addresses a node may contact on a user's behalf: public addresses, and any others that the operator
+/// allows.
 ///
-/// Whoever makes a webhook or names an identity provider chooses an address, and must not reach by way of a node what only the
-/// node can reach.
+/// Users choose the URLs of webhooks and identity providers. This check keeps them from using a node to reach its
+/// private network (server-side request forgery).
 public struct AddressGuard: Sendable {
-    /// Whether the operator allows an address that is not public: 4 or 16 bytes; `nil` when no such address is allowed.
+    /// Returns whether the operator allows a non-public address of 4 or 16 bytes. `nil` if none is allowed.
     private let allows: (@Sendable ([UInt8]) -> Bool)?
 
     public init(allowing allows: (@Sendable ([UInt8]) -> Bool)? = nil) {
         self.allows = allows
     }
 
-    /// Whether there are addresses beside the public ones.
+    /// Whether the operator allows any non-public addresses.
     var allowsOthers: Bool { allows != nil }
 
     public enum Verdict: Hashable, Sendable {
         case isPublic
-        /// Not public, and allowed here.
+        /// Not public, but allowed by the operator.
         case isAllowed
         case isRefused
     }
 
-    /// The same of an address as text; `nil` for a name, about which only a look-up tells.
+    /// Classifies an IP address given as text. Returns `nil` for a host name, which must be resolved first.
     public func verdict(on address: String) -> Verdict? {
         var bytes = [UInt8](repeating: 0, count: 16)
         if inet_pton(AF_INET, address, &bytes) == 1 { return verdict(on: Array(bytes.prefix(4))) }
         return inet_pton(AF_INET6, address, &bytes) == 1 ? verdict(on: bytes) : nil
     }
 
-    /// `address`: 4 or 16 bytes, the first one first.
+    /// Classifies an IP address of 4 or 16 bytes in network byte order.
     public func verdict(on address: [UInt8]) -> Verdict {
         let address = Self.embedded(address) ?? address
         if Self.isPublic(address) { return .isPublic }
         return allows?(address) == true ? .isAllowed : .isRefused
     }
 
-    /// The IPv4 address that one of IPv6 stands for: mapped (RFC 4291, section 2.5.5.2) or translated (RFC 6052).
+    /// Returns the IPv4 address embedded in an IPv4-mapped (RFC 4291, section 2.5.5.2) or translated (RFC 6052) IPv6
+    /// address.
     private static func embedded(_ address: [UInt8]) -> [UInt8]? {
         guard address.count == 16 else { return nil }
         let mapped: [UInt8] = [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xFF, 0xFF]
@@ -47,7 +49,7 @@ public struct AddressGuard: Sendable {
     private static func isPublic(_ address: [UInt8]) -> Bool {
         switch address.count {
         case 4: !special4.contains { $0.contains(address) }
-        // All that is given out is below 2000::/3.
+        // All allocated global unicast addresses are within 2000::/3.
         case 16: address[0] & 0xE0 == 0x20 && !special6.contains { $0.contains(address) }
         default: false
         }
@@ -75,7 +77,8 @@ public struct AddressGuard: Sendable {
         Range([198, 51, 100, 0], 24), Range([203, 0, 113, 0], 24), Range([224, 0, 0, 0], 4), Range([240, 0, 0, 0], 4),
     ]
 
-    /// Within 2000::/3: protocol assignments with Teredo, documentation, and 6to4, which has any IPv4 address in it.
+    /// The non-public ranges within 2000::/3: protocol assignments (including Teredo), documentation, and 6to4, which
+    /// can embed any IPv4 address.
     ///
     /// Source: IANA IPv6 Special-Purpose Address Registry.
     private static let special6: [Range] = [

@@ -4,17 +4,17 @@ public import NIOHTTP1
 import NIOPosix
 public import Numbering
 
-/// Sends requests to addresses that others have chosen.
+/// An HTTP client for user-supplied URLs.
 ///
-/// The address is looked up once, judged by the guard, and connected to as it was judged: a name that leads elsewhere a
-/// moment later gains nothing. Redirects are not followed.
+/// It resolves the host once, checks the IP address with `AddressGuard`, and connects to exactly that address, which
+/// prevents DNS rebinding. Redirects are not followed.
 public struct GuardedClient: Sendable {
     private let addresses: AddressGuard
-    /// The key of `node.yaml` that allows other addresses, for sentences.
+    /// The `node.yaml` key that allows non-public addresses. Error messages cite it.
     private let setting: String
     private let lookUp: HostLookUp
 
-    /// How long the other side has for its answer, and for all of it together with the way there.
+    /// The timeout for connecting and for the response, and the timeout for the whole exchange.
     private static let patience = TimeAmount.seconds(15)
     private static let wholePatience = Duration.seconds(30)
 
@@ -24,7 +24,8 @@ public struct GuardedClient: Sendable {
         self.lookUp = lookUp
     }
 
-    /// Why there is no answer, as a part of a sentence. Without addresses: what names mean inside is not for everybody.
+    /// The reason a request failed, as a clause. It never includes IP addresses, which could reveal internal DNS
+    /// records.
     public struct Failure: Error, Hashable, Sendable {
         public let reason: String
 
@@ -36,37 +37,36 @@ public struct GuardedClient: Sendable {
     public struct Response: Sendable {
         public var status: Int
         public var headers: HTTPHeaders
-        /// The beginning of it, if it is longer than what was to be read or broke off.
+        /// The response body. It is incomplete if it exceeded the limit or the connection failed.
         public var body: [UInt8]
         public var isWhole: Bool
     }
 
-    /// Why nothing would ever be sent to an address, as a rule that it breaks; `nil` as long as nobody asks where its name leads.
+    /// Checks a URL without resolving its host. Returns the requirement that it violates, or `nil` if there is none.
     public func problem(of address: WebAddress) -> String? {
         guard addresses.verdict(on: address.host) != .isRefused else {
-            return "must be a public address, or in a network that '\(setting)' in node.yaml names"
+            return "must be a public address, or in a network listed in '\(setting)' in node.yaml"
         }
         guard address.isSecure || addresses.allowsOthers else {
-            return "must begin with https://; http:// is for networks that '\(setting)' in node.yaml names"
+            return "must start with https://; http:// is allowed only for networks listed in '\(setting)' in node.yaml"
         }
         return nil
     }
 
-    /// `request`: Its URL is that of `address`.
-    /// `limit`: The most bytes of the answer's body that are read.
+    /// Sends a request, whose URL must be `address`, and reads at most `limit` bytes of the response body.
     public func send(
         _ request: HTTPClientRequest,
         to address: WebAddress,
         readingAtMost limit: Int
     ) async -> Result<Response, Failure> {
         guard let ip = await lookUp(address.host, address.port)?.ipAddress, let verdict = addresses.verdict(on: ip)
-        else { return .failure(Failure(reason: "its host is not found")) }
+        else { return .failure(Failure(reason: "the host name could not be resolved")) }
         switch verdict {
         case .isRefused:
-            let reason = "its host is in a network that is not public, and '\(setting)' does not allow it"
+            let reason = "the host is in a non-public network that is not listed in '\(setting)'"
             return .failure(Failure(reason: reason))
         case .isPublic where !address.isSecure:
-            return .failure(Failure(reason: "plain HTTP is for networks that '\(setting)' allows"))
+            return .failure(Failure(reason: "plain HTTP is allowed only for networks listed in '\(setting)'"))
         case .isPublic, .isAllowed: break
         }
         var request = request
@@ -74,7 +74,7 @@ public struct GuardedClient: Sendable {
         return await exchange(request, at: ip, of: address.host, limit)
     }
 
-    /// `ip`: The address that the host was found to have, which is what is connected to.
+    /// Sends the request to `ip`, the checked address that `host` resolved to.
     private func exchange(
         _ request: HTTPClientRequest,
         at ip: String,
@@ -85,9 +85,9 @@ public struct GuardedClient: Sendable {
         configuration.dnsOverride = [host: ip]
         configuration.timeout = .init(connect: Self.patience, read: Self.patience)
         configuration.httpVersion = .http1Only
-        // Whoever refuses a connection is asked again by who wants something, if at all.
+        // Fail immediately if the connection is refused. The caller decides whether to retry.
         configuration.connectionPool.retryConnectionEstablishment = false
-        // Its own client: the address holds for this request only.
+        // Use a separate client, because the DNS override applies only to this request.
         let client = HTTPClient(
             eventLoopGroupProvider: .shared(MultiThreadedEventLoopGroup.singleton),
             configuration: configuration
@@ -96,10 +96,10 @@ public struct GuardedClient: Sendable {
             group.addTask { await Self.answer(client, request, limit) }
             group.addTask {
                 try? await Task.sleep(for: Self.wholePatience)
-                return .failure(Failure(reason: "no answer in time"))
+                return .failure(Failure(reason: "the request timed out"))
             }
             defer { group.cancelAll() }
-            return await group.next() ?? .failure(Failure(reason: "no answer in time"))
+            return await group.next() ?? .failure(Failure(reason: "the request timed out"))
         }
         try? await client.shutdown()
         return answer
@@ -117,10 +117,10 @@ public struct GuardedClient: Sendable {
                 Response(status: Int(response.status.code), headers: response.headers, body: body, isWhole: isWhole)
             )
         } catch let error as HTTPClientError where [.deadlineExceeded, .readTimeout, .connectTimeout].contains(error) {
-            return .failure(Failure(reason: "no answer in time"))
+            return .failure(Failure(reason: "the request timed out"))
         } catch {
-            // Errors of others might tell addresses.
-            return .failure(Failure(reason: "it can't be reached, or its certificate is not good"))
+            // Errors from other libraries might reveal IP addresses.
+            return .failure(Failure(reason: "the connection failed, or the TLS certificate is invalid"))
         }
     }
 

@@ -1,7 +1,7 @@
 public import NIOCore
 import NIOPosix
 
-/// Finds the IP address of a host.
+/// Resolves a host name to an IP address.
 public struct HostLookUp: Sendable {
     private let find: @Sendable (_ host: String, _ port: Int) async -> SocketAddress?
 
@@ -9,17 +9,18 @@ public struct HostLookUp: Sendable {
         self.find = find
     }
 
-    /// `nil` for a host that is not found in time.
+    /// Returns `nil` if the lookup fails or times out.
     func callAsFunction(_ host: String, _ port: Int) async -> SocketAddress? { await find(host, port) }
 
-    /// By the system, on threads of its own: it may take half a minute about a name whose servers are silent.
+    /// The system resolver. It runs on dedicated threads because it can block for 30 seconds when name servers don't
+    /// respond.
     public static let system: HostLookUp = {
         let threads = NIOThreadPool(numberOfThreads: 8)
         threads.start()
         let loop = MultiThreadedEventLoopGroup.singleton.any()
         return HostLookUp { host, port in
             let promise = loop.makePromise(of: SocketAddress?.self)
-            // Whichever comes first counts.
+            // The lookup and the timeout race to complete the promise.
             loop.scheduleTask(in: patience) { promise.succeed(nil) }
             threads.submit { _ in promise.succeed(try? SocketAddress.makeAddressResolvingHost(host, port: port)) }
             return try? await promise.futureResult.get()

@@ -4,7 +4,7 @@ import GuardedHTTP
 import NIOHTTP1
 import Numbering
 
-/// What is known of identity providers: their descriptions and their keys, each asked for at most once in a while.
+/// A cache of identity providers' discovery documents and signing keys.
 actor KnownProviders {
     struct Provider: Sendable {
         let metadata: ProviderMetadata
@@ -19,12 +19,12 @@ actor KnownProviders {
     private let client: GuardedClient
     private let clock: @Sendable () -> Timestamp
     private var entries: [String: Entry] = [:]
-    /// Whoever wants the same meanwhile waits for the same answer.
+    /// The fetches in progress. Concurrent callers for the same issuer share one.
     private var requests: [String: Task<Result<Provider, ProviderProblem>, Never>] = [:]
 
-    /// Milliseconds until a provider is asked again.
+    /// How long a successful fetch is cached, in milliseconds.
     private static let lifetime: Int64 = 3_600_000
-    /// The same when it could not be asked, or when a key is looked for that was not there.
+    /// The minimum time between fetches after a failure, or when a token names an unknown key, in milliseconds.
     private static let pause: Int64 = 30_000
     private static let capacity = 1_000
     private static let answerBytes = 256 << 10
@@ -34,11 +34,11 @@ actor KnownProviders {
         self.clock = clock
     }
 
-    /// `isNewer`: Whether what was asked for more than a moment ago does not do.
+    /// Returns a provider's metadata and keys. If `isNewer` is true, a cached entry older than `pause` is refreshed.
     func provider(_ issuer: String, isNewer: Bool = false) async -> Result<Provider, ProviderProblem> {
         if let entry = entries[issuer], !isDue(entry, isNewer) { return entry.result }
         if let request = requests[issuer] { return await request.value }
-        // Ends with the client's patience.
+        // The HTTP client's timeout bounds this task.
         let request = Task { await ask(issuer) }
         requests[issuer] = request
         let result = await request.value
@@ -56,7 +56,7 @@ actor KnownProviders {
     private nonisolated func ask(_ issuer: String) async -> Result<Provider, ProviderProblem> {
         do throws(ProviderProblem) {
             guard let address = ProviderMetadata.address(of: issuer) else {
-                throw ProviderProblem("The issuer is no address.")
+                throw ProviderProblem("The issuer is not a valid URL.")
             }
             let metadata = try ProviderMetadata(
                 try await json(HTTPClientRequest(url: address.text), at: address),
@@ -64,14 +64,14 @@ actor KnownProviders {
             )
             let keys = try await json(HTTPClientRequest(url: metadata.keys.text), at: metadata.keys)["keys"]?.elements
             let known = (keys ?? []).prefix(100).compactMap { SigningKey($0) }
-            guard !known.isEmpty else { throw ProviderProblem("The provider has no key that is understood here.") }
+            guard !known.isEmpty else { throw ProviderProblem("The identity provider has no supported signing key.") }
             return .success(Provider(metadata: metadata, keys: known))
         } catch {
             return .failure(error)
         }
     }
 
-    /// What a provider answers, whatever the status: of errors it says which.
+    /// Returns the JSON response regardless of the HTTP status, because error responses carry an error code.
     nonisolated func json(_ request: HTTPClientRequest, at address: WebAddress) async throws(ProviderProblem)
         -> JSONValue
     {
@@ -79,11 +79,11 @@ actor KnownProviders {
         request.headers.replaceOrAdd(name: "Accept", value: "application/json")
         switch await client.send(request, to: address, readingAtMost: Self.answerBytes) {
         case .failure(let problem):
-            throw ProviderProblem("The provider at \(address.host) can't be asked: \(problem.reason).")
+            throw ProviderProblem("The request to the identity provider at \(address.host) failed: \(problem.reason).")
         case .success(let answer):
             guard answer.isWhole, let value = try? JSONValue(parsing: answer.body) else {
                 throw ProviderProblem(
-                    "The provider at \(address.host) answers with status \(answer.status) and no JSON."
+                    "The identity provider at \(address.host) returned status \(answer.status) without valid JSON."
                 )
             }
             return value

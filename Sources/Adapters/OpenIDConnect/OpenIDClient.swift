@@ -7,15 +7,15 @@ import NIOCore
 import NIOHTTP1
 public import Numbering
 
-/// Logs people in by the identity providers of their companies: OpenID Connect, by the authorization code flow with PKCE.
+/// Logs users in through their company's identity provider, using the OpenID Connect authorization code flow with PKCE.
 ///
-/// By a guarded client, because carriers choose their providers.
+/// It uses `GuardedClient` because carriers choose the providers.
 public struct OpenIDClient: Sendable {
     private let client: GuardedClient
     private let providers: KnownProviders
     private let clock: @Sendable () -> Timestamp
 
-    /// The key of `node.yaml` that allows networks besides the public internet.
+    /// The `node.yaml` key that allows networks other than the public internet.
     public static let setting = "logIn.privateNetworks"
 
     public init(
@@ -30,12 +30,12 @@ public struct OpenIDClient: Sendable {
 
     public func problem(of issuer: WebAddress) -> String? { client.problem(of: issuer) }
 
-    /// Where a browser goes to log in.
+    /// Returns the authorization URL that the browser is redirected to.
     public func address(for logIn: ProviderLogIn) async -> Result<String, ProviderProblem> {
         await providers.provider(logIn.issuer).flatMap { provider in
             let address = provider.metadata.authorizationEndpoint
             if let problem = client.problem(of: address) {
-                return .failure(ProviderProblem("The provider's address for browsers \(problem)."))
+                return .failure(ProviderProblem("The identity provider's authorization endpoint \(problem)."))
             }
             let challenge = URLSafeBase64.encode(SHA256.hash(data: Array(logIn.verifier.utf8)))
             var fields = [
@@ -48,9 +48,7 @@ public struct OpenIDClient: Sendable {
         }
     }
 
-    /// Whom the provider has logged in.
-    ///
-    /// `code`: What the browser brought back.
+    /// Exchanges the authorization code from the browser for the user's identity.
     public func identity(
         for code: String,
         _ logIn: ProviderLogIn
@@ -64,7 +62,7 @@ public struct OpenIDClient: Sendable {
             let token = try IDToken(text)
             var keys = provider.keys
             if token.candidates(among: keys).isEmpty {
-                // It may have begun with a new one.
+                // The provider may have rotated its keys.
                 keys = try await providers.provider(logIn.issuer, isNewer: true).get().keys
             }
             let subject = try token.subject(for: logIn, signedBy: keys, at: clock())
@@ -76,12 +74,13 @@ public struct OpenIDClient: Sendable {
         }
     }
 
-    /// What would keep everybody out; `nil` for nothing that is known without a log-in.
+    /// Tests the configuration without logging in. Returns a problem that would block all logins, or `nil` if it finds
+    /// none.
     public func check(_ logIn: ProviderLogIn) async -> ProviderProblem? {
         do throws(ProviderProblem) {
             _ = try await address(for: logIn).get()
             let provider = try await providers.provider(logIn.issuer).get()
-            // No code that there is: a provider that knows the client complains of the code alone.
+            // Send an invalid code. A provider that accepts the client's credentials rejects only the code.
             let error = try await exchange("test", logIn, provider.metadata)["error"]?.string
             return Self.isAboutClient(error) ? ProviderProblem(Self.sentence(for: error)) : nil
         } catch {
@@ -115,13 +114,14 @@ public struct OpenIDClient: Sendable {
         return try await providers.json(request, at: metadata.tokenEndpoint)
     }
 
-    /// Providers may keep the mail address out of the token. Source: OpenID Connect Core 1.0, sections 5.3 and 5.4.
+    /// Gets the email address from the UserInfo endpoint, because providers may omit it from the token. Source: OpenID
+    /// Connect Core 1.0, sections 5.3 and 5.4.
     private func askForMail(
         of subject: String,
         _ answer: JSONValue,
         _ metadata: ProviderMetadata
     ) async throws(ProviderProblem) -> MailAddress {
-        let missing = ProviderProblem("The provider does not say your mail address: let it send the claim 'email'.")
+        let missing = ProviderProblem("The identity provider sent no email address. Enable its 'email' claim.")
         guard let address = metadata.userInfo, let access = answer["access_token"]?.string,
             access.utf8.allSatisfy({ (0x21...0x7E).contains($0) })
         else { throw missing }
@@ -141,8 +141,9 @@ public struct OpenIDClient: Sendable {
     }
 
     private static func sentence(for error: String?) -> String {
-        if isAboutClient(error) { return "The provider does not take the client id with this secret, or without one." }
-        if error == "invalid_grant" { return "The provider's answer was used before, or came too late." }
-        return "The provider gives no token" + (error.map { ": " + ProviderMetadata.excerpt($0) } ?? "") + "."
+        if isAboutClient(error) { return "The identity provider rejected the client ID or client secret." }
+        if error == "invalid_grant" { return "The authorization code has expired or was already used." }
+        return "The identity provider returned no ID token" + (error.map { ": " + ProviderMetadata.excerpt($0) } ?? "")
+            + "."
     }
 }

@@ -1,32 +1,32 @@
 import Formats
 import Numbering
 
-/// What an identity provider says of itself.
+/// An identity provider's discovery document.
 ///
 /// Source: OpenID Connect Discovery 1.0, section 3.
 struct ProviderMetadata: Sendable {
     let issuer: String
-    /// Where browsers go.
+    /// The URL that browsers are redirected to for login.
     let authorizationEndpoint: WebAddress
     let tokenEndpoint: WebAddress
     let keys: WebAddress
-    /// `nil` for a provider that says everything in its tokens.
+    /// The UserInfo endpoint, if the provider has one.
     let userInfo: WebAddress?
-    /// Whether a client's secret is wanted in the form, and not in a header.
+    /// Whether the client secret must be sent in the request body instead of the `Authorization` header.
     let takesSecretInForm: Bool
 
-    /// Where it stands.
+    /// Returns the URL of the issuer's discovery document.
     static func address(of issuer: String) -> WebAddress? {
         WebAddress((issuer.hasSuffix("/") ? String(issuer.dropLast()) : issuer) + "/.well-known/openid-configuration")
     }
 
-    /// `issuer`: As the carrier wrote it.
+    /// Parses a discovery document. Its issuer must exactly match `issuer`, the value that the carrier configured.
     init(_ value: JSONValue, of issuer: String) throws(ProviderProblem) {
         guard let named = value["issuer"]?.string else {
-            throw ProviderProblem("What stands at the issuer's address is no description of an identity provider.")
+            throw ProviderProblem("The issuer URL did not return an OpenID Connect discovery document.")
         }
         guard named == issuer else {
-            throw ProviderProblem("The provider calls itself \(Self.excerpt(named)): write the issuer exactly so.")
+            throw ProviderProblem("The provider's issuer is \(Self.excerpt(named)). Enter exactly that value.")
         }
         self.issuer = issuer
         authorizationEndpoint = try Self.endpoint("authorization_endpoint", value)
@@ -40,12 +40,12 @@ struct ProviderMetadata: Sendable {
 
     private static func endpoint(_ name: String, _ value: JSONValue) throws(ProviderProblem) -> WebAddress {
         guard let address = value[name]?.string.flatMap({ WebAddress($0) }) else {
-            throw ProviderProblem("The provider does not say what its \(name) is.")
+            throw ProviderProblem("The identity provider's discovery document has no valid \(name).")
         }
         return address
     }
 
-    /// For sentences: the beginning of what somebody else wrote, without what can't be printed.
+    /// Returns the first 200 bytes of untrusted text, reduced to printable ASCII, for use in error messages.
     static func excerpt(_ text: String) -> String {
         String(decoding: text.utf8.prefix(200).filter { (0x20...0x7E).contains($0) }, as: UTF8.self)
     }

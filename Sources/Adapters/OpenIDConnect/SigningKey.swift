@@ -3,17 +3,17 @@ import CryptoExtras
 import Formats
 import Foundation
 
-/// A public key of an identity provider's, by which it signs tokens.
+/// A public key that verifies an identity provider's tokens.
 ///
 /// Source: RFC 7517; RFC 7518, section 6.
 struct SigningKey: Sendable {
-    /// `nil` for the only key of a provider that names none.
+    /// The key ID. A provider with a single key may omit it.
     let id: String?
-    /// What the key is for; `nil` when only its kind tells.
+    /// The algorithm that the key is restricted to; `nil` if any algorithm for its key type is allowed.
     private let algorithm: Algorithm?
     private let material: Material
 
-    /// None without a key, and none with a key that both sides know.
+    /// The supported algorithms. `none` and shared-secret (HMAC) algorithms are deliberately excluded.
     enum Algorithm: String {
         case es256 = "ES256"
         case es384 = "ES384"
@@ -28,10 +28,10 @@ struct SigningKey: Sendable {
         case rsa(_RSA.Signing.PublicKey)
     }
 
-    /// Longer ones only cost time.
+    /// The maximum RSA modulus size in bytes, which limits verification time.
     private static let longestModulus = 1_024
 
-    /// `nil` for a key of another kind, or for another purpose.
+    /// Parses a JSON Web Key. Returns `nil` if its type is unsupported or it is not a signing key.
     init?(_ value: JSONValue) {
         guard value["use"]?.string ?? "sig" == "sig" else { return nil }
         id = value["kid"]?.string
@@ -62,7 +62,7 @@ struct SigningKey: Sendable {
         }
     }
 
-    /// Whether a signature is this key's, by an algorithm that the key is for.
+    /// Returns whether the signature is valid for this key and uses an algorithm that the key allows.
     func signed(_ text: [UInt8], _ signature: [UInt8], by algorithm: Algorithm) -> Bool {
         guard self.algorithm == nil || self.algorithm == algorithm else { return false }
         switch (material, algorithm) {
