@@ -1,7 +1,7 @@
 import Compression
 import Testing
 
-/// Data that are packed as people download and send them.
+/// Covers the compressed formats that users download and upload.
 struct UnpackerTests {
     private static let text = Array((0..<50_000).map { "212,\($0),\($0 % 10)\n" }.joined().utf8)
 
@@ -17,7 +17,7 @@ struct UnpackerTests {
 
     private static func gzip(_ bytes: [UInt8]) throws -> [UInt8] { try #require(Gzip.compress(bytes)) }
 
-    @Test("Plain data come as they are, also when there are none")
+    @Test("Uncompressed data is returned unchanged, even when empty")
     func plain() throws {
         for bytes in [[], [0x50], Self.text] {
             let unpacked = try Self.unpack(bytes)
@@ -26,7 +26,7 @@ struct UnpackerTests {
         }
     }
 
-    @Test("Gzip is recognised, in one member or several")
+    @Test("Gzip is recognized, with one member or several")
     func members() throws {
         let half = Self.text.count / 2
         let parts = try Self.gzip(Array(Self.text[..<half])) + Self.gzip(Array(Self.text[half...])) + [0, 0]
@@ -37,7 +37,7 @@ struct UnpackerTests {
         }
     }
 
-    @Test("A zip archive of one file is that file, packed or not, whatever folders and hidden files are beside it")
+    @Test("A zip archive yields its one file, compressed or stored, ignoring folders and hidden files")
     func archive() throws {
         for method in [8, 0] as [UInt16] {
             let archive = ZipArchive(files: [
@@ -51,7 +51,7 @@ struct UnpackerTests {
         }
     }
 
-    @Test("Data that are cut off or damaged are said to be")
+    @Test("Truncated and corrupt data is reported")
     func damage() throws {
         let gzip = try Self.gzip(Self.text)
         #expect(try Self.unpack(Array(gzip.dropLast())).end == .truncated)
@@ -66,7 +66,7 @@ struct UnpackerTests {
         #expect(try Self.unpack(changed).end == .damaged)
     }
 
-    @Test("An archive from which nobody has chosen, or that is none of tables, is refused")
+    @Test("An archive that is not a single readable table is rejected")
     func refused() {
         let file = { (name: String) in ZipArchive.File(name: name, contents: [1]) }
         #expect(throws: UnpackingProblem.noSingleFile(count: 0)) { _ = try Self.unpack(ZipArchive(files: []).bytes) }
@@ -84,7 +84,7 @@ struct UnpackerTests {
         }
     }
 
-    @Test("What is larger than the limit is refused, at once where the size is known")
+    @Test("Content over the limit is rejected, immediately if its size is known")
     func limits() throws {
         let large = UnpackingProblem.tooLarge(limit: 1_000)
         #expect(throws: large) { _ = try Unpacker(Self.text, sizeLimit: 1_000) }
@@ -96,7 +96,7 @@ struct UnpackerTests {
         #expect(throws: large) { _ = try Self.unpack(lie.bytes, limit: 1_000) }
     }
 
-    @Test("A few bytes that become very many are refused before they have")
+    @Test("A decompression bomb is rejected before it fully expands")
     func bomb() throws {
         let bomb = try Self.gzip(Array(repeating: 0x61, count: 40 << 20))
         let unpacker = try Unpacker(bomb, sizeLimit: 1 << 30)

@@ -1,14 +1,14 @@
 import Compression
 
-/// Makes zip archives.
+/// Builds zip archives for tests.
 struct ZipArchive {
     struct File {
         var name: String
         var contents: [UInt8]
-        /// 8 packs it; others only say so.
+        /// The compression method. Only 8 (deflate) compresses; other values just label the entry.
         var method: UInt16 = 8
         var flags: UInt16 = 0
-        /// What the archive says about the file's size, if that is not the truth.
+        /// Overrides the file size that the archive declares.
         var saidSize: UInt32?
     }
 
@@ -18,7 +18,8 @@ struct ZipArchive {
         var bytes: [UInt8] = []
         var directory: [UInt8] = []
         for file in files {
-            // Gzip's data are the same between its header of 10 bytes and its end: a checksum and a size.
+            // A gzip file holds the same deflate data, between a 10-byte header and a trailer with the checksum and
+            // size.
             let packed = Gzip.compress(file.contents) ?? []
             let isPacked = file.method == 8 && !packed.isEmpty
             let data = isPacked ? Array(packed.dropFirst(10).dropLast(8)) : file.contents

@@ -1,8 +1,8 @@
-/// Bytes that can be read from any place, as those of a file.
+/// A random-access source of bytes, such as a file.
 public protocol ByteSource {
     var size: Int { get }
 
-    /// Up to so many bytes from a place on; fewer only at the end.
+    /// Reads `count` bytes at `offset`. Returns fewer only at the end of the source.
     func read(at offset: Int, count: Int) throws -> [UInt8]
 }
 

@@ -1,26 +1,27 @@
 import CZlib
 
-/// Compression of what is in memory. Source: RFC 1952.
+/// In-memory gzip compression. Source: RFC 1952.
 public enum Gzip {
-    /// The compressed bytes; `nil` when they are not fewer.
+    /// Returns the compressed bytes, or `nil` if they would be larger than the input.
     public static func compress(_ bytes: [UInt8]) -> [UInt8]? {
         deflated(bytes, level: Z_BEST_COMPRESSION, room: bytes.count)
     }
 
-    /// A piece of a longer file: such members, one after the other, are the packed file of all pieces.
+    /// Compresses one chunk of a larger file as a gzip member. Concatenated members form a valid gzip file.
     public static func member(_ bytes: [UInt8]) -> [UInt8] {
-        // Source: RFC 1951, section 3.2.4: what can't be compressed takes five bytes more in every 65,535. The rest is gzip's.
+        // Incompressible data grows by 5 bytes per 65,535 (RFC 1951, section 3.2.4). The rest is for gzip's header and
+        // trailer.
         let room = bytes.count + bytes.count / 1_000 + 64
         guard let member = deflated(bytes, level: Z_DEFAULT_COMPRESSION, room: room) else {
-            preconditionFailure("there is room for every member")
+            preconditionFailure("the buffer is large enough for any gzip member")
         }
         return member
     }
 
-    /// `nil` when the compressed bytes are more than there is room for.
+    /// Returns `nil` if the compressed data exceeds `room` bytes.
     private static func deflated(_ bytes: [UInt8], level: Int32, room: Int) -> [UInt8]? {
         var stream = z_stream()
-        // 16 above the window's bits asks for gzip's header.
+        // Adding 16 to the window bits selects the gzip format.
         let isReady = deflateInit2_(
             &stream,
             level,

@@ -1,9 +1,8 @@
 import CZlib
 
-/// Decompresses piece by piece: gzip, or the bare data that a zip archive holds.
+/// Incrementally decompresses gzip data, or the raw deflate data in a zip archive.
 ///
-/// Several members of gzip one after the other count as one, as for `gunzip`.
-/// Source: RFC 1951, RFC 1952.
+/// Like `gunzip`, it treats concatenated gzip members as one stream. Source: RFC 1951, RFC 1952.
 final class Inflater {
     enum Format {
         case gzip
@@ -11,14 +10,14 @@ final class Inflater {
     }
 
     enum State {
-        /// At the start, or after a whole member: the data may end here.
+        /// At the start or after a complete member. The data may validly end here.
         case betweenMembers
         case insideMember
-        /// These are no such data, or they are damaged.
+        /// The data is corrupt or in another format.
         case damaged
     }
 
-    /// The greatest number of bytes that one call hands out.
+    /// The maximum number of bytes that one call returns.
     private static let outputSize = 262_144
 
     private(set) var state = State.betweenMembers
@@ -32,18 +31,19 @@ final class Inflater {
         // 15: the largest window; 16: gzip only; negative: no header.
         let window: Int32 = format == .gzip ? 15 + 16 : -15
         let status = inflateInit2_(&stream, window, ZLIB_VERSION, Int32(MemoryLayout<z_stream>.size))
-        precondition(status == Z_OK, "zlib can't start: \(status)")
+        precondition(status == Z_OK, "zlib initialization failed: \(status)")
     }
 
     deinit { inflateEnd(&stream) }
 
-    /// Gives the next compressed bytes. All bytes given before must have been used up: `inflate` returned nothing.
+    /// Supplies more compressed bytes. Call it only after `inflate` has returned nothing, so all earlier input is
+    /// consumed.
     func supply(_ bytes: [UInt8]) {
         input = bytes
         offset = 0
     }
 
-    /// The next contents; empty when more input is needed, or none will help.
+    /// Returns the next decompressed bytes. The result is empty if more input is needed or the data is corrupt.
     func inflate() -> [UInt8] {
         while state != .damaged, offset < input.count || state == .insideMember {
             let (output, consumed, status) = step()
@@ -86,7 +86,7 @@ final class Inflater {
             return
         }
         inflateReset(&stream)
-        // Zero bytes after a member are padding, as tapes leave it.
+        // Zero bytes after a member are padding, such as tape archives have.
         while offset < input.count, input[offset] == 0 { offset += 1 }
     }
 }

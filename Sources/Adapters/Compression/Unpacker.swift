@@ -1,18 +1,17 @@
 import CZlib
 
-/// Reads data from front to back as they are, or unpacked when they are compressed with gzip or zip: their first bytes tell
-/// which.
+/// Reads data sequentially, and decompresses it if its first bytes identify it as gzip or zip.
 ///
-/// Nothing grows without end: what unpacks to more than the limit is refused, at once where the archive says so itself.
+/// Content that exceeds the size limit is rejected, immediately if the archive declares its size.
 public final class Unpacker<Source: ByteSource> {
-    /// How the contents end.
+    /// Whether and how the content ended.
     public enum End: Hashable, Sendable {
-        /// More is to come.
+        /// The end has not been reached.
         case open
         case complete
-        /// The compressed data stop before their end.
+        /// The compressed data ends prematurely.
         case truncated
-        /// The compressed data are damaged here.
+        /// The compressed data is corrupt at the current position.
         case damaged
     }
 
@@ -23,24 +22,24 @@ public final class Unpacker<Source: ByteSource> {
     }
 
     public private(set) var end = End.open
-    /// Bytes of the source that were read; with its size, how far reading got.
+    /// The current offset in the source. Compare it with the source's size to report progress.
     public private(set) var position: Int
 
     private let source: Source
     private let packing: Packing
     private let sizeLimit: Int
-    /// Where the packed data end.
+    /// The offset at which the compressed data ends.
     private let stop: Int
     private let entry: ZipEntry?
     private var unpackedSize = 0
     private var checksum = crc32(0, nil, 0)
 
-    /// How many times as many bytes compressed ones may become. Tables become ten times as many.
+    /// The maximum compression ratio. Typical tables have a ratio of about 10.
     private static var densityLimit: Int { 250 }
-    /// A few bytes may become very many.
+    /// The output size up to which any compression ratio is allowed.
     private static var freeSize: Int { 16 << 20 }
 
-    /// `sizeLimit`: the most bytes of the contents.
+    /// Creates a reader. `sizeLimit` is the maximum decompressed size in bytes.
     public init(_ source: Source, sizeLimit: Int) throws {
         self.source = source
         self.sizeLimit = sizeLimit
@@ -61,7 +60,7 @@ public final class Unpacker<Source: ByteSource> {
         if case .none = packing, stop - position > sizeLimit { throw UnpackingProblem.tooLarge(limit: sizeLimit) }
     }
 
-    /// The next bytes of the contents; `nil` at the end, which `end` describes.
+    /// Returns the next bytes of content, or `nil` at the end. `end` then says how the content ended.
     public func read() throws -> [UInt8]? {
         guard end == .open else { return nil }
         let output: [UInt8]
@@ -86,7 +85,7 @@ public final class Unpacker<Source: ByteSource> {
         return bytes
     }
 
-    /// Compressed bytes become many times as many, and progress is told by what was read: so they are read in small pieces.
+    /// Reads the input in small chunks, because it expands many times and progress is measured by the input position.
     private func inflate(_ inflater: Inflater) throws -> [UInt8] {
         while true {
             let output = inflater.inflate()
@@ -111,9 +110,9 @@ public final class Unpacker<Source: ByteSource> {
 }
 
 extension Unpacker where Source == [UInt8] {
-    /// All contents of data in memory.
+    /// Returns the entire content of in-memory data.
     ///
-    /// - Throws: `UnpackingProblem`, also for data that are cut off or damaged.
+    /// - Throws: `UnpackingProblem`, including for truncated or corrupt data.
     public static func contents(of bytes: [UInt8], sizeLimit: Int) throws(UnpackingProblem) -> [UInt8] {
         do {
             let unpacker = try Unpacker(bytes, sizeLimit: sizeLimit)
@@ -124,7 +123,7 @@ extension Unpacker where Source == [UInt8] {
         } catch let problem as UnpackingProblem {
             throw problem
         } catch {
-            preconditionFailure("bytes in memory can be read: \(error)")
+            preconditionFailure("reading from memory can't fail: \(error)")
         }
     }
 }

@@ -1,28 +1,28 @@
-/// Why data are not unpacked.
+/// The reason data can't be unpacked.
 public enum UnpackingProblem: Error, Hashable, Sendable, CustomStringConvertible {
-    /// There is more than this, in bytes.
+    /// The content exceeds this size in bytes.
     case tooLarge(limit: Int)
-    /// The data become more than so many times as many: nothing that people have does.
+    /// The compression ratio exceeds this limit, which real data never does.
     case tooDense(limit: Int)
-    /// The archive holds no file, or several, from which nobody has chosen.
+    /// The archive does not contain exactly one file.
     case noSingleFile(count: Int)
-    /// The archive is a workbook of a spreadsheet.
+    /// The archive is a spreadsheet workbook.
     case workbook
     case encrypted
-    /// By a method other than the usual one.
+    /// The archive uses a compression method other than deflate or store.
     case unknownMethod
     case damagedArchive
 
     public var description: String {
         switch self {
-        case .tooLarge(let limit): "it has more than \(limit >> 20) MB; divide it"
-        case .tooDense(let limit): "it unpacks to more than \(limit) times its size, which no table does"
+        case .tooLarge(let limit): "it is larger than \(limit >> 20) MB; split it into smaller files"
+        case .tooDense(let limit): "it expands to more than \(limit) times its size; extract it first"
         case .noSingleFile(0): "the archive is empty"
-        case .noSingleFile(let count): "the archive has \(count) files; unpack it and take one of them"
-        case .workbook: "it is a workbook; save it as CSV"
-        case .encrypted: "the archive is locked with a password; unpack it first"
-        case .unknownMethod: "the archive is packed in an unusual way; unpack it first"
-        case .damagedArchive: "the archive is damaged or cut off"
+        case .noSingleFile(let count): "the archive contains \(count) files; extract it and choose one"
+        case .workbook: "it is a spreadsheet workbook; save it as CSV"
+        case .encrypted: "the archive is password-protected; extract it first"
+        case .unknownMethod: "the archive uses an unsupported compression method; extract it first"
+        case .damagedArchive: "the archive is corrupt or truncated"
         }
     }
 }

@@ -1,20 +1,20 @@
-/// The one file of a zip archive.
+/// The single file in a zip archive.
 ///
 /// Source: PKWARE, APPNOTE.TXT, section 4.
 struct ZipEntry {
-    /// Where its data begin, and how many bytes they have.
+    /// The offset and length of the file's compressed data.
     let start: Int
     let packedSize: Int
     let size: Int
     let checksum: UInt32
     let isStored: Bool
 
-    /// The largest end of an archive: its record and a comment of 64 kB.
+    /// The maximum size of the end-of-central-directory record, including a 64 kB comment.
     private static let longestEnd = 22 + 65_535
-    /// The longest list of files that is looked at.
+    /// The maximum size of the central directory, in bytes.
     private static let longestDirectory = 1 << 20
 
-    /// Looks into the archive's list of files, which stands at its end.
+    /// Reads the central directory at the end of the archive.
     init(_ source: some ByteSource) throws {
         let end = try source.read(at: max(source.size - Self.longestEnd, 0), count: Self.longestEnd)
         guard let place = end.indices.last(where: { end[$0...].starts(with: [0x50, 0x4B, 0x05, 0x06]) }),
@@ -51,7 +51,7 @@ struct ZipEntry {
         var header: Int
     }
 
-    /// The files of a directory, without folders and what systems add for themselves.
+    /// Returns the files in the central directory, excluding folders, hidden files and macOS metadata.
     private static func files(_ directory: [UInt8]) throws(UnpackingProblem) -> [File] {
         var files: [File] = []
         var place = 0
@@ -90,7 +90,7 @@ struct ZipEntry {
 }
 
 extension [UInt8] {
-    /// A number with its lowest byte first; `nil` beyond the end.
+    /// Reads a little-endian integer. Returns `nil` if it is out of bounds.
     fileprivate func integer(at place: Int, bytes: Int) -> Int? {
         guard place >= 0, place + bytes <= count else { return nil }
         return self[place..<(place + bytes)].reversed().reduce(0) { $0 << 8 | Int($1) }
