@@ -6,7 +6,7 @@ import PhoneNumbers
 
 @Suite("The fast path for canonical +1 numbers")
 struct CanonicalNumberTests {
-    /// The slow twin is libphonenumber.
+    /// The slow path uses libphonenumber.
     @Test("Both paths agree on every canonical number", arguments: 0..<50 as Range<UInt64>)
     func agreesWithSlowTwin(seed: UInt64) {
         var random = SplitMix64(seed: seed)
@@ -30,7 +30,7 @@ struct CanonicalNumberTests {
     }
 
     @Test(
-        "Any other form does",
+        "Every other form goes through libphonenumber",
         arguments: [
             "12125550123", "+1212555012", "+1212555012a", "+1 212555012", "+22125550123", "+121255501234",
             "+121255501\u{0663}",

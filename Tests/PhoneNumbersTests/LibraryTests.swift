@@ -4,7 +4,7 @@ import Testing
 
 @Suite("libphonenumber behind the shim")
 struct LibraryTests {
-    @Test("Threads may ask at the same time")
+    @Test("Concurrent calls are safe")
     func concurrency() async throws {
         let results = try await withThrowingTaskGroup(of: String?.self) { group in
             for index in 0..<400 {
@@ -19,7 +19,7 @@ struct LibraryTests {
         #expect(results.allSatisfy { $0 == "Jersey City, NJ" })
     }
 
-    /// A process of its own, as standard output belongs to all tests.
+    /// Runs in a separate process, because all tests share standard output.
     @Test("Nothing is written to standard output or error")
     func silence() async {
         let result = await #expect(

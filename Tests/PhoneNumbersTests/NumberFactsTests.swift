@@ -9,7 +9,7 @@ struct NumberFactsTests {
     }
 
     @Test(
-        "Numbers are written as they are dialled, from here and from anywhere",
+        "Numbers are formatted in national and international notation",
         arguments: [
             ("12125550123", "(212) 555-0123", "+1 212-555-0123"),
             ("442079460958", "+44 20 7946 0958", "+44 20 7946 0958"),
@@ -24,7 +24,7 @@ struct NumberFactsTests {
     }
 
     @Test(
-        "A prefix has a place",
+        "A prefix maps to a place name",
         arguments: [
             ("12125550123", "New York, NY"),
             ("12012005678", "Jersey City, NJ"),
@@ -56,7 +56,7 @@ struct NumberFactsTests {
         #expect(PhoneNumberClassifier.region(of: number) == region)
     }
 
-    @Test("Errors are sentences and never repeat a strange character")
+    @Test("Errors are sentences and never echo an unsafe character")
     func sentences() {
         let errors: [PhoneNumberError] = [
             .empty, .tooMuchText, .unexpectedCharacter("\u{202E}"), .letters, .notANumber, .invalidCountryCode,

@@ -3,10 +3,10 @@ import PhoneNumbers
 import Replication
 import Testing
 
-@Suite("Reading telephone numbers")
+@Suite("Parsing telephone numbers")
 struct PhoneNumberParserTests {
     @Test(
-        "One number is one key, however it is written",
+        "Every notation of a number yields the same key",
         arguments: [
             "+12125550123", "12125550123", "2125550123", "(212) 555-0123", "212-555-0123", "212.555.0123",
             "1 212 555 0123", "+1 (212) 555-0123", "tel:+1-212-555-0123", "TEL:+1-212-555-0123",
@@ -21,7 +21,7 @@ struct PhoneNumberParserTests {
     }
 
     @Test(
-        "Numbers of every country are read",
+        "International numbers are parsed",
         arguments: [
             ("+44 20 7946 0958", "US", "442079460958"),
             ("020 7946 0958", "GB", "442079460958"),
@@ -38,7 +38,7 @@ struct PhoneNumberParserTests {
     }
 
     @Test(
-        "A refusal says what is wrong",
+        "Errors say what is wrong",
         arguments: [
             ("", .empty),
             (" \t\n", .empty),
@@ -84,8 +84,9 @@ struct PhoneNumberParserTests {
         #expect(throws: text.error) { try PhoneNumberParser.parse(text.text) }
     }
 
-    /// Every text of up to 64 scalars from the alphabet that libphonenumber treats specially; a crash is the failure.
-    @Test("Made-up text never crashes", arguments: 0..<20 as Range<UInt64>)
+    /// Generates text of up to 64 scalars from the characters that libphonenumber treats specially. A crash fails the
+    /// test.
+    @Test("Random text never crashes the parser", arguments: 0..<20 as Range<UInt64>)
     func fuzz(seed: UInt64) {
         let alphabet = Array(
             "0123456789+-()[]./~*#;:=,x tel:ext phone-context ISUB\u{FF0B}\u{0661}\u{2014}".unicodeScalars
@@ -102,7 +103,7 @@ struct PhoneNumberParserTests {
     }
 }
 
-/// A text meant to hurt, and the refusal it must get.
+/// A malicious input and its expected error.
 struct HostileText: CustomTestStringConvertible, Sendable {
     let testDescription: String
     let text: String

@@ -3,9 +3,9 @@ import PhoneNumbers
 import Replication
 import Testing
 
-@Suite("What we print is what we read")
+@Suite("Formatting and parsing round trips")
 struct RoundTripTests {
-    /// Every form in which a number leaves the registry, and how people set such a form.
+    /// Every format in which the registry outputs a number, plus the ways people retype those formats.
     private func forms(of number: TelephoneNumber) -> [String] {
         let international = PhoneNumberFormatter.international(number)
         let national = PhoneNumberFormatter.national(number)
@@ -22,14 +22,13 @@ struct RoundTripTests {
             + spaced
     }
 
-    /// The first number of other countries is one that libphonenumber's tables have as an example's beginning; the digits
-    /// behind it are made up.
-    @Test("A number reads back as itself in every form", arguments: 0..<40 as Range<UInt64>)
+    /// Numbers outside +1 start with a prefix from libphonenumber's examples, followed by random digits.
+    @Test("Every format parses back to the same number", arguments: 0..<40 as Range<UInt64>)
     func everyForm(seed: UInt64) throws {
         var random = SplitMix64(seed: seed)
         for _ in 0..<15 {
             let number = try #require(TelephoneNumber(digits: digits(&random)))
-            // What is not possible anywhere can't be registered either.
+            // A number that is impossible in every plan can't be registered either.
             guard (try? PhoneNumberParser.parse(number.description)) != nil else { continue }
             for text in forms(of: number) {
                 let read = Result { () throws(PhoneNumberError) in try PhoneNumberParser.parse(text) }
@@ -52,7 +51,7 @@ struct RoundTripTests {
             "679",
             "800", "852", "886", "962", "972",
         ]
-        // Behind a country code a 0 would be dialled within the country only.
+        // A 0 after the country code would be a trunk prefix, which is dialed only within the country.
         return (countries.randomElement(using: &random) ?? "44") + "\(Int.random(in: 1...9, using: &random))"
             + some(Int.random(in: 5...9, using: &random))
     }

@@ -6,8 +6,8 @@ import Places
 import Synchronization
 import Testing
 
-/// The request's form is that of Google's page "Geocoding requests": `components`, `key`, JSON.
-@Suite("A geocoder that speaks Google's API", .serialized)
+/// The request format follows Google's "Geocoding requests" page: `components`, `key` and JSON output.
+@Suite("Google-compatible geocoder", .serialized)
 struct GeocoderTests {
     static let answer = #"""
         {"results": [{"address_components": [
@@ -24,7 +24,7 @@ struct GeocoderTests {
         GoogleGeocoder(client: .shared, baseURL: address, key: "s3cret+key&", timeout: .seconds(5))
     }
 
-    @Test("The request has the published form, and the place is read from the answer")
+    @Test("The request has the documented format, and the place is parsed from the response")
     func published() async throws {
         let server = LocalServer { _, _ in .init(200, Self.answer) }
         try await server.run { address in
@@ -51,7 +51,7 @@ struct GeocoderTests {
     }
 
     @Test(
-        "Other answers are failures that do not tell the key",
+        "Other responses are errors that don't reveal the key",
         arguments: [
             (200, #"{"status": "REQUEST_DENIED", "error_message": "s3cret+key&"}"#), (500, ""), (200, "<html>"),
             (200, #"{"status": "s3cret+key&"}"#), (200, String(repeating: " ", count: 1 << 19)),
@@ -68,7 +68,7 @@ struct GeocoderTests {
         }
     }
 
-    @Test("P12: a geocoder that is not there is a failure, and the table needs nobody")
+    @Test("P12: an unreachable geocoder is an error, and table lookups work without it")
     func unreachable() async throws {
         let failures = Mutex<[GeocoderError]>([])
         let finder = PlaceFinder(geocoder: geocoder("http://127.0.0.1:1")) { error in

@@ -6,7 +6,7 @@ struct PlaceTableTests {
     let table = PlaceTable()
 
     @Test(
-        "A postal code has its place, in the form of the field location",
+        "A postal code maps to a place in the format of the location field",
         arguments: [
             ("10025", "New York, NY 10025, USA"), ("10025-1234", "New York, NY 10025, USA"),
             ("00501", "Holtsville, NY 00501, USA"), ("99950", "Ketchikan, AK 99950, USA"),
@@ -20,7 +20,7 @@ struct PlaceTableTests {
     }
 
     @Test(
-        "Codes that there are not, and other texts, have none",
+        "Unknown codes and other text have no place",
         arguments: [
             "", "1", "1002", "100255", "10025-", "10025-12", "10025 1234", "00000", "99999", "D5V 2T6", "m5v 2t6",
             "M5", "M55", "5MV", "٣٣٣٣٣", "New York", "10025\u{0}", String(repeating: "1", count: 100_000),
@@ -30,7 +30,7 @@ struct PlaceTableTests {
         #expect(table.place(postalCode: code) == nil)
     }
 
-    @Test("Every row of the table is found by its code, and is where it may be")
+    @Test("Every row can be found by its code and has a plausible position")
     func everyRow() throws {
         #expect(table.count > 43_000)
         var found = 0
@@ -55,13 +55,13 @@ struct PlaceTableTests {
             }
         }
         #expect(found == table.count)
-        // The military's, and those of returned parcels.
+        // Military codes and codes for returned parcels.
         #expect(withoutPosition < 1000)
     }
 
     private func expectWellFormed(_ place: Place, _ withoutPosition: inout Int) throws {
         #expect(!place.city.isEmpty && place.city.count <= 60 && place.region.count == 2, "\(place)")
-        // The field's own rule: it must be possible to store it.
+        // The result must pass the field's validation so that it can be stored.
         #expect(throws: Never.self) { try FieldEdit(.location, text: place.text) }
         guard let position = place.position else {
             withoutPosition += 1
@@ -74,7 +74,7 @@ struct PlaceTableTests {
         #expect(isMilitary || longitude > 130 || (-180..<(-52)).contains(longitude), "\(place)")
     }
 
-    @Test("The nearest codes to a point, nearest first, are those that a slow search finds")
+    @Test("The nearest-code search matches a brute-force search, nearest first")
     func near() throws {
         let point = try #require(
             GeographicPosition(latitudeMicrodegrees: 40_798_000, longitudeMicrodegrees: -73_969_000)
@@ -97,7 +97,7 @@ struct PlaceTableTests {
         #expect(table.places(near: point, limit: .max).count == PlaceTable.maximumResultCount)
     }
 
-    @Test("Distances are those of the Earth's surface; the date line is no border")
+    @Test("Distances follow the Earth's surface, including across the date line")
     func distances() throws {
         let midtown = try #require(table.place(postalCode: "10036")?.position)
         let north = try #require(
@@ -121,7 +121,7 @@ struct PlaceTableTests {
     }
 
     @Test(
-        "Towns are found by the beginning of their names, the greatest first",
+        "Cities are found by name prefix, largest first",
         arguments: [
             ("new york", "New York", "NY"), ("NEW-YORK", "New York", "NY"), ("chicag", "Chicago", "IL"),
             ("springfield, il", "Springfield", "IL"), ("houston,TX", "Houston", "TX"),
@@ -140,7 +140,7 @@ struct PlaceTableTests {
         #expect(table.places(named: text, limit: 3).contains { $0.region == "QC" })
     }
 
-    @Test("Texts that name nothing find nothing", arguments: ["", "x", "zzzz", ",", ", NY", "???", "ñ"])
+    @Test("Text that matches no city returns no results", arguments: ["", "x", "zzzz", ",", ", NY", "???", "ñ"])
     func unnamed(text: String) {
         #expect(table.places(named: text, limit: 5).isEmpty)
     }

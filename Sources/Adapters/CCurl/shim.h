@@ -1,6 +1,6 @@
 #include <curl/curl.h>
 
-// Swift can't call functions with variable arguments; one wrapper for each kind of argument.
+// Swift can't call variadic C functions, so each argument type has its own wrapper.
 
 static inline CURLcode e164_curl_set_long(CURL *handle, CURLoption option, long value) {
     return curl_easy_setopt(handle, option, value);

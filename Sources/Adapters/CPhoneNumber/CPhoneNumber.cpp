@@ -23,7 +23,7 @@ static_assert(int(cphone_format_national) == int(PhoneNumberUtil::NATIONAL), "or
 
 namespace {
 
-// The two singletons. Never destroyed: another thread may still ask while the process exits.
+// The two singletons. They are never destroyed, because another thread may still use them while the process exits.
 struct Library {
     PhoneNumberUtil *util;
     PhoneNumberOfflineGeocoder *geocoder;
@@ -31,7 +31,7 @@ struct Library {
 
     Library() : english(icu::Locale::getEnglish()) {
         util = PhoneNumberUtil::GetInstance();
-        // Some builds of the library log to standard output, which belongs to our results.
+        // Some builds of the library log to standard output, which is reserved for command results.
         util->SetLogger(new NullLogger());
         geocoder = new PhoneNumberOfflineGeocoder();
     }
@@ -50,7 +50,7 @@ cphone_status copy(const std::string &text, char *buffer, size_t capacity) {
     return cphone_status_ok;
 }
 
-// Reads canonical digits. The region "ZZ" is "none": the country code must be there.
+// Parses canonical digits. The region "ZZ" means no default region, so the country code is required.
 bool read(const char *digits, size_t count, PhoneNumber *number) {
     if (count > cphone_longest_text) {
         return false;
@@ -59,7 +59,7 @@ bool read(const char *digits, size_t count, PhoneNumber *number) {
     return Library::shared().util->Parse(text, "ZZ", number) == PhoneNumberUtil::NO_PARSING_ERROR;
 }
 
-// Runs `body`, which fills a string from a number, and hands the string out.
+// Parses the number, calls `body` to describe it, and copies the result to the caller's buffer.
 template <typename Body>
 cphone_status describe(const char *digits, size_t count, char *buffer, size_t capacity, Body body) noexcept {
     if (capacity == 0) {

@@ -1,7 +1,7 @@
 import CPhoneNumber
 import Numbering
 
-/// Asks libphonenumber for a text about a number; `nil` when it knows none.
+/// Calls a libphonenumber function that describes a number. Returns `nil` if it fails or has no result.
 func libraryText(
     about number: TelephoneNumber,
     _ fill: (_ digits: UnsafePointer<CChar>, _ count: Int, _ buffer: UnsafeMutablePointer<CChar>, _ capacity: Int) ->

@@ -1,22 +1,22 @@
 import CPhoneNumber
 public import Numbering
 
-/// What the world's numbering plans, as libphonenumber 8.12 knows them, say about a number.
+/// Classifies numbers using the numbering plan data in libphonenumber 8.12.
 public enum PhoneNumberClassifier {
-    /// What a number is for, by its prefix.
+    /// The type of service that a number's prefix indicates.
     public enum Kind: String, CaseIterable, Hashable, Sendable {
         case fixedLine, mobile
-        /// Where the prefix does not tell, as in all of NANP.
+        /// The prefix does not distinguish the two, as is the case throughout the NANP.
         case fixedLineOrMobile
         case tollFree, premiumRate, sharedCost, voip, personal, pager, universalAccess, voicemail
-        /// In no known range.
+        /// Not in any known range.
         case unknown
     }
 
-    /// The number lies in a range that libphonenumber 8.12 knows to be in use. About 15 us.
+    /// Returns whether the number is in a range that libphonenumber 8.12 knows to be in use. Takes about 15 µs.
     ///
-    /// `false` does not prove that a number cannot exist: of the 439 geographic area codes under +1 that were in
-    /// service in March 2024, 27 are unknown here. For +1 ask the numbering policy instead.
+    /// `false` does not prove that a number can't exist. Of the 439 geographic +1 area codes in service in March 2024,
+    /// the library is missing 27. For +1 numbers, use the numbering policy instead.
     public static func isValid(_ number: TelephoneNumber) -> Bool {
         cphone_is_valid(number.digits, number.digits.utf8.count)
     }
@@ -38,8 +38,8 @@ public enum PhoneNumberClassifier {
         }
     }
 
-    /// ISO 3166 code of the country or territory ("US", "JM"), "001" for country codes of no country such as 800;
-    /// `nil` when unknown.
+    /// Returns the ISO 3166 code of the country or territory ("US", "JM"), "001" for a non-geographic country code such
+    /// as 800, or `nil` if it is unknown.
     public static func region(of number: TelephoneNumber) -> String? {
         libraryText(about: number, cphone_region)
     }

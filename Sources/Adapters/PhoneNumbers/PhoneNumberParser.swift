@@ -1,15 +1,15 @@
 import CPhoneNumber
 public import Numbering
 
-/// Reads telephone numbers as people and systems write them.
+/// Parses telephone numbers in the notations that people and systems use.
 ///
-/// Says how a number is written, not whether it may be given to anybody: the numbering policy decides that.
+/// It checks only the notation. The numbering policy decides whether a number can be assigned.
 public enum PhoneNumberParser {
-    /// Reads "(212) 555-0123", "1 212 555 0123", "+44 20 7946 0958", "tel:+1-212-555-0123" (RFC 3966),
-    /// "1-800-FLOWERS" and what else `NumberText` makes digits of.
+    /// Parses "(212) 555-0123", "1 212 555 0123", "+44 20 7946 0958", "tel:+1-212-555-0123" (RFC 3966), "1-800-FLOWERS"
+    /// and any other notation that `NumberText` supports.
     ///
-    /// `defaultRegion` is the ISO 3166 code of the country that a number without "+" is in. The canonical
-    /// "+1XXXXXXXXXX" costs well below a microsecond, everything else about 20.
+    /// `defaultRegion` is the ISO 3166 code of the country to assume for a number without "+". The canonical form
+    /// "+1XXXXXXXXXX" takes well under 1 µs, and other forms take about 20 µs.
     public static func parse(
         _ text: String,
         defaultRegion: String = "US"
@@ -20,13 +20,13 @@ public enum PhoneNumberParser {
         return try parseAnyNotation(text, defaultRegion: defaultRegion)
     }
 
-    /// A number of exactly the form "+1XXXXXXXXXX", without libphonenumber.
+    /// The fast path: parses exactly the form "+1XXXXXXXXXX" without calling libphonenumber.
     package static func canonicalNANPNumber(_ text: String) -> TelephoneNumber? {
         guard text.utf8.count == 12, text.utf8.starts(with: "+1".utf8) else { return nil }
         return TelephoneNumber(e164: text)
     }
 
-    /// The slow twin of `canonicalNANPNumber`, for every notation.
+    /// The slow path, which handles every notation.
     package static func parseAnyNotation(
         _ text: String,
         defaultRegion: String
@@ -36,7 +36,8 @@ public enum PhoneNumberParser {
         do throws(PhoneNumberError) {
             return try number(written.plain, defaultRegion)
         } catch {
-            // +212 is Morocco's, but what follows may be too short for it, and fit New York.
+            // +212 is Morocco's country code, but the digits may be too short for Morocco and valid as a New York
+            // number.
             throw written.lacksNorthAmericanCode && error != .unavailable ? .countryCodeMissing : error
         }
     }

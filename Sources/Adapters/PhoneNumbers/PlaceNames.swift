@@ -1,13 +1,14 @@
 import CPhoneNumber
 public import Numbering
 
-/// Names of places from number prefixes.
+/// Looks up place names by number prefix.
 public enum PlaceNames {
-    /// English name of the place the number was issued in, "Jersey City, NJ" or just "New Jersey", else of its
-    /// country; about 15 us.
+    /// Returns the English name of the place where the number was issued, such as "Jersey City, NJ" or "New Jersey",
+    /// falling back to the country. Takes about 15 µs.
     ///
-    /// `nil` when the range is unknown to libphonenumber 8.12, as it is for the newest area codes under +1
-    /// (`PhoneNumberClassifier.isValid`). Says nothing about where the subscriber is: numbers move.
+    /// Returns `nil` for ranges that libphonenumber 8.12 does not know, including the newest +1 area codes
+    /// (`PhoneNumberClassifier.isValid`). The result is not the subscriber's location, because subscribers keep their
+    /// numbers when they move.
     public static func place(of number: TelephoneNumber) -> String? {
         libraryText(about: number, cphone_place)
     }

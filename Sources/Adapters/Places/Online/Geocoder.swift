@@ -1,14 +1,14 @@
 public import Numbering
 
-/// Somebody who knows where a postal code is, over the network.
+/// An online service that locates postal codes.
 public protocol Geocoder: Sendable {
-    /// The place of a postal code in a form of the field `location_zip`; `nil` when the geocoder knows none.
+    /// Locates a postal code in any format that `location_zip` accepts. Returns `nil` if the service has no match.
     func place(postalCode: String) async throws(GeocoderError) -> Place?
 }
 
-/// Why a geocoder did not answer. Never holds its key.
+/// The reason a geocoder request failed. Never contains the API key.
 public struct GeocoderError: Error, Hashable, Sendable, CustomStringConvertible {
-    /// A sentence for the operator.
+    /// An error message for the operator.
     public let description: String
 
     public init(_ description: String) {

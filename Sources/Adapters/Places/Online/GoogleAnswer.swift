@@ -1,7 +1,7 @@
 import FoundationEssentials
 import Numbering
 
-/// An answer of Google's Geocoding API, as far as it is read.
+/// The fields of a Google Geocoding API response that the registry uses.
 struct GoogleAnswer: Decodable {
     struct Component: Decodable {
         var long_name: String
@@ -26,21 +26,21 @@ struct GoogleAnswer: Decodable {
     var status: String
     var results: [Result]?
 
-    /// The first place of an answer; `nil` when there is none.
+    /// Returns the first place in a response, or `nil` if there is none.
     static func place(in bytes: [UInt8], postalCode: String) throws(GeocoderError) -> Place? {
         let answer: GoogleAnswer
         do {
             answer = try JSONDecoder().decode(GoogleAnswer.self, from: Data(bytes))
         } catch {
-            throw GeocoderError("the geocoder's answer can't be read")
+            throw GeocoderError("the geocoder's response can't be parsed")
         }
         switch answer.status {
         case "OK": break
         case "ZERO_RESULTS": return nil
         case "OVER_QUERY_LIMIT", "OVER_DAILY_LIMIT", "REQUEST_DENIED", "INVALID_REQUEST", "UNKNOWN_ERROR":
-            throw GeocoderError("the geocoder says \(answer.status)")
+            throw GeocoderError("the geocoder returned \(answer.status)")
         default:
-            throw GeocoderError("the geocoder's status is unknown")
+            throw GeocoderError("the geocoder returned an unrecognized status")
         }
         guard let result = answer.results?.first else { return nil }
         guard
@@ -55,7 +55,7 @@ struct GoogleAnswer: Decodable {
         )
     }
 
-    /// The first component of the first of these types that there is one of.
+    /// Returns the first matching address component, trying `types` in order.
     private static func name(of types: [String], in result: Result) -> Component? {
         for type in types {
             if let component = result.address_components.first(where: { $0.types.contains(type) }) { return component }
@@ -67,7 +67,7 @@ struct GoogleAnswer: Decodable {
         component.map { $0.short_name == "US" ? "USA" : clean($0.long_name) } ?? ""
     }
 
-    /// Names go into records: they are kept short and without line breaks.
+    /// Removes line breaks and commas and limits the length, because names are stored in records.
     private static func clean(_ text: String) -> String {
         String(text.filter { !$0.isNewline && $0 != "," }.prefix(60))
     }

@@ -4,7 +4,7 @@ import NIOCore
 import NIOHTTP1
 public import Numbering
 
-/// Google's Geocoding API, or a server that speaks it.
+/// A client for Google's Geocoding API or a compatible server.
 ///
 /// Source: developers.google.com/maps/documentation/geocoding/requests-geocoding (component filtering).
 public struct GoogleGeocoder: Geocoder {
@@ -13,13 +13,13 @@ public struct GoogleGeocoder: Geocoder {
     private let key: String
     private let timeout: TimeAmount
 
-    /// The address of Google's own service.
+    /// The base URL of Google's service.
     public static let standardURL = "https://maps.googleapis.com"
-    /// The most bytes of an answer that are read.
+    /// The maximum response size, in bytes.
     static let maximumByteCount = 256 << 10
 
-    /// `baseURL`: As `standardURL`, without the path.
-    /// `key`: The API key. It goes into requests only, never into errors.
+    /// Creates a client. `baseURL` has no path, like `standardURL`. The API key appears only in requests, never in
+    /// errors.
     public init(client: HTTPClient, baseURL: String = standardURL, key: String, timeout: Duration = .seconds(3)) {
         self.client = client
         self.baseURL = baseURL.hasSuffix("/") ? String(baseURL.dropLast()) : baseURL
@@ -35,7 +35,7 @@ public struct GoogleGeocoder: Geocoder {
         do {
             let response = try await client.execute(HTTPClientRequest(url: baseURL + path), timeout: timeout)
             guard response.status == .ok else {
-                throw GeocoderError("the geocoder answered with status \(response.status.code)")
+                throw GeocoderError("the geocoder returned HTTP status \(response.status.code)")
             }
             body = try await response.body.collect(upTo: Self.maximumByteCount)
         } catch let error as GeocoderError {
@@ -43,7 +43,7 @@ public struct GoogleGeocoder: Geocoder {
         } catch let error as HTTPClientError {
             throw GeocoderError("the geocoder can't be reached: \(error.shortDescription)")
         } catch {
-            // The description of other errors might hold the address, and with it the key.
+            // Other errors' descriptions might include the URL, which contains the key.
             throw GeocoderError("the geocoder can't be reached")
         }
         return try GoogleAnswer.place(in: Array(body.readableBytesView), postalCode: postalCode)

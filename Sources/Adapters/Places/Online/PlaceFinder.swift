@@ -1,13 +1,14 @@
 public import Numbering
 
-/// Finds places of postal codes: in the table first, and where that knows none, by asking a geocoder.
+/// Locates postal codes in the built-in table, and falls back to a geocoder.
 public struct PlaceFinder: Sendable {
     public let table: PlaceTable
     private let geocoder: (any Geocoder)?
     private let onFailure: @Sendable (GeocoderError) -> Void
 
-    /// `geocoder`: `nil` asks nobody.
-    /// `onFailure`: Hears when the geocoder did not answer; the place counts as unknown then.
+    /// Creates a finder. Without a `geocoder`, it uses only the table.
+    ///
+    /// `onFailure` is called when a geocoder request fails. The place is then treated as unknown.
     public init(
         table: PlaceTable = PlaceTable(),
         geocoder: (any Geocoder)? = nil,
@@ -18,7 +19,7 @@ public struct PlaceFinder: Sendable {
         self.onFailure = onFailure
     }
 
-    /// The place of a postal code; `nil` when nobody knows it, or whoever would know it does not answer.
+    /// Returns the place for a postal code, or `nil` if it is unknown or the geocoder request fails.
     public func find(postalCode: String) async -> Place? {
         if let place = table.place(postalCode: postalCode) { return place }
         guard let geocoder else { return nil }

@@ -1,6 +1,6 @@
-/// Names of places without what people leave out when they type them.
+/// Normalizes place names for searching.
 enum FoldedName {
-    /// Small letters and digits: accents of Latin-1 are taken off, everything else is left out.
+    /// Returns only the name's letters and digits, in lowercase and without Latin-1 accents.
     static func fold(_ name: some Sequence<UInt8>) -> [UInt8] {
         var folded: [UInt8] = []
         folded.reserveCapacity(name.underestimatedCount)
@@ -21,7 +21,7 @@ enum FoldedName {
         return folded
     }
 
-    /// The letter beneath the accent, by the second byte of UTF-8 after 0xC3.
+    /// Maps the UTF-8 byte that follows 0xC3 to the unaccented letter.
     private static let latin1: [UInt8: UInt8] = {
         let rows: [(String, Character)] = [
             ("ÀÁÂÃÄÅàáâãäå", "a"), ("Çç", "c"), ("ÈÉÊËèéêë", "e"), ("ÌÍÎÏìíîï", "i"), ("Ññ", "n"),

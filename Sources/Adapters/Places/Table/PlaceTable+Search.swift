@@ -9,12 +9,12 @@ import Darwin
 #endif
 
 extension PlaceTable {
-    /// The most places that one search answers with.
+    /// The maximum number of results per search.
     public static let maximumResultCount = 100
 
-    /// The postal codes nearest to a point, the nearest first; about a millisecond.
+    /// Returns the postal codes nearest to a point, nearest first. Takes about a millisecond.
     ///
-    /// `distance`: in metres, along a great circle of a sphere.
+    /// `distance` is the great-circle distance in meters.
     public func places(
         near point: GeographicPosition,
         limit: Int
@@ -34,10 +34,11 @@ extension PlaceTable {
         return nearest.map { (place(at: $0.row), UnitVector.metres(squaredChord: $0.chord)) }
     }
 
-    /// Towns whose names begin with a text, those with the most postal codes first; a few milliseconds.
+    /// Returns the cities whose names start with `text`, those with the most postal codes first. Takes a few
+    /// milliseconds.
     ///
-    /// Case, accents and punctuation do not matter. A region may follow behind a comma, as `springfield, il`. A place's
-    /// position is the middle of its codes.
+    /// Case, accents and punctuation are ignored. A state or province may follow a comma, as in `springfield, il`. A
+    /// city's position is the mean of its postal codes' positions.
     public func places(named text: String, limit: Int) -> [Place] {
         let parts = text.split(separator: ",", maxSplits: 1, omittingEmptySubsequences: false).map {
             FoldedName.fold($0.utf8)
@@ -62,7 +63,7 @@ extension PlaceTable {
     }
 }
 
-/// The codes of one town.
+/// Accumulates the postal codes of one city.
 private struct PlaceSum {
     var count = 0
     private var positions = 0
@@ -77,7 +78,7 @@ private struct PlaceSum {
         longitude += Int(position.longitudeMicrodegrees)
     }
 
-    /// The mean; no town of the table lies on both sides of the date line.
+    /// The mean position. A simple average works because no city in the table spans the 180th meridian.
     var middle: GeographicPosition? {
         guard positions > 0 else { return nil }
         return GeographicPosition(
@@ -106,7 +107,7 @@ private struct UnitVector {
         return x * x + y * y + z * z
     }
 
-    /// Along the surface of the Earth with its mean radius.
+    /// Converts a squared chord length to a distance along the surface, using the Earth's mean radius.
     static func metres(squaredChord: Double) -> Double {
         2 * asin(min(1, squaredChord.squareRoot() / 2)) * 6_371_009
     }

@@ -1,8 +1,8 @@
 public import Numbering
 
-/// Places of US ZIP codes and Canadian forward sortation areas, from data inside the program.
+/// A built-in table of the locations of US ZIP codes and Canadian forward sortation areas.
 ///
-/// The table is read where it lies in the program's file: it takes no time at start and no memory of its own.
+/// The table is read in place from the executable, so it adds no startup time and allocates no memory.
 public struct PlaceTable: Sendable {
     private var names: UnsafeRawBufferPointer {
         UnsafeRawBufferPointer(start: PlaceData.names.utf8Start, count: PlaceData.names.utf8CodeUnitCount)
@@ -12,22 +12,22 @@ public struct PlaceTable: Sendable {
         UnsafeRawBufferPointer(start: PlaceData.codes.utf8Start, count: PlaceData.codes.utf8CodeUnitCount)
     }
 
-    /// Four figures of three digits, and a line break.
+    /// A row has four three-digit values and a line break.
     private static let rowSize = 13
-    /// The digits' base; scripts/generate-places has the same digits.
+    /// The radix of the digits, which must match scripts/generate-places.
     private static let base = 91
-    /// Sortation areas come behind all ZIP codes.
+    /// The keys of forward sortation areas start here, after all ZIP codes.
     private static let firstArea = 100_000
 
     public init() {}
 
-    /// How many codes there are.
+    /// The number of postal codes.
     public var count: Int { codes.count / Self.rowSize }
 
-    /// The place of a postal code in the forms of the field `location_zip`; microseconds.
+    /// Looks up a postal code in any format that `location_zip` accepts. Takes microseconds.
     ///
-    /// Of `10025-1234` the first five digits count, of `K1A 0B1` the first three characters. `nil` for codes that are not
-    /// in the table.
+    /// Only the first five digits of `10025-1234` and the first three characters of `K1A 0B1` are matched. Returns
+    /// `nil` if the code is not in the table.
     public func place(postalCode: String) -> Place? {
         guard let key = Self.key(of: postalCode), let row = row(of: key) else { return nil }
         var place = place(at: row)
@@ -43,7 +43,7 @@ public struct PlaceTable: Sendable {
 
     // MARK: - Rows
 
-    /// The row of a code, by halving.
+    /// Finds a code's row by binary search.
     private func row(of key: Int) -> Int? {
         var low = 0
         var high = count
@@ -64,7 +64,7 @@ public struct PlaceTable: Sendable {
         return place
     }
 
-    /// Where the row's name begins in the list of names.
+    /// Returns the offset of the row's name in `names`.
     func name(at row: Int) -> Int { figure(1, of: row) }
 
     func position(at row: Int) -> GeographicPosition? {
@@ -83,12 +83,12 @@ public struct PlaceTable: Sendable {
             + Self.digit(codes[start + 2])
     }
 
-    /// From `#` to `~` without the backslash.
+    /// Decodes a digit. The digits are the characters `#` through `~`, except the backslash.
     private static func digit(_ byte: UInt8) -> Int { Int(byte) - (byte > 0x5C ? 0x24 : 0x23) }
 
     // MARK: - Names
 
-    /// The place whose name begins there, without code and position.
+    /// Returns the place whose name is at the given offset, without a postal code or position.
     func place(named start: Int) -> Place {
         let line = names[start...].prefix { $0 != 0x0A }
         let parts = line.split(separator: 0x7C).map { String(decoding: $0, as: UTF8.self) }
@@ -102,7 +102,7 @@ public struct PlaceTable: Sendable {
         )
     }
 
-    /// Where the names begin whose beginning `matches`, in order.
+    /// Returns the offsets of the names that satisfy `matches`, in order.
     func names(matching matches: (Slice<UnsafeRawBufferPointer>) -> Bool) -> [Int] {
         var found: [Int] = []
         var start = 0
