@@ -28,10 +28,10 @@ def misgiven(number, chain):
             fields[change["field"]] = change["new"]
         operation, version = entry.get("operation"), entry["version"]
         if operation in ("allocateNumber", "reserveNumber") and before.get("state") in ("assigned", "suspended"):
-            problems.append(f"{number}: version {version} gives out what {before.get('ocn')} has")
+            problems.append(f"{number}: version {version} allocates a number that {before.get('ocn')} holds")
         moves = before.get("ocn") and fields.get("ocn") and before["ocn"] != fields["ocn"]
         if moves and before.get("state") == "assigned" and operation not in HAND_OVERS:
-            problems.append(f"{number}: version {version}, {operation}, takes it from {before['ocn']} to {fields['ocn']}")
+            problems.append(f"{number}: version {version}, {operation}, moves it from {before['ocn']} to {fields['ocn']}")
     return problems
 
 
@@ -47,7 +47,7 @@ def judge(number, chains, operations):
         if versions != list(range(1, len(versions) + 1)):
             problems.append(f"{number} at node {node}: versions {versions} have a gap or a fork")
         if [entry.get("requestId") for entry in chain] != [entry.get("requestId") for entry in first]:
-            problems.append(f"{number}: node {node} tells another history than node {first_node}")
+            problems.append(f"{number}: node {node} has a different history from node {first_node}")
     problems += misgiven(number, first)
     made = {}
     for entry in first:
@@ -58,21 +58,21 @@ def judge(number, chains, operations):
     timeline = []
     for kind, _, request, began, ended, outcome, version in operations:
         if outcome == "error":
-            problems.append(f"{number}: {kind} {request} was answered with 500")
+            problems.append(f"{number}: {kind} {request} returned 500")
         elif kind == "read":
             if outcome == "done":
                 timeline.append((began, ended, version or 0, kind))
                 if version and version > len(first):
-                    problems.append(f"{number}: version {version} was read and is in no history")
+                    problems.append(f"{number}: version {version} was read but is not in the history")
         elif outcome == "done":
             if request not in made:
-                problems.append(f"{number}: {kind} {request} was acknowledged and is in no version")
+                problems.append(f"{number}: {kind} {request} was acknowledged but is not in the history")
             elif version is not None and version < made[request]:
-                problems.append(f"{number}: {kind} {request} is version {made[request]}, and {version} was answered")
+                problems.append(f"{number}: {kind} {request} is version {made[request]}, but the response said {version}")
             else:
                 timeline.append((began, ended, made[request], kind))
         elif outcome.startswith("refused") and request in made:
-            problems.append(f"{number}: {kind} {request} was refused and took effect as version {made[request]}")
+            problems.append(f"{number}: {kind} {request} was rejected but took effect as version {made[request]}")
     # Whatever ended before something began has no later version.
     by_end = sorted(timeline, key=lambda one: one[1])
     highest, place = 0, 0
@@ -81,7 +81,7 @@ def judge(number, chains, operations):
             highest = max(highest, by_end[place][2])
             place += 1
         if version < highest:
-            problems.append(f"{number}: a {kind} of version {version} began after version {highest} was told")
+            problems.append(f"{number}: a {kind} of version {version} began after version {highest} was returned")
     return problems
 
 
@@ -151,9 +151,9 @@ def check_the_check():
     for mistake in [gap, fork, lost, twice, double, stolen, refused, error, stale, gone, future, disorder, other]:
         history = right()
         mistake(*history)
-        assert judge("n", *history), f"the mistake '{mistake.__name__}' passes"
+        assert judge("n", *history), f"the checker missed the anomaly '{mistake.__name__}'"
 
 
 if __name__ == "__main__":
     check_the_check()
-    print("the checker finds what it should")
+    print("the checker detected every planted anomaly")

@@ -1,7 +1,7 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-// A package elsewhere names the git address: .package(url: "https://git.example.net/e164.space", branch: "main")
+// In your own package, use the Git URL instead: .package(url: "https://git.example.net/e164.space", branch: "main")
 let package = Package(
     name: "Client",
     dependencies: [.package(name: "e164.space", path: "../..")],
