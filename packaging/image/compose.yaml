@@ -1,13 +1,13 @@
-# A registry of three nodes on one machine, to try it out. On three machines each node gets a volume of its own, with the folder
-# that `e164 cluster create` made for it and without the authority's key.
+# A three-node cluster on one host, for evaluation. To run on three hosts, give each node its own volume with the
+# directory that `e164 cluster create` generated for it. Don't copy the CA's private key to the nodes.
 #
-#   docker load --input e164_VERSION_amd64.image.tar      # prints the image's name
+#   docker load --input e164_VERSION_amd64.image.tar      # prints the image name
 #   export E164_IMAGE=e164.space:VERSION
-#   docker compose run --rm create                        # once; prints an account and an API key
+#   docker compose run --rm create                        # run once; prints an account and an API key
 #   docker compose up --detach
-#   docker compose cp node-1:/node/cluster/ca.pem .       # what browsers and commands have to trust
+#   docker compose cp node-1:/node/cluster/ca.pem .       # the CA certificate that browsers and the CLI must trust
 #
-# Then https://node-1.localhost:8441 is there for browsers, and for `e164 login --node https://node-1.localhost:8441 --ca ca.pem`.
+# Then open https://node-1.localhost:8441, or run `e164 login --node https://node-1.localhost:8441 --ca ca.pem`.
 x-image: &image
   image: ${E164_IMAGE:-e164.space:latest}
   read_only: true

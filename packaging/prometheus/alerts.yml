@@ -1,5 +1,5 @@
-# Alerts for a cluster whose nodes are scraped under the job `e164`, as in prometheus.yml beside this file.
-# `page`: somebody has to look now. `ticket`: on the next working day.
+# Alert rules for a cluster that is scraped as the job `e164`. See prometheus.yml in this directory.
+# Severity `page` needs immediate attention. Severity `ticket` can wait until the next business day.
 groups:
   - name: e164
     rules:
@@ -8,10 +8,10 @@ groups:
         for: 1m
         labels: {severity: page}
         annotations:
-          summary: No node reaches a majority
+          summary: No node can reach a majority
           description: >-
-            Nothing can be written: numbers can't be given out, moved or returned. `e164 cluster status` shows which nodes
-            are missing.
+            All writes fail, so numbers can't be allocated, ported or released. Run `e164 cluster status` to see which
+            nodes are unreachable.
 
       - alert: E164NoStorage
         expr: >-
@@ -22,8 +22,8 @@ groups:
         annotations:
           summary: Too few nodes can store changes
           description: >-
-            Reads go on, nothing can be written. `e164 cluster status` shows whose disks are full or don't answer: make room
-            there.
+            Reads still work, but all writes fail. Run `e164 cluster status` to see which disks are full or
+            unresponsive, and free up space on them.
 
       - alert: E164CannotStore
         expr: e164_replica_can_store == 0
@@ -32,43 +32,43 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} can't store changes"
           description: >-
-            Its disk is nearly full, or does not answer: the node reads on and has no vote, as if it were away. With room it
-            goes on by itself.
+            The node's disk is nearly full or unresponsive. The node still serves reads, but does not vote. It recovers
+            automatically when space is available.
 
       - alert: E164DiskFills
         expr: e164_disk_free_bytes < 1e9
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} has {{ $value | humanize1024 }}B of disk left"
-          description: With less than 256 MB it takes no changes any more.
+          summary: "{{ $labels.instance }} has {{ $value | humanize1024 }}B of disk space left"
+          description: The node stops accepting writes below 256 MB.
 
       - alert: E164Quarantined
         expr: e164_replica_quarantined == 1
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} has forgotten votes and is in quarantine for good"
-          description: One failure more may stop writes. `e164 cluster replace` puts a new node in its place.
+          summary: "{{ $labels.instance }} has lost votes and is permanently quarantined"
+          description: One more node failure may stop writes. Run `e164 cluster replace` to replace the node.
 
       - alert: E164NodeDown
         expr: up{job="e164"} == 0
         for: 3m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} does not answer"
+          summary: "{{ $labels.instance }} is down"
           description: >-
-            The others go on as long as they are a majority. On its machine: `systemctl status e164` and
-            `journalctl -u e164`.
+            The cluster stays available while a majority of nodes is up. Run `systemctl status e164` and
+            `journalctl -u e164` on the node's host.
 
       - alert: E164NodeCutOff
         expr: e164_replica_quorum_reachable == 0 and on (job) max by (job) (e164_replica_quorum_reachable) == 1
         for: 3m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} reaches no majority, others do"
+          summary: "{{ $labels.instance }} can't reach a majority, but other nodes can"
           description: >-
-            It answers reads only; its clients go to other nodes. Look at the network between it and its peers (port 7441),
-            and at its log.
+            The node serves only reads, and its clients fail over to other nodes. Check its log and the network between
+            it and its peers (port 7441).
 
       - alert: E164PeerUnlinked
         expr: e164_peer_linked == 0
@@ -77,26 +77,27 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has no connection to node {{ $labels.peer }}"
           description: >-
-            One failure more may stop writes. The log of {{ $labels.instance }} says why: an address, a firewall, or a
-            certificate that has ended.
+            One more failure may stop writes. Check the log of {{ $labels.instance }} for the cause, such as a wrong
+            address, a firewall or an expired certificate.
 
       - alert: E164ConflictingRegisters
         expr: e164_audit_conflicts > 0
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} found {{ $value }} numbers with two truths"
+          summary: "{{ $labels.instance }} found {{ $value }} numbers with conflicting records"
           description: >-
-            This must never happen: a store was changed from outside, or there is a bug. `e164 cluster verify` names the
-            numbers. Keep the stores of all nodes as they are.
+            This must never happen. Either a data store was modified externally or there is a bug. Run
+            `e164 cluster verify` to list the numbers, and preserve the data stores of all nodes.
 
       - alert: E164MessagesStuck
         expr: e164_message_service_failing == 1
         for: 10m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} sends nothing by {{ $labels.service }}"
+          summary: "{{ $labels.instance }} can't send messages through {{ $labels.service }}"
           description: >-
-            Messages wait for three days at most, codes for ten minutes. `e164 message status` says why.
+            Messages stay queued for up to three days, and verification codes for ten minutes. Run `e164 message status`
+            to see the cause.
 
       - alert: E164NodeBehind
         expr: max by (job, instance) (e164_peer_lag_entries) > 100000
@@ -105,16 +106,16 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is {{ $value }} changes behind"
           description: >-
-            Its lists, searches and reports are old. After a long absence this passes; otherwise its disk or processor is
-            too slow for the load.
+            The node's lists, searches and reports are stale. This is temporary after a long outage. Otherwise, its disk
+            or CPU is too slow for the load.
 
       - alert: E164HistoriesMissing
         expr: min_over_time(e164_history_missing_entries[30m]) > 0
         for: 30m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} lacks parts of {{ $value }} histories"
-          description: It asks its neighbours for them, and none had them for an hour. `e164 cluster verify` tells more.
+          summary: "{{ $labels.instance }} is missing parts of {{ $value }} histories"
+          description: No peer has supplied the missing entries for an hour. Run `e164 cluster verify` for details.
 
       - alert: E164DifferencesRemain
         expr: >-
@@ -122,31 +123,35 @@ groups:
         for: 1h
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} and its neighbours hold different records"
-          description: Reading them from a majority did not mend them. `e164 cluster verify` names the numbers.
+          summary: "{{ $labels.instance }} and its peers hold different records"
+          description: A quorum read did not repair the records. Run `e164 cluster verify` to list the numbers.
 
       - alert: E164MembershipsDiffer
         expr: max by (job) (e164_replica_epoch) != min by (job) (e164_replica_epoch)
         for: 15m
         labels: {severity: ticket}
         annotations:
-          summary: The nodes don't agree on who is a member
-          description: A change of the membership did not reach every node. `e164 cluster status` shows each node's epoch.
+          summary: The nodes disagree about cluster membership
+          description: >-
+            A membership change has not reached every node. Run `e164 cluster status` to see each node's epoch.
 
       - alert: E164CertificateEnds
         expr: min by (job, instance, certificate) (e164_certificate_remaining_days) < 30
         labels: {severity: ticket}
         annotations:
-          summary: "The certificate {{ $labels.certificate }} of {{ $labels.instance }} ends in {{ $value }} days"
+          summary: "The {{ $labels.certificate }} certificate of {{ $labels.instance }} expires in {{ $value }} days"
           description: >-
-            Then other nodes or clients refuse it. `e164 cluster certificate renew` makes a new one, without a stop.
+            Peers or clients will reject the certificate after it expires. Run `e164 cluster certificate renew` to renew
+            it without downtime.
 
       - alert: E164CarrierCertificateEnds
         expr: min by (job, ocn) (e164_carrier_certificate_remaining_days) < 14
         labels: {severity: ticket}
         annotations:
-          summary: "Carrier {{ $labels.ocn }} can sign calls for {{ $value }} days more"
-          description: Then nobody can verify its calls. `e164 ocn certificate add` takes a new certificate.
+          summary: "The STIR/SHAKEN certificate of carrier {{ $labels.ocn }} expires in {{ $value }} days"
+          description: >-
+            After it expires, the carrier's calls can't be verified. Run `e164 ocn certificate add` to add a new
+            certificate.
 
       - alert: E164ClockOff
         expr: max by (job, node) (abs(e164_clock_offset_seconds)) > 10
@@ -155,23 +160,24 @@ groups:
         annotations:
           summary: "The clock of node {{ $labels.node }} is off by {{ $value | humanizeDuration }}"
           description: >-
-            The node leaves ports that are due, and numbers whose reservation or rest is over, to the others. Set its clock,
-            best by NTP; it goes on by itself.
+            The node leaves port due dates and the expiration of reservations and aging periods to the other nodes.
+            Correct its clock, preferably with NTP. It then recovers automatically.
 
       - alert: E164BackupOld
         expr: time() - e164_backup_last_timestamp_seconds > 2 * e164_backup_interval_seconds
         for: 1h
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} has made no backup for {{ $value | humanizeDuration }}"
-          description: Its log says why, in lines with "backup". Mostly the disk is full, or no majority is there.
+          summary: "{{ $labels.instance }} has not completed a backup for {{ $value | humanizeDuration }}"
+          description: Search the node's log for "backup". The usual causes are a full disk or an unreachable majority.
 
       - alert: E164MessagesFail
         expr: delta(e164_messages_failed[1h]) > 0
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} could not deliver messages to people"
-          description: Codes and notices did not arrive. Its log says what the service answered.
+          summary: "{{ $labels.instance }} failed to deliver messages"
+          description: >-
+            Verification codes or notifications were not delivered. The node's log shows the provider's response.
 
       - alert: E164RequestsFail
         expr: >-
@@ -180,8 +186,8 @@ groups:
         for: 10m
         labels: {severity: page}
         annotations:
-          summary: "{{ $value | humanizePercentage }} of the requests to {{ $labels.instance }} fail"
-          description: The dashboard shows which ones; the node's log says why.
+          summary: "{{ $value | humanizePercentage }} of requests to {{ $labels.instance }} are failing"
+          description: The dashboard shows which requests fail, and the node's log shows why.
 
       - alert: E164RequestsSlow
         expr: >-
@@ -190,7 +196,5 @@ groups:
         for: 15m
         labels: {severity: ticket}
         annotations:
-          summary: "One in a hundred requests about a number takes longer than {{ $value | humanizeDuration }}"
-          description: >-
-            At {{ $labels.instance }}. Look at the round trips between the nodes, at the time that its disk takes for a
-            flush, and at its load.
+          summary: "The p99 latency of number requests is {{ $value | humanizeDuration }}"
+          description: Check the peer round-trip times, disk sync latency and load of {{ $labels.instance }}.

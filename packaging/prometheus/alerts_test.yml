@@ -2,7 +2,7 @@
 rule_files: [alerts.yml]
 evaluation_interval: 1m
 tests:
-  - name: A healthy cluster is silent
+  - name: A healthy cluster fires no alerts
     interval: 1m
     input_series:
       - {series: 'up{job="e164", instance="a"}', values: 1x500}
@@ -21,7 +21,7 @@ tests:
       - {series: 'e164_audit_conflicts{job="e164", instance="a"}', values: 0x500}
       - {series: 'e164_clock_offset_seconds{job="e164", instance="a", node="2"}', values: -0.01 12 0.01x498}
       - {series: 'e164_certificate_remaining_days{job="e164", instance="a", certificate="node"}', values: 31x500}
-      # Two differences that were mended.
+      # Two differences that were repaired.
       - {series: 'e164_audit_differences_total{job="e164", instance="a"}', values: 0x60 2x440}
       - {series: 'e164_audit_repaired_total{job="e164", instance="a"}', values: 0x60 2x440}
       - {series: 'e164_history_missing_entries{job="e164", instance="a"}', values: 0 7 0x498}
@@ -54,7 +54,7 @@ tests:
         eval_time: 15m
         exp_samples: [{labels: '{alertname="E164NoMajority"}', value: 1}]
 
-  - name: Mail can't go out, short messages can
+  - name: Email delivery fails while SMS works
     interval: 1m
     input_series:
       - {series: 'e164_message_service_failing{job="e164", instance="a", channel="mail", service="Mandrill"}', values: 1x20}
@@ -64,7 +64,7 @@ tests:
         eval_time: 15m
         exp_samples: [{labels: '{alertname="E164MessagesStuck", service="Mandrill"}', value: 1}]
 
-  - name: The disks of two nodes of three are full
+  - name: Two of three nodes have full disks
     interval: 1m
     input_series:
       - {series: 'e164_replica_quorum_reachable{job="e164", instance="a"}', values: 1x20}
@@ -81,7 +81,7 @@ tests:
           - {labels: '{alertname="E164CannotStore", instance="b"}', value: 1}
           - {labels: '{alertname="E164DiskFills", instance="b"}', value: 1}
 
-  - name: A node is down, and another one misses it
+  - name: A node is down, and a peer loses its connection to it
     interval: 1m
     input_series:
       - {series: 'up{job="e164", instance="b"}', values: 0x20}
@@ -93,10 +93,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: page, job: e164, instance: b}
             exp_annotations:
-              summary: b does not answer
+              summary: b is down
               description: >-
-                The others go on as long as they are a majority. On its machine: `systemctl status e164` and
-                `journalctl -u e164`.
+                The cluster stays available while a majority of nodes is up. Run `systemctl status e164` and
+                `journalctl -u e164` on the node's host.
     promql_expr_test:
       - expr: count by (alertname, peer) (ALERTS{alertstate="firing"})
         eval_time: 15m
@@ -104,7 +104,7 @@ tests:
           - {labels: '{alertname="E164NodeDown"}', value: 1}
           - {labels: '{alertname="E164PeerUnlinked", peer="2"}', value: 1}
 
-  - name: Two values under one ballot are told at once
+  - name: Two values under one ballot alert immediately
     interval: 1m
     input_series:
       - {series: 'e164_audit_conflicts{job="e164", instance="a"}', values: 0x5 1x5}
@@ -113,7 +113,7 @@ tests:
         eval_time: 6m
         exp_samples: [{labels: '{alertname="E164ConflictingRegisters"}', value: 1}]
 
-  - name: A node that stays behind, lacks histories and differs
+  - name: A node lags, is missing histories and differs from its peers
     interval: 1m
     input_series:
       - {series: 'e164_peer_lag_entries{job="e164", instance="a", peer="2"}', values: 200000x180}
@@ -131,7 +131,7 @@ tests:
           - {labels: '{alertname="E164DifferencesRemain"}', value: 1}
           - {labels: '{alertname="E164MembershipsDiffer"}', value: 1}
 
-  - name: One node makes no backups any more, another one never did, and messages fail
+  - name: One node's backups are overdue, and another node fails to deliver messages
     interval: 1m
     input_series:
       - {series: 'e164_backup_interval_seconds{job="e164", instance="a"}', values: 3600x230}
@@ -146,7 +146,7 @@ tests:
           - {labels: '{alertname="E164BackupOld", instance="a"}', value: 1}
           - {labels: '{alertname="E164MessagesFail", instance="b"}', value: 1}
 
-  - name: A certificate ends soon
+  - name: A certificate expires soon
     interval: 1m
     input_series:
       - {series: 'e164_certificate_remaining_days{job="e164", instance="a", certificate="node"}', values: 30x5 29x5}
@@ -156,7 +156,7 @@ tests:
         eval_time: 7m
         exp_samples: [{labels: '{alertname="E164CertificateEnds", certificate="node"}', value: 1}]
 
-  - name: A clock is four days behind, and another one hardly ahead
+  - name: A clock is four days behind, and another is slightly ahead
     interval: 1m
     input_series:
       - {series: 'e164_clock_offset_seconds{job="e164", instance="a", node="1"}', values: 0.2x10}
@@ -167,12 +167,12 @@ tests:
         eval_time: 5m
         exp_samples: [{labels: '{alertname="E164ClockOff", node="2"}', value: 1}]
 
-  - name: Requests that fail and are slow
+  - name: Requests fail and are slow
     interval: 1m
     input_series:
       - {series: 'e164_http_requests_total{job="e164", instance="a", route="/v1/numbers/{number}", status="200"}', values: 0+90x60}
       - {series: 'e164_http_requests_total{job="e164", instance="a", route="/v1/numbers/{number}", status="503"}', values: 0+10x60}
-      # A balancer asks a node that is not ready: no failure.
+      # Load balancer health checks of a node that is not ready don't count as failures.
       - {series: 'e164_http_requests_total{job="e164", instance="b", route="/v1/numbers/{number}", status="200"}', values: 0+90x60}
       - {series: 'e164_http_requests_total{job="e164", instance="b", route="/readyz", status="503"}', values: 0+90x60}
       - {series: 'e164_http_request_duration_seconds_bucket{job="e164", instance="a", route="/v1/numbers/{number}", le="1"}', values: 0+90x60}
