@@ -107,7 +107,7 @@ def wait_for(url, seconds=30):
         except (OSError, urllib.error.URLError):
             pass
         if time.time() > end:
-            sys.exit(f"{url} does not answer")
+            sys.exit(f"{url} is not responding")
         time.sleep(0.05)
 
 
@@ -130,7 +130,7 @@ def verify(binary, *cluster):
     """Has the nodes compare everything that they hold, and ends if they differ. `cluster` names them, as options of e164."""
     say("comparing the nodes ...")
     if subprocess.run([binary, "cluster", "verify", *cluster], stdout=subprocess.DEVNULL).returncode:
-        sys.exit("WRONG: the nodes differ, or can't be compared")
+        sys.exit("WRONG: the nodes differ or could not be compared")
 
 
 def resident(pid):
@@ -251,7 +251,7 @@ class E164(Cluster):
             before = self.processor_seconds()
             done = self.run(connections, batch or BULK["e164"], seconds, reads, rows[0]["accepted"] if rows else 0)
             if done["refused"]:
-                sys.exit(f"WRONG: {done['refused']} requests were refused")
+                sys.exit(f"WRONG: {done['refused']} requests were rejected")
             work = [1e6 * (now - then) / seconds / done["perSecond"] for now, then in zip(self.processor_seconds(), before)]
             rows.append({**done, "load": name, "work": work})
         return rows
@@ -371,7 +371,7 @@ class Galera(Cluster):
             if "Synced" in self.query(i, "show status like 'wsrep_local_state_comment'", check=False):
                 return
             if time.time() > end or self.processes[-1].poll() is not None:
-                sys.exit(f"node {i} of Galera does not start: " + (self.directory / f"galera-{i}.log").read_text()[-2000:])
+                sys.exit(f"Galera node {i} did not start: " + (self.directory / f"galera-{i}.log").read_text()[-2000:])
             time.sleep(0.1)
 
     def query(self, i, text, check=True):

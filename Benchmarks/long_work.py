@@ -34,7 +34,7 @@ def import_blocks(binary, file, urls, key):
         done = subprocess.run([binary, "block", "import", file, "--create-ocns", *nodes, "--api-key", key, "--state",
                                pathlib.Path(state) / "progress"], stdout=subprocess.PIPE, text=True)
     if done.returncode:
-        sys.exit(f"the import ended with {done.returncode}")
+        sys.exit(f"the import exited with status {done.returncode}")
     return {"blocks": int(re.search(r"written +([\d,]+)", done.stdout)[1].replace(",", "")),
             "blockSeconds": time.monotonic() - began}
 
@@ -60,7 +60,7 @@ def miss_changes(cluster, changes):
     away.wait(60)
     accepted = 0
     while accepted < changes:
-        harness.say(f"changes without the last node: {accepted:,} ...")
+        harness.say(f"changes accepted while the last node is down: {accepted:,} ...")
         accepted += cluster.run(4, harness.BULK["e164"], 8)["accepted"]
     # Meanwhile the others end what the load has left to do.
     expected = cluster.count(cluster.api[0])

@@ -1,4 +1,4 @@
--- sysbench: the work of wrk/etcd.lua for a database: create rows of 300 bytes whose keys nobody has, over and over.
+-- sysbench script: the SQL equivalent of wrk/etcd.lua. Repeatedly inserts 300-byte rows with unused keys.
 sysbench.cmdline.options = {
     rows = { "How many rows one statement creates", 1 },
     run = { "A number of its own for each run, so that keys are new", 1 },

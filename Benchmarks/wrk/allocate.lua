@@ -1,6 +1,6 @@
--- wrk: allocates a number nobody has, over and over. Arguments: API key, OCN, seed (0-99), how many numbers per request,
--- how many of 100 requests read instead (linearizably), and how many numbers the run with seed 1 left to be read.
--- With one number per request it is POST /v1/numbers/{number}/allocate, with more it is POST /v1/orders.
+-- wrk script: repeatedly allocates unused numbers. Arguments: API key, OCN, seed (0-99), numbers per request, the
+-- percentage of requests that are linearizable reads, and how many numbers the run with seed 1 left for reading.
+-- One number per request uses POST /v1/numbers/{number}/allocate. More than one uses POST /v1/orders.
 local areaCodes = {
     "209", "210", "212", "213", "214", "215", "216", "217", "218", "219", "224", "225", "228", "229", "231", "234", "239",
     "240", "248", "251", "252", "253", "254", "256", "260", "262", "267", "269", "270", "272", "274", "276", "279", "281",
@@ -20,8 +20,8 @@ function init(args)
     headers = { ["Authorization"] = "Bearer " .. key, ["Content-Type"] = "application/json" }
 end
 
--- The thread, the seed and a counter make numbers that no other run asks for: each run has an area code and a stretch of
--- office codes of its own.
+-- The thread, seed and counter produce numbers that no other run requests: each run has its own area code and range of
+-- CO codes.
 local function number()
     local office, line
     repeat
@@ -35,7 +35,7 @@ local function number()
     return string.format("+1%s%03d%04d", area, office, line)
 end
 
--- One of the numbers that the only thread of the run with seed 1 took; they lie below office code 311.
+-- Returns a number that the single-threaded run with seed 1 allocated. Those are all below CO code 311.
 local function known_number()
     local place = math.random(0, known - 1)
     return string.format("+1%s%03d%04d", areaCodes[2 % #areaCodes + 1], 220 + math.floor(place / 10000), place % 10000)
@@ -55,7 +55,7 @@ function request()
 end
 
 function response(status, _, body)
-    -- 201 is a number taken, 200 one that was read, or an order.
+    -- An allocation returns 201. A read or an order returns 200.
     if batch == 1 and status == 200 then
         read = read + 1
     elseif status == 200 or status == 201 then

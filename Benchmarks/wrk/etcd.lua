@@ -1,6 +1,6 @@
--- wrk: the same work for etcd, by its JSON gateway: create a key if it is absent, with a record of 300 bytes.
--- Arguments: run name, how many keys per transaction, how many of 100 requests read instead (linearizably), and how many keys
--- run "b" left to be read.
+-- wrk script: the same workload for etcd's JSON gateway. Creates a key with a 300-byte value if it is absent.
+-- Arguments: run name, keys per transaction, the percentage of requests that are linearizable reads, and how many keys
+-- run "b" left for reading.
 local threads = 0
 local all = {}
 local alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/"

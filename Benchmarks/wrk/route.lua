@@ -1,4 +1,4 @@
--- wrk: asks where calls to numbers go, over and over. Argument: a file with a number in each line.
+-- wrk script: repeatedly looks up the routes of numbers. Argument: a file with one number per line.
 function init(args)
     numbers, place, refused = {}, 0, 0
     for line in io.lines(args[1]) do table.insert(numbers, line) end
