@@ -1,0 +1,44 @@
+# A thin wrapper around .ci/run and scripts/package. It passes actionlint, but has not been run on GitHub.
+name: CI
+
+on:
+  push:
+    branches: [main]
+    tags: ["v*"]
+  pull_request:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    container:
+      image: swift:6.3-bookworm
+      # The tests start and kill many processes, so the container needs an init process to reap them.
+      options: --init
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - name: Prepare the container
+        run: |
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+          scripts/install-dependencies python3 procps
+      # GitHub never updates an existing cache, so each commit saves its own and starts from the latest one.
+      - uses: actions/cache@v4
+        with:
+          path: ~/.cache/e164-build
+          key: e164-build-${{ runner.arch }}-${{ github.sha }}
+          restore-keys: e164-build-${{ runner.arch }}-
+      - run: .ci/run
+      - if: github.ref_type == 'tag'
+        run: scripts/package
+      - if: github.ref_type == 'tag'
+        uses: actions/upload-artifact@v4
+        with:
+          name: packages
+          path: .build/packages/e164*
+          include-hidden-files: true
+          if-no-files-found: error
