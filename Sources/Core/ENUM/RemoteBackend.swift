@@ -1,4 +1,4 @@
-public import Formats
+import Formats
 import Numbering
 
 /// Implements the PowerDNS remote backend protocol, in which each request and response is one JSON object.

@@ -1,4 +1,5 @@
 import Logging
+import NIOCore
 import Node
 import NumberCertificates
 import PeerTransport
@@ -11,7 +12,8 @@ extension NodeService {
     public static func check(configuration path: String) throws {
         let configuration = try NodeConfiguration.loadForServer(path)
         let logger = Logger(label: "check") { _ in SwiftLogNoOpLogHandler() }
-        let service = NodeService(configuration: configuration, path: path, logger: logger)
+        let budget = try DescriptorBudget(limit: DescriptorBudget.raiseLimit(), cores: System.coreCount)
+        let service = NodeService(configuration: configuration, path: path, budget: budget, logger: logger)
         try service.peerFiles.check(clusterID: configuration.cluster, node: configuration.nodeID)
         _ = try service.openAPICertificate()
         _ = try MessageProviders(configuration)

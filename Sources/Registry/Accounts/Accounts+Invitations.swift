@@ -64,9 +64,9 @@ extension Accounts {
                 var issue = issue
                 issue.contact = contact
                 let command = issue
-                return await records.run(RegisterKeys.key(number), command.decide).map {
-                    Issued($0.record, by: command)
-                }
+                let issued: Answer<Versioned<NumberRecord>> =
+                    await records.run(RegisterKeys.key(number), command.decide)
+                return issued.map { Issued($0.record, by: command) }
             }
         }
         await secrets.pause(since: start)

@@ -28,6 +28,7 @@ struct StoreLayout: Sendable {
     /// Leaves the mark that keeps the store from being opened again. Best effort: the disk may be what failed.
     ///
     /// - Returns: Whether the marker is on the disk.
+    @discardableResult
     func markFailed(_ reason: String) -> Bool {
         (try? DurableFile.write(reason + "\n", to: failureMarker)) != nil
     }

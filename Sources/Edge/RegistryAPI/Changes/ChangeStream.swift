@@ -15,6 +15,7 @@ struct ChangeStream: Sendable {
     let caller: Caller
     let kinds: Set<RegistryChange.Kind>
 
+    @concurrent
     func run(from first: ChangePage, _ output: inout any ResponseBodyWriter) async throws {
         let end = ContinuousClock.now + settings.lifetime
         var page = first

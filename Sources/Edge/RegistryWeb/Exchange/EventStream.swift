@@ -10,7 +10,9 @@ enum EventStream {
     static let length = 900
 
     /// `write`: writes one event.
-    static func response(_ write: @escaping @Sendable (inout any ResponseBodyWriter) async throws -> Void) -> Response {
+    static func response(_ write: @escaping @concurrent @Sendable (inout any ResponseBodyWriter) async throws -> Void)
+        -> Response
+    {
         let body = ResponseBody { output in
             try await output.write(ByteBuffer(string: "retry: 2000\n\n"))
             for _ in 0..<length {

@@ -23,7 +23,7 @@ struct PortRequestPages: Sendable {
             "numberText": form["number"] ?? visit.query["number"] ?? "", "ocn": form["ocn"] ?? "",
             "needsOCN": visit.caller?.carrier == nil,
             "isSubscriber": visit.caller?.role == .subscriber, "isServed": visit.caller?.role.isServed ?? false,
-            "isComplex": form.flag("complex"), "limit": "\(PortOrder.maximumCount)",
+            "isComplex": form.flag("complex"), "limit": "\(PortBatch.maximumCount)",
             "isListOpen": problem?.field == "list",
         ]
         for name in ["name", "accountNumber", "postalCode", "authorisedOn"] { model[name] = form[name] ?? "" }
@@ -66,7 +66,7 @@ struct PortRequestPages: Sendable {
         }
         guard !items.isEmpty else { throw Explanation.field("number", "is missing") }
         guard items.count <= PortBatch.maximumCount else {
-            throw Explanation.field("list", "has \(items.count) numbers; at most \(PortOrder.maximumCount) at a time")
+            throw Explanation.field("list", "has \(items.count) numbers; at most \(PortBatch.maximumCount) at a time")
         }
         return items
     }

@@ -161,7 +161,7 @@ enum Navigation {
     private static func waiting(_ visit: PageRequest) -> String {
         switch visit.waitingPorts {
         case 0: ""
-        case PageRequest.countedPorts...: "\(Visit.countedPorts)+"
+        case PageRequest.countedPorts...: "\(PageRequest.countedPorts)+"
         default: "\(visit.waitingPorts)"
         }
     }

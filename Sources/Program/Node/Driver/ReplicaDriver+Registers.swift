@@ -55,7 +55,7 @@ extension ReplicaDriver: Registers {
     package func keys(
         withContent isWanted: @escaping @Sendable (UnsafeRawBufferPointer) -> Bool
     ) async -> [RegisterKey] {
-        await onReaderQueue { $0.keys(withContent: isWanted) }
+        await storeKeys(withContent: isWanted)
     }
 
     package func changes(after position: UInt64, limit: Int) async -> FeedPage {

@@ -30,6 +30,10 @@ extension ReplicaDriver {
         await onReaderQueue { $0.indexSearch(prefix: prefix, after: after, limit: limit, containing: text) }
     }
 
+    func storeKeys(withContent isWanted: @escaping @Sendable (UnsafeRawBufferPointer) -> Bool) async -> [RegisterKey] {
+        await onReaderQueue { $0.keys(withContent: isWanted) }
+    }
+
     func forgetStoreIndex(_ rows: [[UInt8]]) async {
         await onReaderQueue { $0.forgetIndex(rows) }
     }

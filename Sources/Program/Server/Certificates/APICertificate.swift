@@ -8,6 +8,7 @@ import Synchronization
 final class APICertificate: Sendable {
     private struct Loaded {
         var identity: NIOSSLContextConfigurationOverride
+        var configuration: TLSConfiguration
         var summary: CertificateSummary
     }
 
@@ -32,11 +33,7 @@ final class APICertificate: Sendable {
 
     /// Looks up the certificate at each handshake.
     func tls() -> TLSConfiguration {
-        let identity = loaded.withLock { $0.identity }
-        var configuration = TLSConfiguration.makeServerConfiguration(
-            certificateChain: identity.certificateChain ?? [],
-            privateKey: identity.privateKey ?? .file(keyFile)
-        )
+        var configuration = loaded.withLock { $0.configuration }
         configuration.sslContextCallback = { [self] _, promise in promise.succeed(loaded.withLock { $0.identity }) }
         return configuration
     }
@@ -48,13 +45,15 @@ final class APICertificate: Sendable {
             let key = NIOSSLPrivateKeySource.privateKey(
                 try NIOSSLPrivateKey(bytes: PEMFile.read(keyFile), format: .pem)
             )
-            // Finds out whether the two belong together.
-            _ = try NIOSSLContext(configuration: .makeServerConfiguration(certificateChain: chain, privateKey: key))
+            let configuration = TLSConfiguration.makeServerConfiguration(certificateChain: chain, privateKey: key)
+            // Checks that the key matches the certificate.
+            _ = try NIOSSLContext(configuration: configuration)
             var identity = NIOSSLContextConfigurationOverride()
             identity.certificateChain = chain
             identity.privateKey = key
             return Loaded(
                 identity: identity,
+                configuration: configuration,
                 summary: try CertificateSummary.inspect(pem: String(decoding: text, as: UTF8.self))
             )
         } catch {
