@@ -1,21 +1,22 @@
-/// A mail address as the registry uses it for a name: in small letters, so that one person has one account.
+/// An email address that identifies an account. It is lowercased so that each person has only one account.
 ///
-/// The local part is a dot-atom, the domain has letters, digits and hyphens: quoted local parts, comments, address
-/// literals and characters beyond ASCII are refused. Source: RFC 5321, section 4.1.2; RFC 5322, section 3.2.3.
+/// The local part must be a dot-atom, and the domain can contain letters, digits and hyphens. Quoted local parts,
+/// comments, address literals and non-ASCII characters are rejected. Source: RFC 5321, section 4.1.2; RFC 5322, section
+/// 3.2.3.
 public struct MailAddress: Hashable, Sendable {
-    /// 3 to 254 characters, as `jane@carrier-a.example`.
+    /// The address, 3 to 254 characters, such as `jane@carrier-a.example`.
     public let text: String
 
-    /// What follows the at sign.
+    /// The part after the at sign.
     public var domain: String { String(text.drop { $0 != "@" }.dropFirst()) }
 
-    /// The greatest number of characters. Source: RFC 5321, section 4.5.3.1.3.
+    /// The maximum length in characters. Source: RFC 5321, section 4.5.3.1.3.
     public static let maximumLength = 254
 
-    /// What a text must be, for messages.
-    public static let rule = "must be a mail address, as jane@carrier-a.example"
+    /// The format requirement, for error messages.
+    public static let rule = "must be an email address, such as jane@carrier-a.example"
 
-    /// `nil` for a text that is no mail address. Capital letters become small ones.
+    /// Parses and lowercases an address. Returns `nil` if the text is not a valid email address.
     public init?(_ text: some StringProtocol) {
         guard text.utf8.count <= Self.maximumLength else {
             return nil

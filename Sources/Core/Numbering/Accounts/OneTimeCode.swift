@@ -1,31 +1,31 @@
-/// A code that was sent to somebody, who sets a password with it: as a salted hash.
+/// The salted hash of a code that was sent to a user to set a password or verify a contact.
 ///
-/// Ten minutes, one use, five tries, counted in the record. A code has only 40 bits, and every carrier's node holds its
-/// hash: the hash is a slow one, so that trying all codes takes thousands of years instead of ten minutes.
-/// See `docs/ACCOUNTS.md`.
+/// A code is valid for ten minutes, one use and five attempts, which are counted in the record. It has only 40 bits,
+/// and every carrier's node stores its hash. The hash is therefore a slow one, so that trying every code takes
+/// thousands of years instead of ten minutes. See `docs/ACCOUNTS.md`.
 public struct OneTimeCode: Hashable, Sendable {
     /// What the code is for.
     public enum Purpose: String, CaseIterable, Sendable {
-        /// Somebody else asks the holder in.
+        /// Another user invited the holder.
         case invitation
-        /// The holder has forgotten the password.
+        /// The holder forgot the password.
         case passwordReset
-        /// The holder shows that a contact is theirs.
+        /// The holder is verifying a contact address.
         case contact
     }
 
     public var purpose: Purpose
-    /// Salt, parameters and hash, in a form of whoever made it.
+    /// The salt, parameters and hash, in a format defined by the hasher.
     public var hash: [UInt8]
     public var expiresAt: Timestamp
-    /// How many wrong codes are still let pass.
+    /// The number of attempts remaining.
     public var triesLeft: UInt8
 
-    /// From its making to its end, in milliseconds.
+    /// How long a code is valid, in milliseconds.
     public static let lifetime: Int64 = 600_000
-    /// How often it can be tried.
+    /// The maximum number of attempts.
     public static let tries: UInt8 = 5
-    /// Between two codes for one holder, in milliseconds: nobody's mailbox or telephone is flooded.
+    /// The minimum time between two codes for one holder, in milliseconds. It prevents flooding an inbox or phone.
     public static let interval: Int64 = 60_000
 
     public init(purpose: Purpose, hash: [UInt8], expiresAt: Timestamp, triesLeft: UInt8 = Self.tries) {
@@ -35,12 +35,12 @@ public struct OneTimeCode: Hashable, Sendable {
         self.triesLeft = triesLeft
     }
 
-    /// Whether the code opens anything at an instant.
+    /// Whether the code is still valid at `now`.
     public func isUsable(at now: Timestamp) -> Bool {
         triesLeft > 0 && now < expiresAt
     }
 
-    /// The first instant at which another code may take this one's place.
+    /// The earliest time at which a new code can replace this one.
     var nextAllowedAt: Timestamp {
         expiresAt.adding(milliseconds: Self.interval - Self.lifetime)
     }

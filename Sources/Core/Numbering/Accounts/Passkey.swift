@@ -1,18 +1,18 @@
-/// A key that a person's device keeps, and that logs in: alone, or after the password.
+/// A key stored on a user's device, used to log in either alone or after the password.
 ///
-/// Source: W3C, Web Authentication Level 2. The private half never leaves the device, so nothing here is secret.
+/// The private key never leaves the device, so nothing here is secret. Source: W3C, Web Authentication Level 2.
 public struct Passkey: Hashable, Sendable {
-    /// The device's name for it, 1 to 1,023 bytes.
+    /// The credential ID assigned by the device, 1 to 1,023 bytes.
     public var id: [UInt8]
     /// A SubjectPublicKeyInfo in DER.
     public var publicKey: [UInt8]
-    /// The domain where it is good, with the hosts below.
+    /// The domain for which the passkey is valid, including its subdomains.
     public var domain: String
-    /// The person's name for it, 1 to 100 characters.
+    /// The name the user gave it, 1 to 100 characters.
     public var name: String
     public var createdAt: Timestamp
 
-    /// The most that one person has.
+    /// The maximum number of passkeys per user.
     public static let limit = 10
 
     public init(id: [UInt8], publicKey: [UInt8], domain: String, name: String, createdAt: Timestamp) {

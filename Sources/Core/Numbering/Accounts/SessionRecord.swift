@@ -1,18 +1,18 @@
-/// Whose session it is.
+/// The owner of a session.
 public enum SessionHolder: Hashable, Sendable {
     case account(MailAddress)
-    /// A subscriber. The GUSI tells the number's next holder from this one.
+    /// A subscriber. The GUSI distinguishes this subscriber from the number's next one.
     case number(TelephoneNumber, gusi: Identifier)
 }
 
-/// How somebody got in.
+/// How a user logged in.
 public enum LogInMethod: Hashable, Sendable {
     case password
     case passkey
-    /// By the carrier's identity provider, of this generation (`IdentityProviderRecord.generation`).
+    /// Through the carrier's identity provider, at the given `IdentityProviderRecord.generation`.
     case identityProvider(generation: UInt32)
 
-    /// Its name in the API.
+    /// The method's name in the API.
     public var name: String {
         switch self {
         case .password: "password"
@@ -22,31 +22,33 @@ public enum LogInMethod: Hashable, Sendable {
     }
 }
 
-/// A log-in that lasts: replicated, so that it holds on every node and outlives the node that made it.
+/// A login session. It is replicated, so it is valid on every node and outlives the node that created it.
 ///
-/// The token has 256 random bits and is shown once; the record has its SHA-256, which is enough for so many bits.
+/// The token has 256 random bits and is shown once. The record stores its SHA-256; a token this long does not need a
+/// slow hash.
 public struct SessionRecord: RegistryRecord {
-    /// UUIDv7, so that keys sort by the time of the log-in.
+    /// A UUIDv7, so that keys sort by login time.
     public var id: Identifier
     public var holder: SessionHolder
     /// SHA-256 of the token, 32 bytes.
     public var tokenHash: [UInt8]
-    /// The holder's `sessionGeneration` at the log-in.
+    /// The holder's `sessionGeneration` at login.
     public var generation: UInt32
     public var createdAt: Timestamp
-    /// Written every few minutes of use at most, so it may be that much behind.
+    /// The time of last use. It is written at most every few minutes, so it can lag by that much.
     public var lastUsedAt: Timestamp
-    /// The end, however much it is used.
+    /// The absolute expiration time, regardless of activity.
     public var expiresAt: Timestamp
-    /// `nil` until somebody logs out.
+    /// The logout time, or `nil` if the user has not logged out.
     public var endedAt: Timestamp?
-    /// What the client calls itself, at most 100 characters; may be empty.
+    /// The client's self-reported name, at most 100 characters. May be empty.
     public var client: String
-    /// `nil` for sessions of older nodes.
+    /// `nil` for sessions created by older nodes.
     public var method: LogInMethod?
-    /// The client's network, which tells its holder more or less where it is, and others no more than needed; may be empty.
+    /// The client's network. It shows the holder roughly where the session is used without revealing more than
+    /// necessary to others. May be empty.
     public var network: String
-    /// Whether it is a step towards a session, which opens nothing by itself.
+    /// Whether this is only an intermediate login step, which grants no access by itself.
     public var isStep: Bool
     public var provenance: Provenance
     public var requests: RequestRing
@@ -83,7 +85,7 @@ public struct SessionRecord: RegistryRecord {
         self.requests = requests
     }
 
-    /// How the session stands at an instant, as far as its own record tells.
+    /// Returns the session's status at `now`, based only on this record.
     public func standing(at now: Timestamp, policy: SessionPolicy) -> Standing {
         guard endedAt == nil else {
             return .ended
@@ -97,26 +99,26 @@ public struct SessionRecord: RegistryRecord {
     public enum Standing: Hashable, Sendable {
         case open
         case expired
-        /// Somebody logged out.
+        /// The user logged out.
         case ended
     }
 }
 
-/// How long sessions last. In milliseconds; the same on all nodes of a cluster.
+/// Session lifetimes, in milliseconds. All nodes of a cluster must use the same values.
 public struct SessionPolicy: Hashable, Sendable {
-    /// Without use.
+    /// The idle timeout.
     public var idle: Int64 = 3_600_000
-    /// In all.
+    /// The maximum total lifetime.
     public var absolute: Int64 = 43_200_000
-    /// How old the written last use may get before a use writes it anew. Much less than `idle`.
+    /// How old `lastUsedAt` can get before a request updates it. Must be much less than `idle`.
     public var lastUseInterval: Int64 = 300_000
-    /// The roles whose people need a passkey besides the password, or alone.
+    /// The roles that must log in with a passkey, either alone or in addition to the password.
     public var passkeyRoles: Set<Role> = []
 
-    /// An hour without use, twelve hours in all.
+    /// Creates the default policy: a one-hour idle timeout and a twelve-hour lifetime.
     public init() {}
 
-    /// For what is only a step towards a session: ten minutes.
+    /// The policy for an intermediate login step, which lasts ten minutes.
     public var ofStep: SessionPolicy {
         var policy = self
         policy.absolute = 600_000

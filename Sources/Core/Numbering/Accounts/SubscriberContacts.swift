@@ -1,16 +1,16 @@
-/// How a number's subscriber can be reached other than by the number itself.
+/// A way to reach a subscriber other than through the number itself.
 public enum ContactKind: String, CaseIterable, Sendable {
     case mail
-    /// Another telephone number, as a mobile one beside a landline.
+    /// Another telephone number, such as a mobile number for a landline subscriber.
     case telephone
 }
 
-/// An address of a subscriber, with the way that messages go there.
+/// A subscriber's address and the channel used to reach it.
 public enum ContactAddress: Hashable, Sendable {
     case mail(MailAddress)
-    /// By short message.
+    /// By SMS.
     case sms(TelephoneNumber)
-    /// By a call that reads messages aloud.
+    /// By a voice call that reads the message aloud.
     case voice(TelephoneNumber)
 
     public var kind: ContactKind {
@@ -20,7 +20,7 @@ public enum ContactAddress: Hashable, Sendable {
         }
     }
 
-    /// The address and the way, as `mail jane@carrier-a.example`.
+    /// The channel and the address, such as `mail jane@carrier-a.example`.
     var text: String {
         switch self {
         case .mail(let mail): "mail \(mail)"
@@ -30,10 +30,10 @@ public enum ContactAddress: Hashable, Sendable {
     }
 }
 
-/// An address that somebody says is the subscriber's, until a code that went there has come back.
+/// An unverified contact address. It becomes a contact when the code sent to it is entered.
 public struct ContactClaim: Hashable, Sendable {
     public var address: ContactAddress
-    /// Of purpose `.contact`.
+    /// The verification code. Its purpose is `.contact`.
     public var code: OneTimeCode
 
     public init(address: ContactAddress, code: OneTimeCode) {
@@ -42,7 +42,7 @@ public struct ContactClaim: Hashable, Sendable {
     }
 }
 
-/// An address that a code has come back from.
+/// A contact address that was verified with a code.
 public struct SubscriberContact: Hashable, Sendable {
     public var address: ContactAddress
     public var verifiedAt: Timestamp
@@ -53,19 +53,18 @@ public struct SubscriberContact: Hashable, Sendable {
     }
 }
 
-/// A subscriber's contacts: at most one of each kind, and one that waits for its code.
+/// A subscriber's contacts: at most one of each kind, plus one awaiting verification.
 ///
-/// Notices go there beside the number, and so does the code in place of a forgotten password when somebody asks for that.
-/// They are the subscriber's, so a port keeps them and a release ends them. The history says that they changed, and not
-/// to what. See `docs/PORTING.md`, "Contacts and notices".
+/// Notifications go to these contacts as well as to the number, and so does a password reset code on request. The
+/// contacts belong to the subscriber, so a port keeps them and a release removes them. The history shows that they
+/// changed but not their values. See `docs/PORTING.md`, "Contacts and notices".
 public struct SubscriberContacts: Hashable, Sendable {
     public var mail: SubscriberContact?
     public var telephone: SubscriberContact?
     public var claim: ContactClaim?
-    /// What the last change replaced or removed: whoever reads there is told of that change.
+    /// The address that the last change replaced or removed. It is notified of that change.
     public var former: ContactAddress?
 
-    /// No contact.
     public static let none = SubscriberContacts()
 
     public init(
@@ -80,7 +79,7 @@ public struct SubscriberContacts: Hashable, Sendable {
         self.former = former
     }
 
-    /// The verified contact of a kind; `nil` when there is none.
+    /// The verified contact of the given kind, or `nil` if there is none.
     public subscript(kind: ContactKind) -> SubscriberContact? {
         get {
             switch kind {

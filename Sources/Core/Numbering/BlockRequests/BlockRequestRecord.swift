@@ -1,31 +1,31 @@
-/// A block that a carrier asks for, what it needs it for, and what the registry said.
+/// A carrier's request for a block, with its purpose and the registry's response.
 public struct BlockRequestRecord: RegistryRecord {
     public enum State: String, CaseIterable, Sendable {
-        /// The registry has to answer.
+        /// Waiting for the registry's response.
         case open
         case granted
         case refused
-        /// The carrier needs it no more.
+        /// The carrier no longer needs the block.
         case withdrawn
     }
 
     public var id: BlockRequestID
-    /// The carrier that is to get the block.
+    /// The carrier that would receive the block.
     public var ocn: OCN
-    /// Under +1.
+    /// The area code under +1.
     public var areaCode: UInt16
-    /// A rate centre or town that it should be for, at most 60 characters; `nil` when any will do.
+    /// The preferred rate center or city, at most 60 characters, or `nil` for no preference.
     public var place: String?
-    /// Whether a whole office code is wanted, not a thousands-block.
+    /// Whether the request is for an entire CO code instead of a thousands-block.
     public var isWholeCode: Bool
-    /// 1 to 1,000 characters.
+    /// Why the carrier needs the block, 1 to 1,000 characters.
     public var purpose: String
     public var state: State
-    /// What was granted.
+    /// The block that was granted.
     public var block: BlockPrefix?
-    /// Why it was refused, at most 1,000 characters.
+    /// Why the request was refused, at most 1,000 characters.
     public var reason: String?
-    /// Who waits for the answer; `nil` when a program asked.
+    /// The account to notify of the response, or `nil` if a program made the request.
     public var account: MailAddress?
     public var createdAt: Timestamp
     public var provenance: Provenance

@@ -1,4 +1,4 @@
-/// Adds a certificate by which a carrier signs calls. It was checked at the edge.
+/// Adds a certificate that a carrier uses to sign calls. The certificate has already been validated at the edge.
 public struct AddCertificate: Sendable {
     public var context: CommandContext
     public var ocn: OCN
@@ -10,7 +10,7 @@ public struct AddCertificate: Sendable {
         self.certificate = certificate
     }
 
-    /// Decides from the certificate's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the certificate's current record and version (`nil` and 0 if it has no record).
     public func decide(current: CarrierCertificate?, version: UInt64) -> Decision<CarrierCertificate> {
         var digest = context.digest(of: .manageCertificates)
         digest.combine("add")
@@ -24,7 +24,7 @@ public struct AddCertificate: Sendable {
             return .refuse(refusal)
         }
         if let current {
-            // Source: RFC 5280, section 5.3.1: only a hold is lifted again.
+            // Revocation is permanent; only a hold can be lifted. Source: RFC 5280, section 5.3.1.
             return current.removedAt.map { .refuse(.revoked(since: $0)) } ?? .repeated(current)
         }
         var record = CarrierCertificate(

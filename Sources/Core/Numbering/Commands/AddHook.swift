@@ -1,13 +1,13 @@
-/// Makes a webhook.
+/// Creates a webhook.
 public struct AddHook: Sendable {
     public var context: CommandContext
     public var id: String
-    /// The carrier whose numbers it is about; `nil` for everybody's.
+    /// The carrier whose numbers the webhook covers, or `nil` for all carriers.
     public var ocn: OCN?
     public var address: WebAddress
-    /// At least one; the order does not matter.
+    /// The event kinds to subscribe to: at least one, in any order.
     public var kinds: [NumberEvent.Kind]
-    /// What signs the events, sealed.
+    /// The encrypted signing secret.
     public var secret: [UInt8]
 
     public init(
@@ -26,9 +26,9 @@ public struct AddHook: Sendable {
         self.secret = secret
     }
 
-    /// Decides from the hook's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the webhook's current record and version (`nil` and 0 if it has no record).
     public func decide(current: HookRecord?, version: UInt64) -> Decision<HookRecord> {
-        // Without the secret: a client that repeats the request has a new one made for it.
+        // The digest omits the secret because a new one is generated each time a client retries the request.
         var digest = context.digest(of: .manageHooks)
         digest.combine(ocn?.description)
         digest.combine(address.text)
@@ -61,6 +61,7 @@ extension HookRecord {
 
     static func refusal(of kinds: [NumberEvent.Kind]) -> Refusal? {
         let names = NumberEvent.Kind.allCases.map(\.rawValue).joined(separator: ", ")
-        return kinds.isEmpty ? .field(FieldError(field: "kinds", value: "", rule: "must name some of \(names)")) : nil
+        return kinds.isEmpty
+            ? .field(FieldError(field: "kinds", value: "", rule: "must include at least one of \(names)")) : nil
     }
 }

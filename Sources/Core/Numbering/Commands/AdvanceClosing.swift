@@ -1,16 +1,17 @@
-/// A node's word that it has taken a step of a closing. The last word ends the closing.
+/// Records that a node has completed one step of a two-phase deactivation. The last step ends the deactivation.
 ///
-/// It is not kept among the requests of the record, which are clients': that a node is on the list is memory enough.
+/// The command is not added to the record's client requests. The node's presence in the list already makes it
+/// idempotent.
 public struct AdvanceClosing: Sendable {
     public var context: CommandContext
     /// The operation that changes records of this kind.
     public var operation: Operation
-    /// Which closing.
+    /// The `Closing.began` version that identifies the deactivation.
     public var began: UInt64
     public var step: ClosingStep
-    /// All nodes that vote.
+    /// All voting nodes.
     public var voters: [UInt16]
-    /// The epoch in which they vote, and in which the step was taken.
+    /// The membership epoch of `voters`, in which the step was taken.
     public var epoch: UInt32
 
     public init(
@@ -29,7 +30,7 @@ public struct AdvanceClosing: Sendable {
         self.epoch = epoch
     }
 
-    /// Decides from the record and its version.
+    /// Decides the outcome from the current record and its version.
     public func decide<Record: ClosableRecord>(current: Record?, version: UInt64) -> Decision<Record> {
         if let denial = context.denial(of: operation, resource: .common) {
             return .refuse(denial)

@@ -1,6 +1,6 @@
-/// Ends a carrier's request for a block: the registry grants or refuses, or the carrier withdraws it.
+/// Resolves a block request: the registry grants or refuses it, or the carrier withdraws it.
 ///
-/// The block itself is given beforehand, by `PutBlock`.
+/// The block itself is granted beforehand with `PutBlock`.
 public struct AnswerBlockRequest: Sendable {
     public enum Resolution: Hashable, Sendable {
         case grant(BlockPrefix)
@@ -18,7 +18,7 @@ public struct AnswerBlockRequest: Sendable {
 
     private var operation: Operation { answer == .withdraw ? .requestBlock : .manageBlocks }
 
-    /// Decides from the request's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the request's current record and version (`nil` and 0 if it has no record).
     public func decide(current: BlockRequestRecord?, version: UInt64) -> Decision<BlockRequestRecord> {
         var digest = context.digest(of: operation)
         digest.combine("\(answer)")
@@ -51,14 +51,18 @@ public struct AnswerBlockRequest: Sendable {
         return .write(record)
     }
 
-    /// Why the request can't be answered so; worth asking before a block is given.
+    /// Returns the reason the request cannot be resolved this way, if any. Check this before granting a block.
     public func refusal(by current: BlockRequestRecord) -> Refusal? {
         if let denial = context.denial(of: operation, resource: .init(ocn: current.ocn)) {
             return denial
         }
         guard current.state == .open else {
             return .field(
-                FieldError(field: "state", value: current.state.rawValue, rule: "must be open to be answered")
+                FieldError(
+                    field: "state",
+                    value: current.state.rawValue,
+                    rule: "must be open; this request has already been resolved"
+                )
             )
         }
         if case .refuse(let reason) = answer,

@@ -1,6 +1,6 @@
-/// Remembers whom the identity provider has logged in, at the first log-in with its account.
+/// Binds an account to the identity provider's user at the account's first login through that provider.
 ///
-/// From then on the account is that person's: somebody who gets the mail address later is refused.
+/// From then on, the account belongs to that user. Anyone who later acquires the same email address is rejected.
 public struct BindIdentity: Sendable {
     public var context: CommandContext
     public var name: ProviderName
@@ -10,27 +10,27 @@ public struct BindIdentity: Sendable {
         self.name = name
     }
 
-    /// Decides from the account's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the account's current record and version (`nil` and 0 if it has no record).
     public func decide(current: AccountRecord?, version: UInt64) -> Decision<AccountRecord> {
         var digest = context.digest(of: .logIn)
         digest.combine("identity")
         if let answer = context.repetition(of: .logIn, digest: digest, in: current) { return answer }
         guard let current, current.admitsLogIn(at: context.now) else { return .refuse(.wrongCredentials) }
         if let denial = context.denial(of: .logIn, resource: current.resource) { return .refuse(denial) }
-        // Of another provider: the carrier has changed it, and with it everybody's name.
+        // A name from a different issuer is replaced: the carrier switched providers, which changed every user's name.
         if let known = current.providerName, known.issuer == name.issuer {
             return known == name ? .repeated(current) : .refuse(.wrongCredentials)
         }
         var record = current
         context.sign(&record, operation: .logIn, digest: digest, version: version, previous: current.provenance)
         record.providerName = name
-        // The provider says that the address is the person's.
+        // The provider vouches for the email address.
         record.isVerified = true
         return .write(record)
     }
 }
 
-/// Forgets whom the identity provider has logged in with an account, so that its next log-in counts as the first one.
+/// Unbinds an account from its identity provider user, so that the next login is treated as the first.
 public struct ForgetIdentity: Sendable {
     public var context: CommandContext
 
@@ -38,7 +38,7 @@ public struct ForgetIdentity: Sendable {
         self.context = context
     }
 
-    /// Decides from the account's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the account's current record and version (`nil` and 0 if it has no record).
     public func decide(current: AccountRecord?, version: UInt64) -> Decision<AccountRecord> {
         let operation = current?.administration ?? .manageAccounts
         var digest = context.digest(of: operation)
@@ -53,7 +53,7 @@ public struct ForgetIdentity: Sendable {
         var record = current
         context.sign(&record, operation: operation, digest: digest, version: version, previous: current.provenance)
         record.providerName = nil
-        // They were opened by somebody else.
+        // End the existing sessions, which belong to the previously bound user.
         record.sessionGeneration &+= 1
         return .write(record)
     }

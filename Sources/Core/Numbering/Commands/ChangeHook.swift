@@ -1,10 +1,10 @@
-/// Changes a webhook, or removes it. What is `nil` stays.
+/// Updates or removes a webhook. Properties that are `nil` are left unchanged.
 public struct ChangeHook: Sendable {
     public var context: CommandContext
     public var address: WebAddress?
     public var kinds: [NumberEvent.Kind]?
     public var state: HookState?
-    /// A new secret, sealed; the present one signs along for a day.
+    /// A new encrypted signing secret. The current secret stays valid for 24 hours.
     public var secret: [UInt8]?
 
     public init(
@@ -21,7 +21,7 @@ public struct ChangeHook: Sendable {
         self.secret = secret
     }
 
-    /// Decides from the hook's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the webhook's current record and version (`nil` and 0 if it has no record).
     public func decide(current: HookRecord?, version: UInt64) -> Decision<HookRecord> {
         let digest = digest
         if let answer = context.repetition(of: .manageHooks, digest: digest, in: current) { return answer }
@@ -58,7 +58,7 @@ public struct ChangeHook: Sendable {
         guard let state, state != record.state else { return }
         record.state = state
         switch state {
-        // What happened while nobody wanted to hear of it is old.
+        // Events that occurred while the webhook was inactive are not delivered.
         case .active: record.subscriptions = record.subscriptions.map { .init($0.kind, since: time) }
         case .paused, .gone: break
         case .removed:
@@ -68,7 +68,7 @@ public struct ChangeHook: Sendable {
         }
     }
 
-    /// Of a new secret only that there is one.
+    /// The request digest. It records only whether there is a new secret, not its value.
     private var digest: RequestDigest {
         var digest = context.digest(of: .manageHooks)
         digest.combine(address?.text)

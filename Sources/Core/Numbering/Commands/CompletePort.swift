@@ -1,8 +1,7 @@
-/// Writes down what time alone did to a number's port: a due port takes effect, a deadline passes.
+/// Persists time-driven changes to a number's port, such as a due port taking effect or a deadline passing.
 ///
-/// Any node does it, and it does not matter how many: whoever comes second finds nothing to do. It is not kept among the
-/// requests of the record, which are clients'.
-/// See `docs/PORTING.md`, "States".
+/// Any number of nodes can run this command; after the first, it has no effect. It is not added to the record's client
+/// requests. See `docs/PORTING.md`, "States".
 public struct CompletePort: Sendable {
     public var context: CommandContext
 
@@ -10,7 +9,7 @@ public struct CompletePort: Sendable {
         self.context = context
     }
 
-    /// Decides from the number's present record and its version.
+    /// Decides the outcome from the current record and its version.
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         if let denial = context.denial(of: .completePort, resource: .common) {
             return .refuse(denial)

@@ -1,16 +1,15 @@
-/// Leases a node some of the numbers that a carrier may take of the open pool in a month.
+/// Leases to a node part of a carrier's monthly quota of open pool numbers.
 ///
-/// Portions get smaller towards the limit, so that little of it lies idle at nodes that don't need it. Not a request of
-/// anybody's: it is not remembered among the requests of the record.
-/// Rule B2 of `docs/RULES.md`.
+/// Leases shrink as the carrier approaches its limit, so that little quota sits unused on nodes that don't need it. The
+/// command is not added to the record's client requests. Rule B2 of `docs/RULES.md`.
 public struct LeaseFromPool: Sendable {
     public var context: CommandContext
-    /// How many are needed now.
+    /// How many numbers are needed now.
     public var count: Int
-    /// Numbers a month.
+    /// The carrier's quota, in numbers per month.
     public var limit: Int
 
-    /// The most that a node leases beyond what it needs.
+    /// The maximum lease size, unless `count` is larger.
     public static let largestPortion = 500
 
     public init(context: CommandContext, count: Int, limit: Int) {
@@ -19,14 +18,14 @@ public struct LeaseFromPool: Sendable {
         self.limit = limit
     }
 
-    /// Decides from the OCN's present record and its version.
+    /// Decides the outcome from the OCN's current record and its version.
     ///
-    /// The new record's `poolUse.last` says how many were leased, which may be fewer than needed.
+    /// The new record's `poolUse.last` is the size of the lease, which may be less than `count`.
     public func decide(current: OCNRecord?, version: UInt64) -> Decision<OCNRecord> {
         guard var record = current else {
             return .refuse(.notFound)
         }
-        // A month never comes back, whatever a node's clock says.
+        // Never go back to an earlier month, even if this node's clock is behind.
         let month = max(PoolUse.month(of: context.now), record.poolUse?.month ?? 0)
         var use = record.poolUse.flatMap { $0.month == month ? $0 : nil } ?? PoolUse(month: month)
         let left = limit - Int(use.leased)

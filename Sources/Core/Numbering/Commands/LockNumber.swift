@@ -1,12 +1,12 @@
 /// Sets locks on a number.
 ///
-/// Each lock has its party, which alone sets and lifts it, besides a system administrator: the subscriber, the carrier,
-/// the registry. So neither a deceived carrier nor a deceived subscriber opens the other's lock.
-/// Rule T3 of `docs/PORTING.md`.
+/// Each lock belongs to one party: the subscriber, the carrier or the registry. Only that party or a system
+/// administrator can set or remove it, so deceiving a carrier cannot remove the subscriber's lock, and vice versa. Rule
+/// T3 of `docs/PORTING.md`.
 public struct LockNumber: Sendable {
     public var context: CommandContext
     public var number: TelephoneNumber
-    /// At least one.
+    /// The locks to set, at least one.
     public var locks: NumberLocks
 
     public init(context: CommandContext, number: TelephoneNumber, locks: NumberLocks) {
@@ -15,17 +15,17 @@ public struct LockNumber: Sendable {
         self.locks = locks
     }
 
-    /// Decides from the number's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the number's current record and version (`nil` and 0 if it has no record).
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         context.decideLock(.lockNumber, locks, current: current, version: version) { $0.union(locks) }
     }
 }
 
-/// Lifts locks of a number; by whom, as for `LockNumber`.
+/// Removes locks from a number. The permissions are the same as for `LockNumber`.
 public struct UnlockNumber: Sendable {
     public var context: CommandContext
     public var number: TelephoneNumber
-    /// At least one.
+    /// The locks to remove, at least one.
     public var locks: NumberLocks
 
     public init(context: CommandContext, number: TelephoneNumber, locks: NumberLocks) {
@@ -34,15 +34,16 @@ public struct UnlockNumber: Sendable {
         self.locks = locks
     }
 
-    /// Decides from the number's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the number's current record and version (`nil` and 0 if it has no record).
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         context.decideLock(.unlockNumber, locks, current: current, version: version) { $0.subtracting(locks) }
     }
 }
 
 extension CommandContext {
-    /// What a new lock against porting does to what could still move the number: the PIN goes, and a port under way
-    /// ends unless the lock is the losing carrier's, which rejects or objects for a permitted cause instead.
+    /// Applies the side effects of a new port lock: it clears the PIN and cancels any pending port.
+    ///
+    /// The losing carrier's lock does not cancel a port. That carrier must reject or dispute it with a permitted cause.
     private func protect(_ record: inout NumberRecord, _ added: NumberLocks) {
         record.pin = nil
         let party: PortParty? =

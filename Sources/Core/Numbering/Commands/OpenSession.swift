@@ -1,4 +1,4 @@
-/// Makes a session for somebody who has just logged in.
+/// Creates a session for a user who has just logged in.
 public struct OpenSession: Sendable {
     public var context: CommandContext
     public var id: Identifier
@@ -9,9 +9,9 @@ public struct OpenSession: Sendable {
     public var generation: UInt32
     public var client: String
     public var method: LogInMethod?
-    /// As `SessionRecord.network`.
+    /// See `SessionRecord.network`.
     public var network: String
-    /// Whether it is only a step towards a session.
+    /// Whether this is only an intermediate login step, which grants no access by itself.
     public var isStep: Bool
     public var policy: SessionPolicy
 
@@ -39,7 +39,7 @@ public struct OpenSession: Sendable {
         self.policy = policy
     }
 
-    /// Decides from the session's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the session's current record and version (`nil` and 0 if it has no record).
     public func decide(current: SessionRecord?, version: UInt64) -> Decision<SessionRecord> {
         let digest = context.digest(of: .logIn)
         if let answer = context.repetition(of: .logIn, digest: digest, in: current) {
@@ -68,7 +68,7 @@ public struct OpenSession: Sendable {
     }
 }
 
-/// Ends one session: its holder logs out.
+/// Ends one session when its holder logs out.
 public struct EndSession: Sendable {
     public var context: CommandContext
 
@@ -76,7 +76,7 @@ public struct EndSession: Sendable {
         self.context = context
     }
 
-    /// Decides from the session's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the session's current record and version (`nil` and 0 if it has no record).
     public func decide(current: SessionRecord?, version: UInt64) -> Decision<SessionRecord> {
         let digest = context.digest(of: .manageSessions)
         if let answer = context.repetition(of: .manageSessions, digest: digest, in: current) {
@@ -104,7 +104,7 @@ public struct EndSession: Sendable {
     }
 }
 
-/// Ends every session of one holder, on every node: logs out everywhere.
+/// Ends all of a holder's sessions on every node.
 public struct EndAllSessions: Sendable {
     public var context: CommandContext
 
@@ -112,7 +112,7 @@ public struct EndAllSessions: Sendable {
         self.context = context
     }
 
-    /// Decides from the holder's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the holder's current record and version (`nil` and 0 if it has no record).
     public func decide<Record: LogInRecord>(current: Record?, version: UInt64) -> Decision<Record> {
         let digest = context.digest(of: .manageSessions)
         if let answer = context.repetition(of: .manageSessions, digest: digest, in: current) {
@@ -138,7 +138,7 @@ public struct EndAllSessions: Sendable {
 }
 
 extension SessionHolder {
-    /// What a session is to the table of rights.
+    /// The resource that represents this holder in the authorization table.
     public var resource: AuthorisationTable.Resource {
         switch self {
         case .account(let mail): AuthorisationTable.Resource(account: mail)

@@ -1,11 +1,11 @@
-/// Adds an area code, or changes what a draft says about one.
+/// Adds an area code, or updates the fields that a draft specifies.
 ///
-/// Closing it ends allocation in it: a closing sees to it that none is under way any more.
+/// Closing an area code stops allocation in it. A two-phase deactivation ensures that no allocation is still in flight.
 public struct PutAreaCode: Sendable {
     public var context: CommandContext
     public var areaCode: AreaCode
     public var draft: AreaCodeDraft
-    /// Whether an area code without a record is refused instead of added.
+    /// Whether to refuse the command, instead of adding the area code, when it has no record.
     public var mustExist: Bool
     public var policy: NumberingPolicy
 
@@ -23,7 +23,7 @@ public struct PutAreaCode: Sendable {
         self.policy = policy
     }
 
-    /// Decides from the area code's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the area code's current record and version (`nil` and 0 if it has no record).
     public func decide(current: AreaCodeRecord?, version: UInt64) -> Decision<AreaCodeRecord> {
         var digest = context.digest(of: .manageAreaCodes)
         draft.combine(into: &digest)

@@ -1,37 +1,37 @@
-/// Says who holds a block, or that nobody does.
+/// Sets or clears the holder of a block.
 public struct PutBlock: Sendable {
-    /// Why the block gets another holder. Each has its own conditions.
+    /// The reason for the change of holder. Each reason has its own preconditions.
     public enum Purpose: Hashable, Sendable {
-        /// The carrier gets a block that nobody holds.
+        /// The carrier receives a block that has no holder.
         case grant
-        /// The carrier gets another carrier's block.
+        /// The carrier receives another carrier's block.
         case transfer
-        /// The holder gives the block to the open pool; of its numbers, this many are in use.
+        /// The holder donates the block to the open pool. `inUse` is the count of its numbers that are in use.
         case donate(inUse: Int)
-        /// The registry takes the block for the open pool, whatever is in use.
+        /// The registry returns the block to the open pool, regardless of how many numbers are in use.
         case reclaim
-        /// Whoever it was before: the registry's lists say so.
+        /// The registry sets the holder to match its lists, regardless of the previous holder.
         case correction
     }
 
     public var context: CommandContext
     public var prefix: BlockPrefix
     public var purpose: Purpose
-    /// `nil` for the open pool.
+    /// The new holder, or `nil` for the open pool.
     public var holder: OCN?
-    /// Where the block's calls go; `nil` leaves what the same holder said.
+    /// The block's LRN. `nil` keeps the current LRN if the holder does not change.
     public var routingNumber: TelephoneNumber?
     /// The holder's entry in the OCN table.
     public var holderRecord: OCNRecord?
-    /// The block's area code; `nil` when it has no record.
+    /// The status and kind of the block's area code, or `nil` if it has no record.
     public var areaCode: AreaCodeStanding?
     public var policy: NumberingPolicy
-    /// Whether a block without a record is refused.
+    /// Whether to refuse the command when the block has no record.
     public var mustExist: Bool
-    /// Whether allocations by the old holder's right are ended before the new holder's begins. Not for lists of a
-    /// million blocks.
+    /// Whether the old holder's in-flight allocations must finish before the new holder can allocate. This is too
+    /// expensive for imports of a million blocks.
     public var isFenced: Bool
-    /// `nil` leaves the present one.
+    /// The block's rate center. `nil` keeps the current one.
     public var rateCentre: RateCentre?
 
     public init(
@@ -56,19 +56,19 @@ public struct PutBlock: Sendable {
         self.isFenced = isFenced
     }
 
-    /// How many numbers of a donated block may be in use: a tenth.
+    /// The maximum count of numbers that can be in use in a donated block: 10%.
     ///
     /// Source: 47 CFR 52.20; rule B1 of `docs/RULES.md`.
     public static func contaminationLimit(of prefix: BlockPrefix) -> Int {
         (prefix.thousandsDigit == nil ? 10_000 : 1_000) / 10
     }
 
-    /// Decides from the block's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the block's current record and version (`nil` and 0 if it has no record).
     public func decide(current: BlockRecord?, version: UInt64) -> Decision<BlockRecord> {
         var digest = context.digest(of: .manageBlocks)
         digest.combine(holder?.description)
         digest.combine(purpose.name)
-        // Only where they are said: requests without them keep the digests that older nodes gave them.
+        // Add these only when present, so that requests without them keep the digests that older nodes computed.
         if let routingNumber { digest.combine(routingNumber.digits) }
         if let rateCentre { digest.combine(rateCentre.text) }
         if let answer = context.repetition(of: .manageBlocks, digest: digest, in: current) {
@@ -87,7 +87,7 @@ public struct PutBlock: Sendable {
             prefix: prefix,
             holder: holder,
             companyType: holderRecord?.companyType,
-            // The old holder's switch is none of the new one's.
+            // A new holder does not inherit the old holder's LRN.
             routingNumber: routingNumber ?? (current?.holder == holder ? current?.routingNumber : nil),
             rateCentre: rateCentre ?? current?.rateCentre,
             closing: current?.closing,
@@ -115,7 +115,7 @@ public struct PutBlock: Sendable {
             return refusal
         }
         do throws(RuleViolation) {
-            // A grant is what makes a code N11 held (rule N6), so the new holder counts as holder here.
+            // An N11 code is allowed only if it is held (rule N6), so check the block as if it were already granted.
             try policy.checkBlock(prefix, facts: CodeFacts(areaCode: areaCode, blockHolder: holder))
             return nil
         } catch {
@@ -140,7 +140,7 @@ public struct PutBlock: Sendable {
 }
 
 extension PutBlock.Purpose {
-    /// For the request's digest: what is in use may differ from try to try.
+    /// The name used in the request digest. It omits the in-use count, which can differ between retries.
     fileprivate var name: String {
         switch self {
         case .grant: "grant"

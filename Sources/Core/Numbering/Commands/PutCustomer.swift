@@ -1,9 +1,9 @@
-/// Adds a customer of a carrier, or changes what a draft says about one.
+/// Adds a carrier's customer, or updates the fields that a draft specifies.
 public struct PutCustomer: Sendable {
     public var context: CommandContext
     public var id: CustomerID
     public var draft: CustomerDraft
-    /// Whether a customer without a record is refused instead of added.
+    /// Whether to refuse the command, instead of adding the customer, when it has no record.
     public var mustExist: Bool
 
     public init(context: CommandContext, id: CustomerID, draft: CustomerDraft, mustExist: Bool) {
@@ -13,7 +13,7 @@ public struct PutCustomer: Sendable {
         self.mustExist = mustExist
     }
 
-    /// Decides from the customer's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the customer's current record and version (`nil` and 0 if it has no record).
     public func decide(current: CustomerRecord?, version: UInt64) -> Decision<CustomerRecord> {
         var digest = context.digest(of: .manageCustomers)
         draft.combine(into: &digest)
@@ -55,9 +55,13 @@ public struct PutCustomer: Sendable {
             if let problem = FieldText.problem(in: reference, length: 1...64) {
                 return FieldError(field: "reference", value: reference, rule: problem)
             }
-            // One would never find the customer by it.
+            // A lookup would treat such a reference as an ID and never find the customer.
             if CustomerID(reference) != nil {
-                return FieldError(field: "reference", value: reference, rule: "must not look like a customer's id")
+                return FieldError(
+                    field: "reference",
+                    value: reference,
+                    rule: "must not have the format of a customer ID"
+                )
             }
         }
         guard let contact = record.contact else {
@@ -73,7 +77,7 @@ public struct PutCustomer: Sendable {
     }
 }
 
-/// Takes a customer out of a carrier's list. Its record stays, for the history.
+/// Removes a customer from a carrier's list. The record is kept for the history.
 public struct RemoveCustomer: Sendable {
     public var context: CommandContext
     public var id: CustomerID
@@ -83,7 +87,7 @@ public struct RemoveCustomer: Sendable {
         self.id = id
     }
 
-    /// Decides from the customer's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the customer's current record and version (`nil` and 0 if it has no record).
     public func decide(current: CustomerRecord?, version: UInt64) -> Decision<CustomerRecord> {
         var digest = context.digest(of: .manageCustomers)
         digest.combine("remove")

@@ -1,10 +1,10 @@
-/// Gives a number that rests back to the carrier that released it.
+/// Returns an aging number to the carrier that released it.
 ///
-/// What the release ended is not restored: the holder sets PIN, password, certificate and reachability anew.
-/// Source: FCC 18-177; rule S4 of `docs/RULES.md`.
+/// Data that the release removed is not restored. The holder must set the PIN, password, certificate and reachability
+/// again. Source: FCC 18-177; rule S4 of `docs/RULES.md`.
 public struct ReclaimNumber: Sendable {
     public var context: CommandContext
-    /// The number, and the carrier that wants it back. Whose block the number is in now does not matter.
+    /// The number and the carrier that is reclaiming it. The current holder of the number's block does not matter.
     public var claim: NumberClaim
 
     public init(context: CommandContext, claim: NumberClaim) {
@@ -12,7 +12,7 @@ public struct ReclaimNumber: Sendable {
         self.claim = claim
     }
 
-    /// Decides from the number's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the number's current record and version (`nil` and 0 if it has no record).
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         var digest = context.digest(of: .reclaimNumber)
         digest.combine(claim.ocn?.description)

@@ -7,7 +7,7 @@ public struct ReleaseNumber: Sendable {
     public var number: TelephoneNumber
     /// The aging policy of the number's area code.
     public var agingPolicy: AgingPolicy
-    /// The number's GUSI from now on, so that whoever gets it next is not linked to the last holder.
+    /// The number's new GUSI, so that the next holder cannot be linked to the previous one.
     public var gusi: Identifier
 
     public init(
@@ -22,12 +22,12 @@ public struct ReleaseNumber: Sendable {
         self.gusi = gusi
     }
 
-    /// Decides from the number's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the number's current record and version (`nil` and 0 if it has no record).
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         let digest = context.digest(of: .releaseNumber)
         return context.decide(.releaseNumber, digest: digest, current: current, version: version) {
             (current, move) throws(Refusal) in
-            // Whoever may not stop a port must not do so by letting go of the number.
+            // A caller who cannot stop a port must not be able to stop it by releasing the number.
             if let port = current.port, port.isOpen, context.caller.role != .systemAdministrator {
                 throw .portPending(since: port.requestedAt)
             }

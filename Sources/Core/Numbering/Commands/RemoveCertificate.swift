@@ -1,4 +1,4 @@
-/// Ends the use of a carrier's certificate, for good: it comes into the revocation list.
+/// Permanently removes a carrier's certificate and adds it to the revocation list.
 public struct RemoveCertificate: Sendable {
     public var context: CommandContext
     public var ocn: OCN
@@ -8,7 +8,7 @@ public struct RemoveCertificate: Sendable {
         self.ocn = ocn
     }
 
-    /// Decides from the certificate's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the certificate's current record and version (`nil` and 0 if it has no record).
     public func decide(current: CarrierCertificate?, version: UInt64) -> Decision<CarrierCertificate> {
         var digest = context.digest(of: .manageCertificates)
         digest.combine("remove")

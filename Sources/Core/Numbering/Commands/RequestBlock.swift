@@ -1,9 +1,9 @@
-/// Asks the registry for a block on behalf of a carrier.
+/// Requests a block from the registry on behalf of a carrier.
 public struct RequestBlock: Sendable {
     public var context: CommandContext
     public var id: BlockRequestID
     public var ocn: OCN
-    /// The carrier's entry in the OCN table; `nil` when it has none.
+    /// The carrier's record in the OCN table, or `nil` if it has none.
     public var ocnRecord: OCNRecord?
     public var areaCode: UInt16
     /// `nil` when the area code has no record.
@@ -34,7 +34,7 @@ public struct RequestBlock: Sendable {
         self.purpose = purpose
     }
 
-    /// Decides from the request's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the request's current record and version (`nil` and 0 if it has no record).
     public func decide(current: BlockRequestRecord?, version: UInt64) -> Decision<BlockRequestRecord> {
         var digest = context.digest(of: .requestBlock)
         digest.combine("\(areaCode) \(isWholeCode)")

@@ -1,22 +1,22 @@
-/// Holds an available number for a carrier that has not taken it yet.
+/// Reserves an available number for a carrier.
 ///
-/// A reservation ends by allocation to its carrier, by release, or by itself when its time is up. It is not prolonged.
-/// Source: 47 CFR 52.15(f)(1) and 52.103(b); rule S3 of `docs/RULES.md`.
+/// A reservation ends when the number is allocated to that carrier, when it is released, or when it expires. It cannot
+/// be extended. Source: 47 CFR 52.15(f)(1) and 52.103(b); rule S3 of `docs/RULES.md`.
 public struct ReserveNumber: Sendable {
     public var context: CommandContext
-    /// The number, and the carrier it is for.
+    /// The number and the carrier it is reserved for.
     public var claim: NumberClaim
-    /// How long, 1 to `maximumDays`.
+    /// The length of the reservation in days, 1 to `maximumDays`.
     public var days: Int
-    /// The record's id and GUSI; the allocation replaces them.
+    /// The record's ID and GUSI. Allocating the number replaces them.
     public var id: Identifier
     public var gusi: Identifier
 
-    /// Days of a reservation when nobody says how many.
+    /// The default length of a reservation, in days.
     public static let standardDays = 30
-    /// The most days of a reservation.
+    /// The maximum length of a reservation, in days.
     public static let maximumDays = 180
-    /// The most days of a reservation of a toll-free number.
+    /// The maximum length of a toll-free number's reservation, in days.
     public static let maximumTollFreeDays = 45
 
     public init(
@@ -33,7 +33,7 @@ public struct ReserveNumber: Sendable {
         self.gusi = gusi
     }
 
-    /// Decides from the number's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the number's current record and version (`nil` and 0 if it has no record).
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         var digest = context.digest(of: .reserveNumber)
         digest.combine(claim.ocn?.description)
@@ -65,12 +65,13 @@ public struct ReserveNumber: Sendable {
         return .write(record)
     }
 
-    /// What can be said without the number's record. Worth asking before a round is spent on the command.
+    /// A refusal that does not depend on the number's record. Check it before spending a consensus round on the
+    /// command.
     public var refusalWithoutRecord: Refusal? {
         context.refusalWithoutRecord(of: .reserveNumber, claim: claim) ?? refusalOfDays
     }
 
-    /// The most days of a reservation of this number.
+    /// Returns the maximum length of a reservation of `number`, in days.
     static func maximumDays(of number: TelephoneNumber) -> Int {
         let isTollFree = number.nanp.map { AreaCodePool(areaCode: $0.areaCode) == .tollFree } ?? false
         return isTollFree ? maximumTollFreeDays : maximumDays

@@ -1,4 +1,4 @@
-/// Puts a number back into its holder's service: after a suspension, a delegation, or the registry's hold.
+/// Returns a number to its holder's service after a suspension, a delegation or a quarantine.
 ///
 /// Source: RFC 8396, section 4.2.3.2, for the end of a delegation.
 public struct ResumeNumber: Sendable {
@@ -10,7 +10,7 @@ public struct ResumeNumber: Sendable {
         self.number = number
     }
 
-    /// Decides from the number's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the number's current record and version (`nil` and 0 if it has no record).
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         let digest = context.digest(of: .resumeNumber)
         return context.decide(.resumeNumber, digest: digest, current: current, version: version) { current, _ in

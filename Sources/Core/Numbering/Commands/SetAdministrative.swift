@@ -1,12 +1,11 @@
-/// Takes an available number into administrative use: for a carrier's own purposes, as tests, or for the registry's.
+/// Puts an available number into administrative use by a carrier (for testing, for example) or by the registry.
 ///
-/// It is given back with `ReleaseNumber`.
-/// Source: 47 CFR 52.15(f)(1)(i).
+/// `ReleaseNumber` ends this use. Source: 47 CFR 52.15(f)(1)(i).
 public struct SetAdministrative: Sendable {
     public var context: CommandContext
-    /// The number, and the carrier that uses it; no carrier when the registry does.
+    /// The number and the carrier that uses it. The carrier is `nil` when the registry uses it.
     public var claim: NumberClaim
-    /// The record's id and GUSI.
+    /// The record's ID and GUSI.
     public var id: Identifier
     public var gusi: Identifier
 
@@ -17,7 +16,7 @@ public struct SetAdministrative: Sendable {
         self.gusi = gusi
     }
 
-    /// Decides from the number's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the number's current record and version (`nil` and 0 if it has no record).
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         var digest = context.digest(of: .setAdministrative)
         digest.combine(claim.ocn?.description)
@@ -47,7 +46,8 @@ public struct SetAdministrative: Sendable {
         return .write(record)
     }
 
-    /// What can be said without the number's record. Worth asking before a round is spent on the command.
+    /// A refusal that does not depend on the number's record. Check it before spending a consensus round on the
+    /// command.
     public var refusalWithoutRecord: Refusal? {
         context.refusalWithoutRecord(of: .setAdministrative, claim: claim)
     }

@@ -1,7 +1,7 @@
-/// Says where calls to the numbers of a block go, as far as its holder has them. The holder's to say.
+/// Sets the LRN for the numbers in a block that its holder serves. The holder controls this setting.
 public struct SetBlockRouting: Sendable {
     public var context: CommandContext
-    /// `nil`: where the carrier's other calls go.
+    /// The LRN, or `nil` to use the carrier's routing.
     public var routingNumber: TelephoneNumber?
 
     public init(context: CommandContext, routingNumber: TelephoneNumber?) {
@@ -9,7 +9,7 @@ public struct SetBlockRouting: Sendable {
         self.routingNumber = routingNumber
     }
 
-    /// Decides from the block's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the block's current record and version (`nil` and 0 if it has no record).
     public func decide(current: BlockRecord?, version: UInt64) -> Decision<BlockRecord> {
         var digest = context.digest(of: .setRouting)
         digest.combine(routingNumber?.digits)

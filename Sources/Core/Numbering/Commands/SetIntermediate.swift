@@ -1,13 +1,13 @@
-/// Notes that a number was passed on to another carrier or a reseller, who has users for it. The holder stays
-/// responsible; `ResumeNumber` ends it.
+/// Records that a number was delegated to another carrier or a reseller, which provides it to end users.
 ///
-/// Source: 47 CFR 52.15(f)(1); rule S6 of `docs/RULES.md`.
+/// The holder remains responsible for the number. `ResumeNumber` ends the delegation. Source: 47 CFR 52.15(f)(1); rule
+/// S6 of `docs/RULES.md`.
 public struct SetIntermediate: Sendable {
     public var context: CommandContext
     public var number: TelephoneNumber
-    /// The carrier it was passed on to, written to `alt_spid`; `nil` leaves that field as it is.
+    /// The carrier that the number is delegated to, stored in `alt_spid`. `nil` leaves that field unchanged.
     public var delegate: OCN?
-    /// The delegate's entry in the OCN table; `nil` when it has none.
+    /// The delegate's record in the OCN table, or `nil` if it has none.
     public var delegateRecord: OCNRecord?
 
     public init(context: CommandContext, number: TelephoneNumber, delegate: OCN?, delegateRecord: OCNRecord?) {
@@ -17,7 +17,7 @@ public struct SetIntermediate: Sendable {
         self.delegateRecord = delegateRecord
     }
 
-    /// Decides from the number's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the number's current record and version (`nil` and 0 if it has no record).
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         var digest = context.digest(of: .setIntermediate)
         digest.combine(delegate?.description)
@@ -30,7 +30,7 @@ public struct SetIntermediate: Sendable {
                         FieldError(
                             field: "alt_spid",
                             value: delegate.description,
-                            rule: "must not be the holder itself"
+                            rule: "must not be the carrier that holds the number"
                         )
                     )
                 }

@@ -1,7 +1,7 @@
-/// Adds a passkey to the caller's own account. What the device signed is checked beforehand, outside.
+/// Adds a passkey to the caller's own account. The device's response must be verified before running this command.
 public struct AddPasskey: Sendable {
     public var context: CommandContext
-    /// Its time is that of the change.
+    /// The passkey to add. Its `createdAt` is replaced by the time of the change.
     public var passkey: Passkey
 
     public init(context: CommandContext, passkey: Passkey) {
@@ -9,7 +9,7 @@ public struct AddPasskey: Sendable {
         self.passkey = passkey
     }
 
-    /// Decides from the account's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the account's current record and version (`nil` and 0 if it has no record).
     public func decide(current: AccountRecord?, version: UInt64) -> Decision<AccountRecord> {
         var digest = context.digest(of: .setPasskey)
         digest.combine(passkey.name)
@@ -25,7 +25,7 @@ public struct AddPasskey: Sendable {
         }
         guard !current.passkeys.contains(where: { $0.id == passkey.id }) else { return .refuse(.exists) }
         guard current.passkeys.count < Passkey.limit else {
-            let rule = "must be one of \(Passkey.limit) passkeys at most: remove another one first"
+            let rule = "must be one of \(Passkey.limit) passkeys at most; remove an existing passkey first"
             return .refuse(.field(FieldError(field: "name", value: passkey.name, rule: rule)))
         }
         var record = current
@@ -37,10 +37,10 @@ public struct AddPasskey: Sendable {
     }
 }
 
-/// Removes one of the caller's own passkeys, or all of somebody else's who has lost them.
+/// Removes one of the caller's own passkeys, or all passkeys of another user who has lost them.
 public struct RemovePasskeys: Sendable {
     public var context: CommandContext
-    /// `nil` for all, by those who look after the account.
+    /// The passkey to remove. `nil` removes all of them, which requires permission to manage the account.
     public var id: [UInt8]?
 
     public init(context: CommandContext, id: [UInt8]?) {
@@ -48,7 +48,7 @@ public struct RemovePasskeys: Sendable {
         self.id = id
     }
 
-    /// Decides from the account's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the account's current record and version (`nil` and 0 if it has no record).
     public func decide(current: AccountRecord?, version: UInt64) -> Decision<AccountRecord> {
         let operation: Operation = id == nil ? .manageAccounts : .setPasskey
         var digest = context.digest(of: operation)
@@ -69,7 +69,7 @@ public struct RemovePasskeys: Sendable {
         record.passkeys.removeAll { id == nil || $0.id == id }
         guard record.passkeys != current.passkeys else { return .refuse(.notFound) }
         context.sign(&record, operation: operation, digest: digest, version: version, previous: current.provenance)
-        // Whoever had the device may be logged in with it.
+        // Anyone who has the lost device may be logged in with it, so end all sessions.
         record.sessionGeneration &+= id == nil ? 1 : 0
         return .write(record)
     }

@@ -1,11 +1,10 @@
-/// Ends a port whose gaining carrier takes no numbers any more: it has failed, with `gaining-carrier-inactive` as cause.
+/// Cancels a port whose gaining carrier was deactivated, with the cause `gaining-carrier-inactive`.
 ///
-/// Nodes do it when an OCN is being closed. It is not kept among the requests of the record, which are clients'; whoever
-/// comes second finds nothing to do.
-/// Rule A3 of `docs/RULES.md`: an inactive OCN gets no numbers.
+/// Nodes run this command while deactivating an OCN; after the first, it has no effect. It is not added to the record's
+/// client requests. Rule A3 of `docs/RULES.md`: an inactive OCN cannot receive numbers.
 public struct StopPort: Sendable {
     public var context: CommandContext
-    /// The carrier that takes no numbers.
+    /// The deactivated carrier.
     public var gaining: OCN
 
     public init(context: CommandContext, gaining: OCN) {
@@ -13,7 +12,7 @@ public struct StopPort: Sendable {
         self.gaining = gaining
     }
 
-    /// Decides from the number's present record and its version.
+    /// Decides the outcome from the current record and its version.
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         if let denial = context.denial(of: .completePort, resource: .common) {
             return .refuse(denial)
@@ -21,7 +20,7 @@ public struct StopPort: Sendable {
         guard let current else {
             return .refuse(.notAssigned)
         }
-        // What was due before has taken effect already.
+        // A port that was already due has taken effect.
         var record = current.settled(at: context.now)
         guard let port = record.port, port.isOpen, port.gaining == gaining else {
             return .repeated(current)

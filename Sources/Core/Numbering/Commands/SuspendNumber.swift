@@ -1,4 +1,4 @@
-/// Takes a number out of service, while its holder keeps it.
+/// Takes a number out of service. Its holder keeps it.
 ///
 /// Rule S1 of `docs/RULES.md`.
 public struct SuspendNumber: Sendable {
@@ -10,7 +10,7 @@ public struct SuspendNumber: Sendable {
         self.number = number
     }
 
-    /// Decides from the number's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the number's current record and version (`nil` and 0 if it has no record).
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         let digest = context.digest(of: .suspendNumber)
         return context.decide(.suspendNumber, digest: digest, current: current, version: version) { current, _ in

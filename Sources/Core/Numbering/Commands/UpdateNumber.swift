@@ -1,9 +1,9 @@
-/// Changes fields of a number that somebody holds.
+/// Updates the fields of a number that has a holder.
 public struct UpdateNumber: Sendable {
     public var context: CommandContext
     public var number: TelephoneNumber
     public var changes: NumberChanges
-    /// The number's new GUSI, in case the changes take it away from its customer.
+    /// The number's new GUSI, used if the changes remove the number from its customer.
     public var gusi: Identifier
 
     public init(context: CommandContext, number: TelephoneNumber, changes: NumberChanges, gusi: Identifier) {
@@ -13,7 +13,7 @@ public struct UpdateNumber: Sendable {
         self.gusi = gusi
     }
 
-    /// Decides from the number's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the number's current record and version (`nil` and 0 if it has no record).
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         var digest = context.digest(of: .updateNumber)
         changes.combine(into: &digest)

@@ -1,4 +1,4 @@
-/// What somebody says about a customer; `nil` leaves what was said before.
+/// Changes to a customer. Properties that are `nil` are left unchanged.
 public struct CustomerDraft: Hashable, Sendable {
     public var name: String?
     /// `.some(nil)` clears it.
@@ -6,10 +6,10 @@ public struct CustomerDraft: Hashable, Sendable {
     /// `.some(nil)` clears it.
     public var contact: OCNRecord.Contact??
 
-    /// A draft that says nothing.
+    /// Creates a draft with no changes.
     public init() {}
 
-    /// Adds the draft to a request's digest: what was asked, not what it came to.
+    /// Adds the draft to a request digest. The digest covers what was requested, not the resulting record.
     func combine(into digest: inout RequestDigest) {
         digest.combine(name)
         digest.combine(reference.map { $0 ?? "" })

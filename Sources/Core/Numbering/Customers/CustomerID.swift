@@ -1,17 +1,17 @@
-/// A carrier's customer: the carrier's OCN, a hyphen and eight digits of Crockford's base 32, as `9104-7K4M2XQD`.
+/// The ID of a carrier's customer: the OCN, a hyphen and eight Crockford base 32 digits, such as `9104-7K4M2XQD`.
 ///
-/// So the id says whose customer it is, and carriers make theirs without asking each other.
+/// Because the ID includes the OCN, it identifies the carrier, and carriers can generate IDs without coordinating.
 public struct CustomerID: Hashable, Sendable {
-    /// The carrier that keeps the customer.
+    /// The carrier that serves the customer.
     public let ocn: OCN
     /// Eight digits of `CrockfordBase32`.
     public let code: String
 
-    /// What a text must be, for messages.
-    public static let rule = "must be a customer's id, as 9104-7K4M2XQD"
+    /// The format requirement, for error messages.
+    public static let rule = "must be a customer ID, such as 9104-7K4M2XQD"
     private static let codeLength = 8
 
-    /// `nil` for a text that is no customer's id. Small letters count as capital ones.
+    /// Parses an ID, ignoring case. Returns `nil` if the text is not a customer ID.
     public init?(_ text: some StringProtocol) {
         let parts = text.split(separator: "-", omittingEmptySubsequences: false)
         guard parts.count == 2, let ocn = OCN(parts[0].uppercased()), parts[1].utf8.count == Self.codeLength,
@@ -23,7 +23,7 @@ public struct CustomerID: Hashable, Sendable {
         code = parts[1].uppercased()
     }
 
-    /// `bits`: Unpredictable ones, of which 40 count.
+    /// Creates an ID from the low 40 bits of `bits`, which must be unpredictable.
     public init(ocn: OCN, bits: UInt64) {
         self.ocn = ocn
         let digits = (0..<UInt64(Self.codeLength)).map { CrockfordBase32.alphabet[Int(bits >> (5 * $0) & 31)] }

@@ -1,10 +1,10 @@
-/// What somebody calls a customer.
+/// A way to identify a customer: by ID or by the carrier's reference.
 public enum CustomerName: Hashable, Sendable {
     case id(CustomerID)
-    /// The carrier's own reference, letter by letter.
+    /// The carrier's own reference, matched exactly.
     case reference(String)
 
-    /// A text that is an id is one; any other is a reference.
+    /// Treats the text as an ID if it has that format, and as a reference otherwise.
     public init(_ text: String) {
         self = CustomerID(text).map { .id($0) } ?? .reference(text)
     }

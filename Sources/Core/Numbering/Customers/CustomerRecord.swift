@@ -1,14 +1,15 @@
-/// Whom a carrier serves: a company with many numbers, each of which names it. Nobody else's business.
+/// A carrier's customer: a company with many numbers, each of which refers to this record. It is private to the
+/// carrier.
 public struct CustomerRecord: RegistryRecord {
     /// The key. It never changes.
     public var id: CustomerID
     /// 1 to 100 characters.
     public var name: String
-    /// The carrier's own id of the customer, as in its billing system; at most 64 characters.
+    /// The carrier's own ID for the customer, such as a billing account number. At most 64 characters.
     public var reference: String?
-    /// Whom to talk to there, and where notices about all of the customer's numbers go.
+    /// The customer's contact, who also receives notifications about all of the customer's numbers.
     public var contact: OCNRecord.Contact?
-    /// No number can name the customer any more.
+    /// Whether the customer was removed. Numbers can no longer be assigned to a removed customer.
     public var isRemoved: Bool
     public var provenance: Provenance
     public var requests: RequestRing

@@ -1,12 +1,12 @@
-/// What a caller name may consist of, as old switches deliver it.
+/// Validates caller names (CNAM) against what legacy switches can deliver.
 enum CallerNameText {
     static let maximumLength = 15
 
-    /// What is wrong with a name, with one that would be taken instead; `nil` when nothing is.
+    /// Returns the rule that a name breaks, with a suggested valid name, or `nil` if the name is valid.
     static func problem(in text: String) -> String? {
         let clause: String
         if let scalar = text.unicodeScalars.first(where: { !(" "..."~").contains($0) }) {
-            clause = "must be letters, digits and marks of ASCII, without \(FieldText.shown(scalar))"
+            clause = "must contain only ASCII letters, digits and punctuation, not \(FieldText.shown(scalar))"
         } else if text.utf8.first == 0x20 {
             clause = "must not start with a space"
         } else if text.utf8.count > maximumLength {
@@ -14,16 +14,16 @@ enum CallerNameText {
         } else {
             return nil
         }
-        return clause + (suggestion(for: text).map { "; \"\($0)\" would be taken" } ?? "")
+        return clause + (suggestion(for: text).map { "; try \"\($0)\"" } ?? "")
     }
 
-    /// The nearest name that is right; `nil` when nothing readable is left.
+    /// Returns the closest valid name, or `nil` if nothing readable remains.
     private static func suggestion(for text: String) -> String? {
         let words = PlainText.nearest(to: text.unicodeScalars.prefix(64)).split(separator: " ")
         var name = ""
         for word in words {
             let longer = name.isEmpty ? String(word) : name + " " + word
-            // Rather a name that is cut than none at all.
+            // Keep a first word that is too long: a truncated name is better than none.
             guard longer.utf8.count <= maximumLength || name.isEmpty else {
                 break
             }

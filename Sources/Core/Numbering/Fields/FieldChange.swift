@@ -1,9 +1,9 @@
-/// What one version of a number's record changed in one field, for the history.
+/// The change that one version of a number's record made to one field, for the history.
 public struct FieldChange: Hashable, Sendable {
     public var field: NumberField
-    /// The value before; `nil` when there was none, and always for secrets.
+    /// The previous value. `nil` if there was none, and always `nil` for secrets.
     public var old: String?
-    /// The value after; `nil` when there is none. For secrets always `"changed"`.
+    /// The new value, or `nil` if there is none. Always `"changed"` for secrets.
     public var new: String?
 
     public init(field: NumberField, old: String?, new: String?) {
@@ -13,10 +13,11 @@ public struct FieldChange: Hashable, Sendable {
     }
 }
 
-/// The fields in which two versions of a record differ, in the order of `NumberField`.
+/// Returns the fields that differ between two versions of a record, in `NumberField` order.
 ///
-/// Left out: `updated_at` and `version`, which every version changes and the history shows anyhow, and `assignee`,
-/// which is not stored. A certificate counts as changed when its chain does. `old` is `nil` for the first version.
+/// The result omits `updated_at` and `version`, which always change and which the history already shows, and
+/// `assignee`, which is not stored. A certificate counts as changed when its chain changes. Pass `nil` as `old` for the
+/// first version.
 public func differences(from old: NumberRecord?, to new: NumberRecord) -> [FieldChange] {
     NumberField.allCases.compactMap { field in
         guard field != .updatedAt else {
@@ -32,7 +33,7 @@ public func differences(from old: NumberRecord?, to new: NumberRecord) -> [Field
 }
 
 extension NumberRecord {
-    /// A secret's hash. Never leaves the process in clear, and is compared here only.
+    /// A secret's hash. It is only compared here and never leaves the process unencrypted.
     fileprivate func secret(_ field: NumberField) -> [UInt8]? {
         switch field {
         case .pin: pin?.hash

@@ -1,14 +1,14 @@
-/// One validated change of one field.
+/// A validated change to one field.
 public struct FieldEdit: Hashable, Sendable {
     public let field: NumberField
-    /// The value as it was given, for the request's digest and for orders that are kept.
+    /// The value as submitted, for the request digest and for stored orders.
     package let text: String
     let value: Value
-    /// Whether the registry found the value out itself. It is no part of the request then: another node may find out
-    /// something else.
+    /// Whether the registry derived the value itself. A derived value is not part of the request, because another node
+    /// might derive a different one.
     let isDerived: Bool
 
-    /// The new value; `nil` and empty lists clear the field.
+    /// The new value. `nil` or an empty list clears the field.
     enum Value: Hashable, Sendable {
         case cnam(String?)
         case certificate(CheckedCertificate?)
@@ -30,9 +30,9 @@ public struct FieldEdit: Hashable, Sendable {
         case customer(CustomerName?)
     }
 
-    /// Validates a text for a field. An empty text clears the field.
+    /// Validates a text as the field's value. An empty text clears the field.
     ///
-    /// - Throws: for a text that breaks the field's rule, and for fields that no update can change.
+    /// - Throws: `FieldError` if the text breaks the field's rule or the field cannot be updated.
     public init(_ field: NumberField, text: String) throws(FieldError) {
         self.field = field
         self.text = text
@@ -40,11 +40,11 @@ public struct FieldEdit: Hashable, Sendable {
         isDerived = false
     }
 
-    /// The place of a postal code among the same changes; `nil` when nobody knows it.
+    /// Sets `location` to the place of a postal code in the same update. Pass `nil` if the place is unknown.
     init(locating place: Place?) {
         field = .location
         isDerived = true
-        // What a geocoder says might break the field's rules; then it counts as unknown.
+        // A geocoder result that breaks the field's rules is treated as unknown.
         if let place, case .location(let text?)? = try? FieldParser(field: .location, text: place.text).parse() {
             self.text = text
             value = .location(text)
@@ -54,7 +54,7 @@ public struct FieldEdit: Hashable, Sendable {
         }
     }
 
-    /// The customer whom the same text names, by id.
+    /// Sets the customer by ID while keeping the text that the request used to name it.
     init(_ customer: CustomerID, named text: String) {
         field = .customer
         self.text = text
@@ -62,7 +62,7 @@ public struct FieldEdit: Hashable, Sendable {
         isDerived = false
     }
 
-    /// Sets a certificate that was checked at the edge.
+    /// Sets a certificate that was validated at the edge.
     init(_ certificate: CheckedCertificate) {
         field = .certificate
         text = certificate.certificate.pemChain
@@ -70,7 +70,7 @@ public struct FieldEdit: Hashable, Sendable {
         isDerived = false
     }
 
-    /// Carries the change out.
+    /// Applies the change to a record.
     func apply(to record: inout NumberRecord) {
         switch value {
         case .cnam(let cnam): record.cnam = cnam
@@ -92,7 +92,7 @@ public struct FieldEdit: Hashable, Sendable {
         case .routingNumber(let number): record.routingNumber = number
         case .customer(.id(let customer)): record.customer = customer
         case .customer(nil): record.customer = nil
-        // `NumberChanges.refusalOfCustomer` has said so before.
+        // `NumberChanges.refusalOfCustomer` has already rejected an unresolved reference.
         case .customer(.reference): break
         }
     }

@@ -1,14 +1,14 @@
-/// Why a value was refused: the field, the value and the rule it breaks. HTTP 422.
+/// A validation error: the field, the value and the rule that the value breaks. HTTP 422.
 public struct FieldError: Error, Hashable, Sendable {
-    /// The field's API name, or the beginning of an unknown one.
+    /// The field's API name. An unknown name is truncated.
     public let field: String
-    /// The value's beginning, safe to print: at most 40 characters of it, the invisible ones as `\u{202e}`.
+    /// The start of the value, safe to print: at most 40 characters, with invisible ones escaped like `\u{202e}`.
     ///
     /// Empty for secrets.
     public let value: String
-    /// A plain sentence about what is permitted, as "must be 6 digits".
+    /// The requirement, worded to follow the field's name, such as "must be 6 digits".
     public let rule: String
-    /// Whether the name itself is wrong: a number has no such field.
+    /// Whether the error is that numbers have no field with this name.
     public private(set) var isUnknownField = false
 
     public init(field: String, value: String, rule: String) {
@@ -17,7 +17,8 @@ public struct FieldError: Error, Hashable, Sendable {
         self.rule = rule
     }
 
-    /// Creates the error for a name that is not a field of a number. It omits the value, which might be a misspelled secret.
+    /// Creates the error for a name that is not a field of a number. It omits the value, which might be a secret
+    /// under a misspelled name.
     public init(unknownField name: String) {
         self.init(field: name, value: "", rule: "is not a field of a number")
         isUnknownField = true

@@ -31,7 +31,7 @@ struct FieldParser {
             .routingNumber(try optional(TelephoneNumber.routingRule) { TelephoneNumber(routing: $0) })
         case .customer: .customer(try plainText(upTo: 64).map { CustomerName($0) })
         case .pin, .password, .accessCode:
-            // A secret never goes into an error.
+            // Never include a secret in an error.
             throw FieldError(field: field.name, value: "", rule: "cannot be changed by an update")
         case .id, .number, .ocn, .assignee, .gusi, .createdAt, .updatedAt, .state, .stateUntil, .lock,
             .version, .portedFrom, .originalOCN:
@@ -52,13 +52,13 @@ struct FieldParser {
         return name
     }
 
-    /// Certificates are checked at the edge and come in as `CheckedCertificate`; a text can only clear the field.
+    /// Certificates are validated at the edge and arrive as `CheckedCertificate`. A text can only clear the field.
     private func noCertificate() throws(FieldError) -> CheckedCertificate? {
         guard text.isEmpty else {
             throw FieldError(
                 field: field.name,
                 value: "",
-                rule: "must be set by an update of one number that has a holder"
+                rule: "can only be set by updating a single number that a carrier holds"
             )
         }
         return nil
@@ -85,7 +85,7 @@ struct FieldParser {
         return text.isEmpty ? nil : text
     }
 
-    /// Labels between commas, sorted, each once.
+    /// Parses comma-separated tags, and returns them sorted and without duplicates.
     private func tags() throws(FieldError) -> [String] {
         guard text.utf8.count <= 20 * 42 else {
             throw refusal("must be at most 20 tags")
@@ -94,7 +94,7 @@ struct FieldParser {
         for part in text.split(separator: ",") {
             let tag = part.drop { $0 == " " }
             guard (1...40).contains(tag.utf8.count), tag.utf8.allSatisfy(Self.isTagByte) else {
-                throw refusal("must be tags of 1 to 40 letters, digits, '.', '_', ':' and '-', with commas between")
+                throw refusal("must be comma-separated tags of 1 to 40 letters, digits, '.', '_', ':' or '-'")
             }
             tags.append(String(tag))
         }
@@ -138,7 +138,7 @@ struct FieldParser {
         }
     }
 
-    /// `nil` for an empty text; otherwise what `read` makes of it, or an error with `rule` when that is `nil`.
+    /// Returns `nil` for an empty text, and otherwise the result of `read`. Throws `rule` if `read` returns `nil`.
     private func optional<Value>(_ rule: String, read: (String) -> Value?) throws(FieldError) -> Value? {
         guard !text.isEmpty else {
             return nil

@@ -1,10 +1,11 @@
-/// What texts from outside may contain.
+/// Validation and sanitizing for untrusted text.
 enum FieldText {
-    /// What is wrong with a text for people, or `nil`: its length, or characters that hide or reorder others.
+    /// Returns the rule that a human-readable text breaks, or `nil` if it is valid.
     ///
-    /// Lengths count Unicode scalars, so that combining marks cannot hide a long text in few characters.
+    /// Checks the length and rejects characters that hide or reorder others. Lengths are counted in Unicode scalars, so
+    /// that combining marks cannot pack a long text into a few characters.
     static func problem(in text: String, length: ClosedRange<Int>, allowsLines: Bool = false) -> String? {
-        // Counted on bytes first: a scalar has at most four, and a hostile text can be long.
+        // Check the byte count first: a scalar has at most four bytes, and hostile input can be long.
         guard text.utf8.count <= length.upperBound * 4, length.contains(text.unicodeScalars.count) else {
             return length.lowerBound == 0
                 ? "must have at most \(length.upperBound) characters"
@@ -14,12 +15,12 @@ enum FieldText {
             if allowsLines, scalar == "\n" || scalar == "\t" {
                 continue
             }
-            return "must not contain control or direction characters"
+            return "must not contain control or text direction characters"
         }
         return nil
     }
 
-    /// Whether every byte is one of ASCII's printable characters, space included.
+    /// Whether every byte is printable ASCII, including the space.
     static func isPrintableASCII(_ text: String) -> Bool {
         text.utf8.allSatisfy { (0x20...0x7E).contains($0) }
     }
@@ -28,17 +29,17 @@ enum FieldText {
         text.utf8.count == count && text.utf8.allSatisfy(isDigit)
     }
 
-    /// Whether the text is `count` digits and capital letters.
+    /// Whether the text consists of exactly `count` digits and uppercase letters.
     static func isCode(_ text: String, count: Int) -> Bool {
         text.utf8.count == count && text.utf8.allSatisfy { isDigit($0) || isCapital($0) }
     }
 
-    /// A code of digits and capital letters as people and their programs write it, in letters of any case.
+    /// Normalizes an alphanumeric code as typed or exported, and converts it to uppercase.
     static func code(_ text: String) -> String {
         WrittenCode.plain(text).uppercased()
     }
 
-    /// A text with plain spaces for those of typography, which look the same and are not found by a search.
+    /// Replaces typographic spaces with plain ones. They look the same, but a search would not match them.
     static func withPlainSpaces(_ text: String) -> String {
         guard text.utf8.contains(where: { $0 > 0x7E }) else {
             return text
@@ -66,7 +67,7 @@ enum FieldText {
         isSmall(byte) || isCapital(byte)
     }
 
-    /// A text from outside that is for show only: its beginning, without what must not be shown.
+    /// Truncates untrusted display-only text and removes invisible characters from it.
     static func printable(_ text: String, atMost count: Int) -> String {
         var shown = ""
         for scalar in text.unicodeScalars.lazy.filter({ !isInvisible($0) }).prefix(count) {
@@ -75,7 +76,7 @@ enum FieldText {
         return shown
     }
 
-    /// The first 40 characters of a text, the invisible ones written as `\u{202e}`.
+    /// Returns the first 40 characters of a text, with invisible ones escaped like `\u{202e}`.
     static func excerpt(_ text: String) -> String {
         var excerpt = ""
         var count = 0
@@ -93,22 +94,22 @@ enum FieldText {
         return excerpt
     }
 
-    /// A character in quotes, or as U+0000 where nobody would see it by itself.
+    /// Returns a character in quotes, or in U+0000 notation if it is not visible on its own.
     static func shown(_ scalar: Unicode.Scalar) -> String {
         let isMark = [.nonspacingMark, .enclosingMark].contains(scalar.properties.generalCategory)
         let isBlank = scalar.properties.isWhitespace && scalar != " "
         return isInvisible(scalar) || isMark || isBlank ? codePoint(scalar) : "\"\(scalar)\""
     }
 
-    /// A character as U+0000, for one that may be invisible or upset a terminal.
+    /// Returns a character in U+0000 notation, for characters that may be invisible or disrupt a terminal.
     static func codePoint(_ scalar: Unicode.Scalar) -> String {
         let hexadecimal = String(scalar.value, radix: 16, uppercase: true)
         return "U+" + String(repeating: "0", count: max(0, 4 - hexadecimal.utf8.count)) + hexadecimal
     }
 
-    /// Control characters, direction marks, joiners, separators of lines, private and unassigned characters.
+    /// Whether a scalar is a control, direction, joiner, line separator, private-use or unassigned character.
     ///
-    /// The joiner that holds emoji together (U+200D) is let through; it changes no direction.
+    /// The zero-width joiner (U+200D) is allowed because emoji need it and it does not affect text direction.
     private static func isInvisible(_ scalar: Unicode.Scalar) -> Bool {
         guard !(0x20...0x7E).contains(scalar.value), scalar.value != 0x200D else {
             return false

@@ -1,10 +1,11 @@
-/// Finds what somebody meant who misspelt a name.
+/// Suggests the intended name for a misspelled one.
 public enum NearestName {
-    /// The only name that is near; `nil` when none is, or several are as near.
+    /// Returns the closest name, or `nil` if none is close or several are equally close.
     ///
-    /// Near is the same word in other letters (`CNAM`, `locationZIP`), a part of the name (`zip`), or a slip or two.
+    /// A text is close if it differs only in case or punctuation (`CNAM`, `locationZIP`), is part of the name (`zip`),
+    /// or has one or two typos.
     public static func of(_ text: String, among names: some Sequence<String>) -> String? {
-        // Longer than any name of ours; what comes behind can't bring it nearer.
+        // No valid name is this long, so the rest of the text cannot improve the match.
         let wanted = letters(text.prefix(64))
         guard wanted.count >= 2 else {
             return nil
@@ -19,14 +20,14 @@ public enum NearestName {
         return nearest.name
     }
 
-    /// Small letters and digits.
+    /// Returns only the letters and digits, in lowercase.
     private static func letters(_ text: Substring) -> [UInt8] {
         text.utf8.compactMap { byte in
             FieldText.isCapital(byte) ? byte + 0x20 : FieldText.isSmall(byte) || FieldText.isDigit(byte) ? byte : nil
         }
     }
 
-    /// How many letters must be changed, added or taken away. One is enough where the name has the text in it.
+    /// Returns the edit distance, or 1 if the name contains the text.
     ///
     /// Source: Wagner, Fischer, "The String-to-String Correction Problem", 1974.
     private static func distance(_ text: [UInt8], _ name: [UInt8]) -> Int {

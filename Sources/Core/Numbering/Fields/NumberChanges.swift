@@ -1,18 +1,17 @@
-/// A validated set of edits of a number's fields, each field at most once.
+/// A validated set of edits to a number's fields, with at most one edit per field.
 public struct NumberChanges: Hashable, Sendable {
-    /// In the order of `NumberField`.
+    /// The edits, in `NumberField` order.
     public let edits: [FieldEdit]
 
-    /// No change.
     public static let none = NumberChanges()
 
     private init(edits: [FieldEdit] = []) {
         self.edits = edits
     }
 
-    /// Validates values by the fields' API names; an empty value clears its field.
+    /// Validates values keyed by API field name. An empty value clears its field.
     ///
-    /// - Throws: the first problem by field name, for unknown fields too.
+    /// - Throws: `FieldError` for the first invalid value or unknown field, in order of field name.
     public init(_ values: [String: String]) throws(FieldError) {
         var edits: [FieldEdit] = []
         for (name, text) in values.sorted(by: { $0.key < $1.key }) {
@@ -24,14 +23,14 @@ public struct NumberChanges: Hashable, Sendable {
         self.edits = Self.inOrder(edits)
     }
 
-    /// Edits of different fields, in the order of `NumberField`.
+    /// Sorts edits of distinct fields into `NumberField` order.
     private static func inOrder(_ edits: [FieldEdit]) -> [FieldEdit] {
-        // Looking for fields among whole edits would copy each of them dozens of times.
+        // Search the fields instead of the edits, which would each be copied dozens of times.
         let fields = edits.map(\.field)
         return NumberField.allCases.compactMap { fields.firstIndex(of: $0) }.map { edits[$0] }
     }
 
-    /// The OCN that `alt_spid` is set to; `nil` when it is not set. It has to be in the OCN table.
+    /// The new `alt_spid`, or `nil` if the changes do not set it. It must be in the OCN table.
     public var alternativeProvider: OCN? {
         for edit in edits {
             if case .altSPID(let ocn) = edit.value {
@@ -41,7 +40,7 @@ public struct NumberChanges: Hashable, Sendable {
         return nil
     }
 
-    /// What `business_class` is set to; `nil` when it is not set.
+    /// The new `business_class`, or `nil` if the changes do not set it.
     var businessClass: BusinessClass? {
         for case .businessClass(let businessClass) in edits.map(\.value) {
             return businessClass
@@ -49,7 +48,7 @@ public struct NumberChanges: Hashable, Sendable {
         return nil
     }
 
-    /// How the changes name the number's customer; `nil` when they name none.
+    /// The customer that the changes set, or `nil` if they set none.
     public var customer: CustomerName? {
         for case .customer(let customer?) in edits.map(\.value) {
             return customer
@@ -57,14 +56,14 @@ public struct NumberChanges: Hashable, Sendable {
         return nil
     }
 
-    /// The customer that a number has after the changes.
+    /// Returns the number's customer after the changes are applied.
     func customer(replacing present: CustomerID?) -> CustomerID? {
         guard edits.contains(where: { $0.field == .customer }) else { return present }
         guard case .id(let id) = customer else { return nil }
         return id
     }
 
-    /// The same changes, with the customer by id whom they name somehow.
+    /// Returns the same changes with the customer resolved to its ID.
     public func naming(_ customer: CustomerID) -> NumberChanges {
         guard let edit = edits.first(where: { $0.field == .customer }) else {
             return self
@@ -72,7 +71,7 @@ public struct NumberChanges: Hashable, Sendable {
         return adding(FieldEdit(customer, named: edit.text))
     }
 
-    /// Why a number of this carrier can't have the customer among the changes; `nil` when it can.
+    /// Returns a refusal if the changes set a customer that does not belong to the carrier `ocn`.
     func refusalOfCustomer(of ocn: OCN?) -> Refusal? {
         guard let customer else {
             return nil
@@ -84,12 +83,12 @@ public struct NumberChanges: Hashable, Sendable {
         return .field(FieldError(field: NumberField.customer.name, value: customer.text, rule: rule))
     }
 
-    /// The same changes, and this certificate.
+    /// Returns the same changes plus the given certificate.
     public func setting(_ certificate: CheckedCertificate) -> NumberChanges {
         adding(FieldEdit(certificate))
     }
 
-    /// The postal code whose place belongs into the field `location`: one that is set, while no place is.
+    /// The postal code to geocode for `location`, if the changes set a postal code but no location.
     public var postalCodeToLocate: String? {
         for case .locationZIP(let code?) in edits.map(\.value) where !edits.contains(where: { $0.field == .location }) {
             return code
@@ -97,9 +96,9 @@ public struct NumberChanges: Hashable, Sendable {
         return nil
     }
 
-    /// The same changes, and the place of their postal code, unless they name a place themselves.
+    /// Returns the same changes plus the location of their postal code, unless they already set a location.
     ///
-    /// `place`: `nil` when nobody knows it; the field is empty then.
+    /// Pass `nil` if the place is unknown, which clears the field.
     public func locating(_ place: Place?) -> NumberChanges {
         guard edits.contains(where: { $0.field == .locationZIP }), !edits.contains(where: { $0.field == .location })
         else {
@@ -108,8 +107,10 @@ public struct NumberChanges: Hashable, Sendable {
         return adding(FieldEdit(locating: place))
     }
 
-    /// What an import of these values for a number of `ocn` means: where an export has shown the caller nothing, because only
-    /// the carrier sees the field, an empty value is none.
+    /// Returns the changes that importing these values makes to a number of `ocn`.
+    ///
+    /// An export leaves carrier-only fields empty for other callers, so for those callers an empty value does not clear
+    /// the field.
     public func imported(by caller: Caller, for ocn: OCN) -> NumberChanges {
         guard !caller.isCarrier(ocn) else {
             return self
@@ -121,7 +122,7 @@ public struct NumberChanges: Hashable, Sendable {
         NumberChanges(edits: Self.inOrder(edits.filter { $0.field != edit.field } + [edit]))
     }
 
-    /// Why a certificate among the changes proves nothing for a number with this record; `nil` when all is well.
+    /// Returns a refusal if the changes set a certificate that is not valid for the number in `record`.
     func refusalOfCertificate(by record: NumberRecord) -> Refusal? {
         for case .certificate(let certificate?) in edits.map(\.value) {
             return certificate.refusal(by: record)
@@ -129,12 +130,12 @@ public struct NumberChanges: Hashable, Sendable {
         return nil
     }
 
-    /// The first field that a role may not edit, or `nil`.
+    /// Returns the first field that the role is not allowed to edit, or `nil`.
     func firstFieldClosed(to role: Role) -> NumberField? {
         edits.first { !$0.field.editors.include(role) }?.field
     }
 
-    /// Carries the edits out.
+    /// Applies the edits to a record.
     func apply(to record: inout NumberRecord) {
         for edit in edits {
             edit.apply(to: &record)

@@ -1,6 +1,6 @@
-/// A field of a number's record, by its API name.
+/// A field of a number's record, identified by its API name.
 ///
-/// Source: RFC 8396, section 2.2, for who may see what.
+/// Source: RFC 8396, section 2.2, for the visibility of fields.
 public enum NumberField: String, CaseIterable, Sendable {
     case id
     case number
@@ -48,12 +48,12 @@ public enum NumberField: String, CaseIterable, Sendable {
     /// Who can see the field while the number is in service.
     public var access: FieldAccess { property.access }
 
-    /// Who may change the field by an update.
+    /// Who can change the field with an update.
     public var editors: FieldEditors {
         switch self {
         case .cnam, .collect, .reachability:
             .carrierAndSubscriber
-        // The carrier hands a certificate in, and the registry's check decides.
+        // The carrier submits a certificate, and the registry validates it.
         case .certificate, .locationZIP, .location, .otc, .rao, .bsp, .altSPID, .serviceIndicator, .type,
             .businessClass, .notes, .tags, .reference, .routingNumber, .customer:
             .carrier
@@ -63,20 +63,20 @@ public enum NumberField: String, CaseIterable, Sendable {
         }
     }
 
-    /// Whether a caller may see this field of a record; `nil` stands for the public.
+    /// Whether a caller can see this field of a record. A `nil` caller is the public.
     public func isVisible(to caller: Caller?, in record: NumberRecord) -> Bool {
         record.shows(property, to: caller)
     }
 }
 
-/// Who may change a field by an update. A system administrator may what a carrier may.
+/// Who can change a field with an update. A system administrator can change anything a carrier can.
 public enum FieldEditors: String, CaseIterable, Sendable {
-    /// Nobody: commands of their own change it, or it is derived.
+    /// No caller. The field is derived or changed by dedicated commands.
     case registry
     case carrier
     case carrierAndSubscriber
 
-    /// Whether a role is among them.
+    /// Whether the role can edit the field.
     public func include(_ role: Role) -> Bool {
         switch self {
         case .registry: false

@@ -1,8 +1,8 @@
 extension NumberRecord {
-    /// A field's value as plain text; `nil` when it has none, is secret, or is not stored (`version`, `assignee`).
+    /// Returns a field's value as plain text, or `nil` if it is empty, secret or not stored (`version`, `assignee`).
     ///
-    /// Lists have `,` or ` | ` between their entries, instants are RFC 3339. An editable field's text can be given back
-    /// to `FieldEdit` and means the same. Whether a caller may see it is for `NumberField.isVisible` to say.
+    /// List entries are separated by commas or vertical bars, and times use RFC 3339. The text of an editable field
+    /// round-trips through `FieldEdit`. This method does not check permissions; use `NumberField.isVisible`.
     public func text(of field: NumberField) -> String? {
         switch field {
         case .id: id.uuid

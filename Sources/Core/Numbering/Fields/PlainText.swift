@@ -1,6 +1,7 @@
-/// Texts in printable ASCII, for old networks.
+/// Converts text to printable ASCII for legacy networks.
 enum PlainText {
-    /// The nearest text in printable ASCII: `JOSE` for `JOSÉ`, `O'BRIEN` for `O’BRIEN`. What has no likeness is left out.
+    /// Returns the closest printable ASCII text, such as `JOSE` for `JOSÉ` or `O'BRIEN` for `O’BRIEN`. Characters with
+    /// no ASCII equivalent are dropped.
     static func nearest(to text: some Sequence<Unicode.Scalar>) -> String {
         var plain = ""
         for scalar in text {
@@ -9,7 +10,7 @@ enum PlainText {
         return plain
     }
 
-    /// A text with the marks and spaces of a typewriter for those that programs put in their place: `O'BRIEN` for `O’BRIEN`.
+    /// Replaces typographic punctuation and spaces with their ASCII equivalents, such as `O'BRIEN` for `O’BRIEN`.
     static func withPlainMarks(_ text: String) -> String {
         var plain = ""
         for scalar in text.unicodeScalars {
@@ -42,7 +43,7 @@ enum PlainText {
         }
     }
 
-    /// The letter beneath marks and strokes, by its name: `LATIN CAPITAL LETTER E WITH ACUTE`.
+    /// Finds the base letter from a Unicode name such as `LATIN CAPITAL LETTER E WITH ACUTE`.
     private static func letter(_ scalar: Unicode.Scalar) -> String {
         let words = (scalar.properties.name ?? "").split(separator: " ")
         guard words.count >= 4, words[0] == "LATIN", words[2] == "LETTER" || words[2] == "LIGATURE" else {

@@ -1,16 +1,16 @@
-/// Reads the text form of `reachability`: entries with `|` between them, as
-/// `100 10 sip sip:+12125550123@carrier-a.example | mailto:voice@carrier-a.example`.
+/// Parses the text form of `reachability`: entries separated by `|`, such as `100 10 sip
+/// sip:+12125550123@carrier-a.example | mailto:voice@carrier-a.example`.
 ///
-/// An entry is an order, a preference, a service and a URI with spaces between, or a URI alone. A URI alone takes its
-/// scheme as service, order 100 and preference 10. Neither spaces nor `|` occur in a URI (RFC 3986). What an answer of ENUM
-/// can't hold in clear is percent-encoded.
+/// An entry is either an order, a preference, a service and a URI separated by spaces, or only a URI. A bare URI uses
+/// its scheme as the service, with order 100 and preference 10. URIs cannot contain spaces or `|` (RFC 3986).
+/// Characters that cannot appear literally in an ENUM response are percent-encoded.
 struct ReachabilityParser {
     let text: String
 
-    /// The greatest number of entries.
+    /// The maximum number of entries.
     static let maximumCount = 10
 
-    /// The entries by order, preference, service and URI; none for an empty text.
+    /// Returns the entries sorted by order, preference, service and URI. An empty text has no entries.
     func parse() throws(FieldError) -> [ReachabilityEntry] {
         guard text.utf8.count <= Self.maximumCount * 260, FieldText.isPrintableASCII(text) else {
             throw refusal("must be printable ASCII with at most \(Self.maximumCount) entries")
@@ -21,7 +21,7 @@ struct ReachabilityParser {
         var entries: [ReachabilityEntry] = []
         for part in text.split(separator: "|", omittingEmptySubsequences: false) {
             guard let entry = entry(part.split(separator: " ").map(String.init)) else {
-                throw refusal("must be entries 'order preference service uri', or a URI alone, with '|' between")
+                throw refusal("must be entries separated by '|', each a URI or 'order preference service uri'")
             }
             entries.append(entry)
         }
@@ -52,7 +52,7 @@ struct ReachabilityParser {
         }
     }
 
-    /// The scheme before the first colon, in small letters; `nil` when there is none, or nothing follows it.
+    /// Returns the lowercased scheme before the first colon, or `nil` if there is no scheme or nothing follows it.
     private func scheme(of uri: String) -> String? {
         let parts = uri.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
         let scheme = parts[0].lowercased()

@@ -1,19 +1,20 @@
-/// Where something is reached by HTTP: a URL in the one spelling that the registry keeps.
+/// An HTTP or HTTPS URL in the canonical form that the registry stores.
 ///
-/// Nothing in it is left to interpretation, so that whoever checks the host and whoever connects mean the same one.
+/// The form is unambiguous, so the code that checks the host and the code that connects to it see the same host.
 public struct WebAddress: Hashable, Sendable {
-    /// As `https://carrier.example/events`.
+    /// The URL, such as `https://carrier.example/events`.
     public let text: String
-    /// Whether it is reached by HTTPS.
+    /// Whether the URL uses HTTPS.
     public let isSecure: Bool
-    /// A name in small letters, or an IP address without brackets.
+    /// A lowercase host name, or an IP address without brackets.
     public let host: String
     public let port: Int
 
     public static let longest = 500
-    public static let rule = "must be an address as https://carrier.example/events, without user, password and fragment"
+    public static let rule =
+        "must be a URL such as https://carrier.example/events, with no username, password or fragment"
 
-    /// `nil` for what is no such address.
+    /// Returns `nil` if the text is not an acceptable URL.
     public init?(_ written: String) {
         guard written.utf8.count <= Self.longest, written.utf8.allSatisfy(Self.isPlain) else { return nil }
         let start = written.prefix(8).lowercased()
@@ -30,7 +31,7 @@ public struct WebAddress: Hashable, Sendable {
         text = (isSecure ? "https://" : "http://") + authority + (target.hasPrefix("/") ? "" : "/") + target
     }
 
-    /// Printable, and none of the characters that a URL has to escape, or that begin a fragment.
+    /// Whether a byte is printable, needs no escaping in a URL, and does not start a fragment.
     ///
     /// Source: RFC 3986, section 2.
     private static func isPlain(_ byte: UInt8) -> Bool {

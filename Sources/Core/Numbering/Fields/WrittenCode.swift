@@ -1,7 +1,7 @@
-/// What people and their programs write for codes of digits and letters.
+/// Normalizes alphanumeric codes that were typed by people or exported by other software.
 package enum WrittenCode {
-    /// A code without what programs make of it: the wide characters of East Asian keyboards, and `9104.0` or `9.104E+03` where a
-    /// spreadsheet took it for an amount.
+    /// Undoes common distortions of a code: full-width characters from East Asian keyboards, and spreadsheet number
+    /// formats such as `9104.0` or `9.104E+03`.
     package static func plain(_ text: String) -> String {
         guard text.utf8.contains(where: { $0 == UInt8(ascii: ".") || $0 > 0x7E }) else {
             return text
@@ -14,7 +14,8 @@ package enum WrittenCode {
         return wholeNumber(plain) ?? plain
     }
 
-    /// The digits of `9104.0` and `9.104E+03`; `nil` for other texts, and where digits are gone, as in `9.1E+03`.
+    /// Returns the digits of `9104.0` or `9.104E+03`. Returns `nil` for other texts and when digits were lost
+    /// (`9.1E+03`).
     private static func wholeNumber(_ text: String) -> String? {
         let parts = text.uppercased().split(separator: "E", maxSplits: 1, omittingEmptySubsequences: false)
         let mantissa = parts[0].split(separator: ".", omittingEmptySubsequences: false)

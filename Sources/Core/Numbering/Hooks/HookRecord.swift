@@ -1,25 +1,25 @@
-/// A webhook: an address that the registry tells of what happens to a carrier's numbers.
+/// A webhook: a URL to which the registry sends events about a carrier's numbers.
 public struct HookRecord: RegistryRecord {
-    /// Small letters and digits.
+    /// The ID, in lowercase letters and digits.
     public var id: String
-    /// The carrier whose numbers it is about; `nil` for everybody's, which is for system administrators.
+    /// The carrier whose numbers the webhook covers, or `nil` for all carriers (system administrators only).
     public var ocn: OCN?
-    /// A `WebAddress`; empty once the hook was removed.
+    /// The text of a `WebAddress`. Empty after the webhook is removed.
     public var url: String
-    /// Ascending, without repetition.
+    /// The subscriptions in ascending order, without duplicates.
     public var subscriptions: [Subscription]
     public var state: HookState
-    /// What signs the events, sealed: see `Sources/Registry/Hooks/HookSeal.swift`. Empty once the hook was removed.
+    /// The encrypted signing secret (see `Sources/Registry/Hooks/HookSeal.swift`). Empty after the webhook is removed.
     public var secret: [UInt8]
-    /// The secret before, which signs along for a while.
+    /// The previous secret, which also signs events for a while after a rotation.
     public var formerSecret: FormerSecret?
     public var createdAt: Timestamp
-    /// As an account's address or `key:ab12`.
+    /// The creator: an account's email address, or an API key such as `key:ab12`.
     public var madeBy: String
     public var provenance: Provenance
     public var requests: RequestRing
 
-    /// A kind of events, and since when it is told of: what was before is nobody's news.
+    /// A subscribed event kind and the time the subscription began. Earlier events are not delivered.
     public struct Subscription: Hashable, Sendable {
         public var kind: NumberEvent.Kind
         public var since: Timestamp
@@ -40,7 +40,7 @@ public struct HookRecord: RegistryRecord {
         }
     }
 
-    /// How long the secret before signs along, in milliseconds: a day.
+    /// How long the previous secret stays valid after a rotation, in milliseconds: one day.
     public static let overlap: Int64 = 86_400_000
 
     public init(
@@ -71,23 +71,23 @@ public struct HookRecord: RegistryRecord {
 
     public var kinds: [NumberEvent.Kind] { subscriptions.map(\.kind) }
 
-    /// When its first event can have happened; `nil` when there is none.
+    /// The earliest time of an event that the webhook can receive, or `nil` if it receives none.
     public var since: Timestamp? { state == .active ? subscriptions.map(\.since).min() : nil }
 
-    /// Whether it is told of an event of that time.
+    /// Whether the webhook receives an event that occurred at `time`.
     public func hears(_ event: NumberEvent, at time: Timestamp) -> Bool {
         guard state == .active, ocn.map(event.carriers.contains) ?? true else { return false }
         return subscriptions.contains { $0.kind == event.kind && $0.since <= time }
     }
 }
 
-/// Whether a webhook is told of anything.
+/// Whether a webhook receives events.
 public enum HookState: String, CaseIterable, Sendable {
     case active
-    /// Its carrier wants nothing for now. What happens meanwhile is not told later.
+    /// Paused by its carrier. Events that occur in the meantime are never delivered.
     case paused
-    /// Its receiver answered that it is gone for good (410). The carrier can switch it on again.
+    /// The receiver responded with 410 Gone. The carrier can reactivate the webhook.
     case gone
-    /// For good.
+    /// Permanently removed.
     case removed
 }

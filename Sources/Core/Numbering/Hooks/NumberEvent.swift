@@ -1,29 +1,28 @@
-/// What happened to a number, as programs are told of it.
+/// An event about a number, as reported to integrations.
 public struct NumberEvent: Hashable, Sendable {
-    /// What somebody can ask to be told of.
+    /// The kinds of events that a client can subscribe to.
     public enum Kind: String, CaseIterable, Sendable {
-        /// A carrier got the number from the registry.
+        /// The registry allocated the number to a carrier.
         case allocate
-        /// A carrier gave it back, or lost it otherwise than by a port.
+        /// A carrier released the number or lost it other than through a port.
         case release
-        /// A port was asked for, or went on, or ended.
+        /// A port was requested, changed or ended.
         case port
-        /// Something else about it changed.
+        /// Another property of the number changed.
         case update
     }
 
     public let kind: Kind
-    /// The carriers that it concerns.
+    /// The carriers that the event concerns.
     public let carriers: [OCN]
 }
 
 extension NumberRecord {
-    /// What this version did, in the terms of those that it concerns. Depends on its arguments only, so that every node
-    /// tells the same.
+    /// Returns the events that this version caused. The result depends only on the arguments, so every node reports the
+    /// same events.
     ///
-    /// What people do with PINs, passwords and contacts is told to nobody.
-    ///
-    /// `former`: The version before; `nil` for the first one.
+    /// Changes to PINs, passwords and contacts cause no events. `former` is the previous version, or `nil` if this is
+    /// the first.
     public func events(after former: NumberRecord?) -> [NumberEvent] {
         var events: [NumberEvent] = []
         let changedPort = changedPort(after: former)
@@ -44,13 +43,13 @@ extension NumberRecord {
         return events
     }
 
-    /// The port, if this version did something to it: the former one, where an open port went with the number.
+    /// Returns the port if this version changed it. If this version removed an open port, returns that port.
     private func changedPort(after former: NumberRecord?) -> NumberPort? {
         guard let port else { return former?.port.flatMap { $0.isOpen ? $0 : nil } }
         return port == former?.port ? nil : port
     }
 
-    /// The carrier that has the number for somebody's use; a reservation is not that yet, and rest is not that any more.
+    /// The carrier that has the number in use. Reserved and aging numbers are not in use.
     private var holder: OCN? {
         switch state {
         case .available, .reserved, .aging: nil
@@ -60,7 +59,7 @@ extension NumberRecord {
 }
 
 extension Operation {
-    /// Whether it changes what a carrier's own systems keep of a number.
+    /// Whether the operation changes data that a carrier's own systems store about a number.
     fileprivate var updatesNumber: Bool {
         switch self {
         case .allocateNumber, .importNumbers, .updateNumber, .releaseNumber, .reserveNumber, .reclaimNumber,
@@ -68,7 +67,7 @@ extension Operation {
             .resumeNumber, .lockNumber, .unlockNumber, .setIntermediate, .setAdministrative, .quarantineNumber,
             .takeOverNumber, .setRouting:
             true
-        // What is new is told when somebody has made sure that it says nothing about people.
+        // Add a new operation above only after confirming that its event reveals no personal data.
         default: false
         }
     }

@@ -1,20 +1,19 @@
-/// Where the people of a carrier log in with their company's account (OpenID Connect).
+/// A carrier's single sign-on configuration (OpenID Connect).
 ///
-/// It is there from the moment on in which the carrier gets a mail domain or names a provider, and opens something when it has both.
+/// The record is created when the carrier gets an email domain or configures a provider. Logins require both.
 public struct IdentityProviderRecord: RegistryRecord {
-    /// The carrier.
     public var ocn: OCN
-    /// The provider's own name, a URL, exactly as it stands in its tokens; `nil` for none.
+    /// The provider's issuer URL, exactly as it appears in its tokens, or `nil` if there is no provider.
     public var issuer: String?
-    /// What the provider calls the registry; empty while there is no provider.
+    /// The registry's client ID at the provider. Empty if there is no provider.
     public var clientID: String
-    /// Sealed; `nil` for a client that has none.
+    /// The encrypted client secret, or `nil` if the client has none.
     public var clientSecret: [UInt8]?
-    /// Domains of mail addresses that are the carrier's, in small letters, ascending.
+    /// The carrier's email domains, in lowercase and in ascending order.
     public var mailDomains: [String]
-    /// Whether nothing else logs in whoever has an address in one of the domains.
+    /// Whether users with an address in one of the domains must log in through the provider.
     public var isRequired: Bool
-    /// Rises when another provider, or none, takes the place of the present one: sessions of before are over.
+    /// Incremented when the provider is replaced or removed, which invalidates earlier sessions.
     public var generation: UInt32
     public var provenance: Provenance
     public var requests: RequestRing
@@ -41,9 +40,9 @@ public struct IdentityProviderRecord: RegistryRecord {
         self.requests = requests
     }
 
-    /// Whether somebody with this mail address can log in by the provider.
+    /// Whether a user with this email address can log in through the provider.
     public func serves(_ mail: MailAddress) -> Bool { issuer != nil && mailDomains.contains(mail.domain) }
 
-    /// Whether somebody with this mail address can log in in no other way.
+    /// Whether a user with this email address must log in through the provider.
     public func isRequired(of mail: MailAddress) -> Bool { isRequired && serves(mail) }
 }

@@ -1,18 +1,18 @@
-/// One log-in by an identity provider: what the request to it and the check of its answer have in common.
+/// The values shared by the authorization request and the response validation of one identity provider login.
 public struct ProviderLogIn: Hashable, Sendable {
     public var issuer: String
     public var clientID: String
-    /// `nil` for a client that has none.
+    /// `nil` if the client has no secret.
     public var clientSecret: String?
-    /// The page of ours that the provider sends the browser back to.
+    /// The redirect URI: the registry page to which the provider returns the browser.
     public var returnAddress: String
-    /// Comes back with the answer, so that it is the visitor's own.
+    /// Returned with the response, which proves that the response belongs to this browser.
     public var state: String
-    /// Comes back in the token, so that it was made for this log-in.
+    /// Returned in the token, which proves that the token was issued for this login.
     public var nonce: String
-    /// What the request's challenge was made from (RFC 7636), so that the answer is good for us alone.
+    /// The PKCE code verifier (RFC 7636), which prevents any other client from redeeming the response.
     public var verifier: String
-    /// Whom the provider may ask for the password at once; `nil` when that is not known.
+    /// The login hint that lets the provider prompt for the password right away, or `nil` if the user is unknown.
     public var mail: MailAddress?
 
     public init(
@@ -36,9 +36,9 @@ public struct ProviderLogIn: Hashable, Sendable {
     }
 }
 
-/// Whom an identity provider has logged in, as its token says.
+/// The user that an identity provider authenticated, according to its token.
 public struct ProvidedIdentity: Hashable, Sendable {
-    /// The provider and its own name for the person, which it never gives to another one.
+    /// The provider and its identifier for the user, which it never reassigns.
     public var name: ProviderName
     public var mail: MailAddress
 
@@ -48,9 +48,9 @@ public struct ProvidedIdentity: Hashable, Sendable {
     }
 }
 
-/// What an identity provider knows a person by.
+/// A user's identifier at an identity provider.
 ///
-/// Source: OpenID Connect Core 1.0, section 5.7: issuer and subject together are the only name that lasts.
+/// Source: OpenID Connect Core 1.0, section 5.7: only the combination of issuer and subject is a stable identifier.
 public struct ProviderName: Hashable, Sendable {
     public var issuer: String
     public var subject: String
@@ -61,7 +61,7 @@ public struct ProviderName: Hashable, Sendable {
     }
 }
 
-/// Why a log-in by an identity provider fails, or would, in a sentence for whoever set the provider up.
+/// Why a login through an identity provider failed or would fail, worded for the administrator who configured it.
 public struct ProviderProblem: Error, Hashable, Sendable {
     public var sentence: String
 

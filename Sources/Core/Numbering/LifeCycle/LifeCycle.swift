@@ -1,13 +1,13 @@
-/// The life of a number: the one table of states, operations and conditions.
+/// The number life cycle: the single table of states, operations and conditions.
 ///
-/// What is not in the table is refused. Two things happen without an operation, by time alone: a reservation and aging
-/// that run out leave the number available (`NumberRecord.effectiveState(at:)`); whoever touches the record next writes
-/// it down. A port keeps the state and changes the carrier.
+/// Any transition that is not in the table is refused. Two transitions happen without an operation: when a reservation
+/// or an aging period expires, the number becomes available (`NumberRecord.effectiveState(at:)`), and the next write to
+/// the record persists that. A port changes the carrier and keeps the state.
 ///
-/// The last column has the rules of `docs/RULES.md` and `docs/PORTING.md`, or the source itself.
+/// The last column cites a rule of `docs/RULES.md` or `docs/PORTING.md`, or the original source.
 public enum LifeCycle {
     // swift-format-ignore
-    /// Every move. Of two rows for one operation and state, `held` and `unheld` tell which applies.
+    /// All transitions. When two rows have the same operation and state, `held` and `unheld` select between them.
     public static let moves: [LifeCycleMove] = [
         //   operation          from             to               guards                      source
         move(.reserveNumber,     .available,      .reserved,       [.entitled],                "S3"),
@@ -58,9 +58,9 @@ public enum LifeCycle {
         move(.unlockNumber,      .quarantined,    .quarantined,    [.ownLock, .registryOnly],  "RFC 5731, 2.3: server statuses"),
     ]
 
-    /// The row for an operation on a number in a state; `nil` when the life cycle does not permit it.
+    /// Returns the row for an operation on a number in a state, or `nil` if the life cycle does not permit it.
     ///
-    /// `isHeld`: Whether some carrier has the number or had it last.
+    /// `isHeld` is whether a carrier holds the number or was the last to hold it.
     public static func move(of operation: Operation, from state: NumberState, isHeld: Bool) -> LifeCycleMove? {
         rows[Row(operation: operation, state: state)]?.first { row in
             !row.guards.contains(isHeld ? .unheld : .held)
@@ -72,7 +72,7 @@ public enum LifeCycle {
         let state: NumberState
     }
 
-    /// The table by operation and state: every command looks here.
+    /// The table indexed by operation and state, because every command looks up a row.
     private static let rows = Dictionary(grouping: moves) { Row(operation: $0.operation, state: $0.from) }
 
     private static func move(

@@ -1,35 +1,35 @@
-/// One row of the life cycle: what an operation makes of a number in a state, and under which conditions.
+/// One row of the life cycle: the state to which an operation takes a number, and the conditions for it.
 ///
-/// Who may do it at all is the `AuthorisationTable`'s to say; a row only narrows that.
+/// `AuthorisationTable` decides who can perform the operation. A row can only restrict that further.
 public struct LifeCycleMove: Hashable, Sendable {
     public let operation: Operation
     public let from: NumberState
-    /// The same as `from` when the operation changes something else than the state.
+    /// The same as `from` if the operation does not change the state.
     public let to: NumberState
     public let guards: Set<LifeCycleGuard>
     /// Where the rule comes from.
     public let source: String
 }
 
-/// A condition of a row of the life cycle.
+/// A condition on a life cycle transition.
 public enum LifeCycleGuard: String, CaseIterable, Sendable {
-    /// The carrier can get the number: it is in the OCN table and active, the numbering plan permits the number, its
-    /// area code is open and its block is nobody else's (rules N1 to N9, B1, A3).
+    /// The carrier is eligible for the number: the carrier is in the OCN table and active, the numbering plan permits
+    /// the number, its area code is open, and no other carrier holds its block (rules N1 to N9, B1, A3).
     case entitled
-    /// The number is reserved for the carrier that asks.
+    /// The number is reserved for the requesting carrier.
     case ownReservation
-    /// The carrier that asks was the last to hold the number, and is active; the plan permits the number.
+    /// The requesting carrier is active and was the last to hold the number, and the numbering plan permits the number.
     case lastHolder
-    /// Only a system administrator may.
+    /// The caller is a system administrator.
     case registryOnly
-    /// Some carrier has the number or had it last.
+    /// A carrier holds the number or was the last to hold it.
     case held
-    /// No carrier has the number or had it last.
+    /// The number has no current or last carrier.
     case unheld
-    /// The registry has not locked it against changes; does not bind the registry itself.
+    /// The number has no registry lock against updates. The registry itself is exempt.
     case updateUnlocked
-    /// The registry has not locked it against release; does not bind the registry itself.
+    /// The number has no registry lock against release. The registry itself is exempt.
     case releaseUnlocked
-    /// The lock is one that the caller's role sets and lifts.
+    /// The caller's role can set and remove the lock.
     case ownLock
 }

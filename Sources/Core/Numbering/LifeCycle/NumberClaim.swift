@@ -1,12 +1,12 @@
-/// A carrier's claim to a number, apart from what the number's own record says: what the tables and the numbering plan
-/// say about carrier and number.
+/// The facts needed to decide whether a carrier can get a number, other than the number's own record: the registry's
+/// tables and the numbering plan.
 ///
 /// Rules N1 to N9, B1 and A3 of `docs/RULES.md`.
 public struct NumberClaim: Sendable {
     public var number: TelephoneNumber
-    /// The carrier; `nil` for the registry itself, which uses numbers administratively.
+    /// The carrier, or `nil` when the registry itself takes a number for administrative use.
     public var ocn: OCN?
-    /// The carrier's entry in the OCN table; `nil` when it has none.
+    /// The carrier's record in the OCN table, or `nil` if it has none.
     @Boxed public var ocnRecord: OCNRecord?
     public var facts: CodeFacts
     public var policy: NumberingPolicy
@@ -25,7 +25,7 @@ public struct NumberClaim: Sendable {
         if let ocnRecord { self.ocnRecord = ocnRecord }
     }
 
-    /// Why the carrier gets no numbers, or nobody gets this one.
+    /// The refusal if the carrier cannot receive numbers or this number cannot be allocated at all.
     var refusal: Refusal? {
         if let ocn, let refusal = ocnRecord.refusalAsHolder(ocn) {
             return refusal
@@ -33,7 +33,7 @@ public struct NumberClaim: Sendable {
         return policy.refusal(of: number, facts: facts)
     }
 
-    /// Why another carrier's block keeps the number from this one.
+    /// The refusal if another carrier holds the number's block or the block is changing holders.
     var refusalByBlock: Refusal? {
         if let holder = facts.blockHolder, holder != ocn {
             return .blockHeldBy(holder)
@@ -43,10 +43,10 @@ public struct NumberClaim: Sendable {
 }
 
 extension NumberingPolicy {
-    /// Why nobody can take a number, whoever asks; `nil` when somebody can.
+    /// Returns the reason that no carrier can get a number, or `nil` if it can be allocated.
     ///
-    /// Outside +1 the plan has no rules here, but an area code has to be open there as well: else every slip that makes
-    /// a number of another country would get one.
+    /// The numbering plan rules apply only under +1, but other countries also require an open area code. Otherwise, any
+    /// typo that produced a foreign number would allocate it.
     public func refusal(of number: TelephoneNumber, facts: CodeFacts) -> Refusal? {
         do throws(RuleViolation) {
             try check(number, facts: facts)
@@ -58,7 +58,7 @@ extension NumberingPolicy {
             return .rule(
                 RuleViolation(
                     .areaCodeInService,
-                    "no area code for \(number) is open under +\(number.countryCode), so no carrier can take it"
+                    "no area code for \(number) is open under +\(number.countryCode), so it cannot be allocated"
                         + (isAmbiguous ? "; a number in North America begins with +1" : "")
                 )
             )
@@ -68,7 +68,7 @@ extension NumberingPolicy {
 }
 
 extension OCNRecord? {
-    /// Why an OCN with this entry of the OCN table can get neither numbers nor blocks; `nil` when it can.
+    /// Returns the reason that the OCN with this record cannot receive numbers or blocks, or `nil` if it can.
     func refusalAsHolder(_ ocn: OCN) -> Refusal? {
         guard let record = self, record.ocn == ocn, ocn.isAllocatable else {
             return .ocnUnknown(ocn)

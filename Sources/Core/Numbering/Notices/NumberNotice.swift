@@ -1,6 +1,6 @@
-/// What somebody is to be told because of one version of a number's record.
+/// A notification caused by one version of a number's record.
 public struct NumberNotice: Hashable, Sendable {
-    /// Who is told.
+    /// The recipients of a notification.
     public enum Audience: String, CaseIterable, Sendable {
         case subscriber
         /// The users and the contact of the number's customer.
@@ -12,14 +12,15 @@ public struct NumberNotice: Hashable, Sendable {
     }
 
     public var event: NotificationEvent
-    /// Names what happened: the same for every version that tells of the same thing.
+    /// Identifies the underlying event. Every version that reports the same event has the same value.
     public var cause: String
     public var audience: [Audience]
-    /// The carriers of the port, where the notice is about one.
+    /// The losing and gaining carriers, if the notification is about a port.
     public var losing: OCN?
     public var gaining: OCN?
 
-    /// Whether the event removed the customer or the contacts from the record, so that the version before names who to tell.
+    /// Whether the event removed the customer or contacts from the record, so the recipients come from the previous
+    /// version.
     public var concernsFormerOwner: Bool {
         switch event {
         case .portCompleted, .released, .subscriberPasswordReset: true
@@ -29,8 +30,8 @@ public struct NumberNotice: Hashable, Sendable {
 }
 
 extension NumberRecord {
-    /// The notices that this version causes. Depends only on its arguments, so that every node creates the same messages
-    /// under the same IDs.
+    /// Returns the notices that this version causes. They depend only on the arguments, so all nodes create the same
+    /// messages with the same IDs.
     ///
     /// - Parameters:
     ///   - former: The version before; `nil` if no reachable node has it.
@@ -73,7 +74,7 @@ extension NumberRecord {
             let event = NotificationEvent.portRejected(number: number, gaining: gaining, reason: reason)
             return notice(event, [.subscriber, .customer, .gainingCarrier])
         case (.cancelled, .cancelPort), (.cancelled, .lockNumber):
-            // A later lock finds the port canceled already.
+            // If the port was canceled before this version, a later lock must not report it again.
             guard port.changedAt == provenance.time else { return nil }
             return notice(.portStopped(number: number, gaining: gaining), Self.portAudience)
         default: return nil
@@ -85,7 +86,7 @@ extension NumberRecord {
         case .releaseNumber: return stateUntil.map { notice(.released(number: number, until: $0), [.subscriber]) }
         case .setPIN: return notice(.pinChanged(number: number, isSet: true), [.subscriber, .customer, .carrier])
         case .setCustomerPIN:
-            // The customer and the carrier get one notice for all numbers. So does a contact that several numbers share.
+            // The customer and the carrier get one notice for all numbers, as does a shared contact.
             var notice = notice(.pinChanged(number: number, isSet: true), [.subscriber])
             notice.cause = "customer PIN \(provenance.requestID) \(provenance.time.millisecondsSinceEpoch)"
             return hasSubscriber ? notice : nil
@@ -124,19 +125,19 @@ extension NumberRecord {
 }
 
 extension PortCause {
-    /// For people.
+    /// The cause as a sentence for notifications.
     var sentence: String {
         switch self {
-        case .numberNotServed: "The carrier that was asked does not serve the number."
-        case .accountNumberMismatch: "The account number given is another one."
-        case .postalCodeMismatch: "The ZIP code given is another one."
-        case .passcodeMismatch: "The account's passcode is another one."
-        case .notAuthorised: "The subscriber did not ask for it."
-        case .requestNotReceived: "The carrier that was asked did not get the request."
-        case .notConfirmed: "The carrier that was asked has not confirmed it yet."
-        case .dueDateMismatch: "Another date was agreed."
-        case .general: "The carrier that was asked objects."
-        case .gainingCarrierInactive: "The carrier that asked gets no numbers any more."
+        case .numberNotServed: "The losing carrier does not serve the number."
+        case .accountNumberMismatch: "The account number does not match."
+        case .postalCodeMismatch: "The ZIP code does not match."
+        case .passcodeMismatch: "The account passcode does not match."
+        case .notAuthorised: "The subscriber did not authorize the port."
+        case .requestNotReceived: "The losing carrier did not receive the port request."
+        case .notConfirmed: "The losing carrier has not confirmed the port yet."
+        case .dueDateMismatch: "The due date is not the agreed date."
+        case .general: "The losing carrier disputes the port."
+        case .gainingCarrierInactive: "The gaining carrier is no longer active."
         }
     }
 }

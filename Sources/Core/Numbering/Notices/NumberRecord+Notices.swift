@@ -1,12 +1,12 @@
 extension NumberRecord {
-    /// How long after a port took effect its notice is still caused by later versions, in milliseconds: three days. A
-    /// version may complete a port and do something else besides.
+    /// How long after a port completes later versions still trigger its notification, in milliseconds: three days. This
+    /// is needed because one version can complete a port and make another change as well.
     public static let noticePeriod: Int64 = 259_200_000
 
-    /// Whether people are to be told about this version: it changed a PIN, a password, a contact, a port or a lock, or
-    /// released the number. Of a port that is part of an order the order tells (`PortOrderNotice`).
+    /// Whether this version triggers notifications: it changed a PIN, password, contact, port or lock, or released the
+    /// number. For a port that is part of an order, the order sends the notifications (`PortOrderNotice`).
     ///
-    /// Depends on the record alone, so every node that has the version knows.
+    /// The result depends only on the record, so every node that has the version agrees.
     public var causesNotices: Bool {
         if reportsCompletedPort { return true }
         switch provenance.operation {
@@ -17,7 +17,7 @@ extension NumberRecord {
         case .setCustomerPIN: return hasSubscriber
         case .setPassword: return portProtection.passwordResetAt == provenance.time
         case .releaseNumber:
-            // A number that rests was somebody's.
+            // Only a number that was in service ages, so only then is there a subscriber to notify.
             return state == .aging
         case .verifyContact, .removeContact:
             return portProtection.contactChangedAt == provenance.time
@@ -35,9 +35,9 @@ extension NumberRecord {
             || provenance.time < port.changedAt.adding(milliseconds: Self.noticePeriod)
     }
 
-    /// Whether somebody has an account or a verified contact for this one number.
+    /// Whether the number has its own subscriber login or a verified contact.
     public var hasSubscriber: Bool { password != nil || !contacts.addresses.isEmpty }
 
-    /// How a message reaches the number itself.
+    /// The address for sending a message to the number itself.
     public var lineAddress: ContactAddress { type == .landline ? .voice(number) : .sms(number) }
 }

@@ -1,32 +1,33 @@
-/// What people are to be told because of one change of a port order: each of them once, however many numbers he has in it.
+/// A notification caused by one change to a port order. Each recipient gets it once, however many of their numbers are
+/// in the order.
 public struct PortOrderNotice: Hashable, Sendable {
     public enum Kind: Hashable, Sendable {
-        /// Somebody asks for the numbers, and they can still be kept.
+        /// The port was requested and can still be stopped.
         case requested
-        /// Nothing but time is between the numbers and their new carrier.
+        /// The numbers will be ported on the due date with no further approval.
         case approved
-        /// The order has another time.
+        /// The order was rescheduled.
         case moved
-        /// The numbers stay where they are; `reason`: a sentence.
+        /// The numbers will not be ported. `reason` is a full sentence.
         case stopped(reason: String)
         case completed
     }
 
     public var kind: Kind
-    /// Whose subscribers and customers are told, ascending.
+    /// The numbers whose subscribers and customers are notified, in ascending order.
     public var numbers: [TelephoneNumber]
-    /// The carriers that are told. Whoever did it knows.
+    /// The carriers to notify. The carrier that made the change is not included.
     public var carriers: [OCN]
-    /// Names what happened: the same for all changes of which one message is enough.
+    /// Identifies the underlying event. Changes that need only one message between them share the same value.
     public var cause: String
 
-    /// Whether people hear of it who can be told only on each line by itself: what matters to them, and no more.
+    /// Whether to notify subscribers who can be reached only on each individual line. They get only essential messages.
     public var isForLines: Bool { kind != .approved }
 }
 
-/// Numbers of a port order that one message is about.
+/// The numbers in a port order that one message is about.
 public struct OrderedNumbers: Hashable, Sendable {
-    /// One of them, to be recognised by.
+    /// One of the numbers, so that the recipient can recognize the order.
     public var first: TelephoneNumber
     public var count: Int
 
@@ -35,17 +36,15 @@ public struct OrderedNumbers: Hashable, Sendable {
         self.count = count
     }
 
-    /// What follows the first number: ` and 299 others`.
+    /// The text that follows the first number, such as ` and 299 others`.
     public var others: String {
-        count > 2 ? " and \(count - 1) others" : count == 2 ? " and another one" : ""
+        count > 2 ? " and \(count - 1) others" : count == 2 ? " and 1 other" : ""
     }
 }
 
 extension PortOrderRecord {
-    /// What people are to be told because of this version. Depends on its arguments only, so that every node makes the same
-    /// messages, under the same ids.
-    ///
-    /// `former`: the version before.
+    /// Returns the notifications caused by the change from the previous version, `former`, to this one. The result
+    /// depends only on the arguments, so every node creates the same messages with the same IDs.
     public func notices(after former: PortOrderRecord) -> [PortOrderNotice] {
         var notices: [PortOrderNotice] = []
         func add(_ kind: PortOrderNotice.Kind, _ numbers: [TelephoneNumber], _ carriers: [OCN], _ cause: String) {
@@ -57,7 +56,7 @@ extension PortOrderRecord {
         }
         for removal in removals where removal.obstacle == nil {
             let known = former.removals.first { $0.isLike(removal) }?.numbers ?? []
-            // Somebody may take out hundreds, one by one.
+            // Group removals by hour, because a user might remove hundreds of numbers one at a time.
             let hour = removal.at.millisecondsSinceEpoch / 3_600_000
             let cause = " \(removal.state) \(hour)"
             add(.stopped(reason: removal.sentence), removal.numbers.subtracting(known), others(than: removal.by), cause)
@@ -76,10 +75,9 @@ extension PortOrderRecord {
         return notices
     }
 
-    /// What a notice says to somebody with these numbers.
+    /// Returns the notification event for the recipient who has the given numbers.
     ///
-    /// `due`: the order's time, as clocks show it where the numbers are.
-    /// `company`: an OCN's company, as messages call it.
+    /// `due` is the order's due date in the numbers' local time. `company` returns an OCN's display name.
     public func event(
         _ kind: PortOrderNotice.Kind,
         _ numbers: OrderedNumbers,
@@ -96,7 +94,7 @@ extension PortOrderRecord {
         }
     }
 
-    /// The carriers that don't know yet what this party did.
+    /// Returns the carriers to notify of an action by `party`.
     private func others(than party: PortParty?) -> [OCN] {
         switch party {
         case .gaining: [losing]
@@ -107,16 +105,16 @@ extension PortOrderRecord {
 }
 
 extension PortOrderRemoval {
-    /// Why the numbers stay, for people.
+    /// Why the numbers will not be ported, as a sentence for notifications.
     fileprivate var sentence: String {
         if let cause {
             return cause.sentence
         }
         switch (state, by) {
-        case (.expired, _): return "Their carrier did not answer in time."
-        case (_, .gaining): return "The carrier that asked for them does so no more."
-        case (_, .subscriber): return "Somebody whose they are stopped it."
-        case (_, .losing), (_, .registry), (_, nil): return "The registry stopped it."
+        case (.expired, _): return "The losing carrier did not respond in time."
+        case (_, .gaining): return "The gaining carrier canceled the port."
+        case (_, .subscriber): return "The subscriber or customer stopped the port."
+        case (_, .losing), (_, .registry), (_, nil): return "The registry stopped the port."
         }
     }
 }

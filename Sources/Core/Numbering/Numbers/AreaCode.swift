@@ -1,11 +1,11 @@
-/// The key of an area code: a country code and the digits that follow it, as country 1, `212`.
+/// The key of an area code: a country code and the digits that follow it, such as country 1 and `212`.
 public struct AreaCode: Hashable, Sendable {
-    /// 1...999, as written without leading zeros.
+    /// The country code, 1...999, without leading zeros.
     public let countryCode: UInt16
     /// 1 to 6 digits. Outside +1 they may start with 0 (Italy).
     public let digits: String
 
-    /// `nil` when the country code is not 1...999 or `digits` are not 1 to 6 ASCII digits.
+    /// Returns `nil` unless the country code is 1...999 and `digits` is 1 to 6 ASCII digits.
     public init?(countryCode: UInt16, digits: some StringProtocol) {
         guard (1...999).contains(countryCode), (1...6).contains(digits.utf8.count),
             digits.utf8.allSatisfy(FieldText.isDigit)
@@ -16,14 +16,14 @@ public struct AreaCode: Hashable, Sendable {
         self.digits = String(digits)
     }
 
-    /// An area code under +1: NPA, 0...999.
+    /// Creates an area code under +1 from an NPA, 0...999.
     public init(nanp code: UInt16) {
         precondition(code <= 999, "an area code under +1 has three digits")
         countryCode = 1
         digits = threeDigits(code)
     }
 
-    /// Reads `"1-212"`; a bare `"212"` means country 1.
+    /// Parses `"1-212"`. A bare `"212"` implies country code 1.
     public init?(_ text: some StringProtocol) {
         let parts = text.split(separator: "-", maxSplits: 1, omittingEmptySubsequences: false)
         switch parts.count {
@@ -39,7 +39,7 @@ public struct AreaCode: Hashable, Sendable {
         }
     }
 
-    /// The three digits as a number 0...999 when the country is 1; `nil` elsewhere.
+    /// The NPA, 0...999, or `nil` outside +1.
     public var nanp: UInt16? {
         countryCode == 1 && digits.utf8.count == 3 ? UInt16(digits) : nil
     }
@@ -52,24 +52,24 @@ extension AreaCode: Comparable {
 }
 
 extension AreaCode: CustomStringConvertible {
-    /// Country code and digits, as `"1-212"`.
+    /// The country code and digits, such as `"1-212"`.
     public var description: String {
         "\(countryCode)-\(digits)"
     }
 }
 
 extension TelephoneNumber {
-    /// The area code of a number under +1; `nil` elsewhere, where the length of an area code varies.
+    /// The area code of a number under +1. `nil` for other countries, where area codes vary in length.
     public var areaCode: AreaCode? {
         nanp.map { AreaCode(nanp: $0.areaCode) }
     }
 
-    /// The country code, as digits.
+    /// The digits of the country code.
     public var countryCode: String {
         String(digits.prefix(CountryCode.length(in: Array(digits.utf8))))
     }
 
-    /// Every area code that the number could be in, the longest first: one under +1, up to six elsewhere.
+    /// Every area code that the number could belong to, longest first: one under +1, and up to six elsewhere.
     public var possibleAreaCodes: [AreaCode] {
         guard !hasCountryCodeOne else {
             return areaCode.map { [$0] } ?? []
@@ -85,7 +85,7 @@ extension TelephoneNumber {
     }
 }
 
-/// Three decimal digits with leading zeros, for 0...999.
+/// Formats 0...999 as three digits with leading zeros.
 func threeDigits(_ value: UInt16) -> String {
     (value < 10 ? "00" : value < 100 ? "0" : "") + String(value)
 }

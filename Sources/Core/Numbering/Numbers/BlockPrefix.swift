@@ -1,14 +1,14 @@
-/// The key of a block under +1: a whole code NPA-NXX (10,000 numbers) or one of its ten thousands-blocks NPA-NXX-X.
+/// The key of a block under +1: a CO code (NPA-NXX, 10,000 numbers) or one of its ten thousands-blocks (NPA-NXX-X).
 ///
-/// Written `"1212555"` and `"1212555-1"`. A whole code sorts just before its thousands-blocks.
-/// Source: 47 CFR 52.20 (thousands-block pooling).
+/// The text forms are `"1212555"` and `"1212555-1"`. A CO code sorts immediately before its thousands-blocks. Source:
+/// 47 CFR 52.20 (thousands-block pooling).
 public struct BlockPrefix: Hashable, Sendable {
     /// Country code 1, NPA and NXX: 1_000_000...1_999_999.
     public let code: UInt32
-    /// 0...9 for a thousands-block, `nil` for the whole code.
+    /// 0...9 for a thousands-block, or `nil` for an entire CO code.
     public let thousandsDigit: UInt8?
 
-    /// `nil` when the code does not start with 1 or the digit is above 9.
+    /// Returns `nil` if the code does not start with 1 or the digit is greater than 9.
     public init?(code: UInt32, thousandsDigit: UInt8? = nil) {
         guard (1_000_000...1_999_999).contains(code), (thousandsDigit ?? 0) <= 9 else {
             return nil
@@ -16,12 +16,12 @@ public struct BlockPrefix: Hashable, Sendable {
         self.init(validCode: code, thousandsDigit: thousandsDigit)
     }
 
-    /// Reads `"1212555"` or `"1212555-1"`.
+    /// Parses `"1212555"` or `"1212555-1"`.
     public init?(_ text: some StringProtocol) {
         self.init(utf8: Array(text.utf8.prefix(10)))
     }
 
-    /// The same from bytes.
+    /// Parses `"1212555"` or `"1212555-1"` from UTF-8 bytes.
     @inlinable
     public init?(utf8 text: some RandomAccessCollection<UInt8>) {
         guard text.count == 7 || (text.count == 9 && text.dropFirst(7).first == 0x2D),
@@ -37,21 +37,21 @@ public struct BlockPrefix: Hashable, Sendable {
         self.thousandsDigit = thousandsDigit
     }
 
-    /// The thousands-block that a number under +1 is in; `nil` for other numbers.
+    /// Returns the thousands-block that contains a number, or `nil` outside +1.
     public static func thousandsBlock(of number: TelephoneNumber) -> BlockPrefix? {
         number.nanp.map {
             BlockPrefix(validCode: UInt32(number.value / 10_000), thousandsDigit: $0.thousandsDigit)
         }
     }
 
-    /// The blocks that enclose a number, narrowest first: the thousands-block, then the whole code.
+    /// Returns the blocks that contain a number, narrowest first: the thousands-block, then the CO code.
     ///
-    /// Empty for a number outside +1. The first of them that has a record decides who holds the number's block.
+    /// The first one that has a record determines who holds the number's block. The result is empty outside +1.
     public static func enclosing(_ number: TelephoneNumber) -> [BlockPrefix] {
         thousandsBlock(of: number).map { [$0, $0.wholeCode] } ?? []
     }
 
-    /// The whole code that this block is in; itself for a whole code.
+    /// The CO code that contains this block. For a CO code, this is the block itself.
     public var wholeCode: BlockPrefix {
         BlockPrefix(validCode: code, thousandsDigit: nil)
     }
@@ -66,7 +66,7 @@ public struct BlockPrefix: Hashable, Sendable {
         UInt16(code % 1000)
     }
 
-    /// All numbers of the block: 1,000 or 10,000.
+    /// All 1,000 or 10,000 numbers in the block.
     public var numbers: ClosedRange<TelephoneNumber> {
         let first = UInt64(code) * 10_000 + UInt64(thousandsDigit ?? 0) * 1000
         let count: UInt64 = thousandsDigit == nil ? 10_000 : 1000
@@ -76,7 +76,7 @@ public struct BlockPrefix: Hashable, Sendable {
         return lower...upper
     }
 
-    /// Whether `number` is one of the block's.
+    /// Whether the block contains `number`.
     public func contains(_ number: TelephoneNumber) -> Bool {
         numbers.contains(number)
     }

@@ -1,7 +1,7 @@
-/// A date of the proleptic Gregorian calendar, year 1970...9999.
+/// A date in the proleptic Gregorian calendar, in the years 1970...9999.
 ///
-/// The arithmetic counts from 1 March, so that the leap day is the last of its year, in eras of 400 years (146,097 days).
-/// Source: H. Hinnant, "chrono-Compatible Low-Level Date Algorithms", civil_from_days and days_from_civil.
+/// The arithmetic starts each year on March 1, so that the leap day comes last, and uses eras of 400 years (146,097
+/// days). Source: H. Hinnant, "chrono-Compatible Low-Level Date Algorithms", civil_from_days and days_from_civil.
 struct CivilDate: Equatable {
     /// 1970...9999.
     let year: Int
@@ -25,7 +25,7 @@ struct CivilDate: Equatable {
         year = yearOfEra + era * 400 + (month <= 2 ? 1 : 0)
     }
 
-    /// `nil` when the date does not exist or is outside 1970...9999.
+    /// Returns `nil` if the date does not exist or its year is outside 1970...9999.
     init?(year: Int, month: Int, day: Int) {
         guard (1970...9999).contains(year), (1...12).contains(month), (1...31).contains(day) else {
             return nil
@@ -33,13 +33,13 @@ struct CivilDate: Equatable {
         self.year = year
         self.month = month
         self.day = day
-        // 30 February would come back as 1 or 2 March.
+        // An invalid date does not round-trip: February 30 becomes March 1 or 2.
         guard CivilDate(daysSinceEpoch: daysSinceEpoch) == self else {
             return nil
         }
     }
 
-    /// Reads a date as `2026-12-24`; `nil` for anything else.
+    /// Parses a date such as `2026-12-24`. Returns `nil` for any other format.
     init?(_ text: some StringProtocol) {
         let parts = text.split(separator: "-", omittingEmptySubsequences: false)
         guard parts.map(\.utf8.count) == [4, 2, 2], let year = Int(parts[0]), let month = Int(parts[1]),

@@ -1,18 +1,18 @@
-/// The digits of Crockford's base 32: no I, L, O and U, so that a text can be read aloud and typed in.
+/// Crockford's base 32 alphabet. It omits I, L, O and U so that codes are easy to read aloud and type.
 ///
 /// Source: Crockford, "Base 32".
 public enum CrockfordBase32 {
-    /// The 32 digits in ASCII, by their values.
+    /// The 32 digits in ASCII, indexed by value.
     public static let alphabet = Array("0123456789ABCDEFGHJKMNPQRSTVWXYZ".utf8)
 
-    /// A digit's value, 0 to 31; small letters count as capital ones. `nil` for anything else.
+    /// Returns a digit's value, 0 to 31, ignoring case. Returns `nil` for any other byte.
     public static func value(of byte: UInt8) -> UInt8? {
         let capital = FieldText.isSmall(byte) ? byte - 0x20 : byte
         return alphabet.firstIndex(of: capital).map(UInt8.init)
     }
 
-    /// Digits as people may type or paste them, in the form of the alphabet: capital letters, O as 0, I and L as 1,
-    /// without blanks, hyphens and what nobody sees. `nil` when something else is among them.
+    /// Normalizes typed or pasted digits: converts to uppercase, reads O as 0 and I and L as 1, and removes spaces,
+    /// hyphens and invisible characters. Returns `nil` if the text contains any other character.
     public static func normalised(_ text: some StringProtocol) -> String? {
         var digits: [UInt8] = []
         for scalar in text.unicodeScalars where !scalar.properties.isWhitespace {

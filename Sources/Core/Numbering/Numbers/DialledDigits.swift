@@ -1,15 +1,15 @@
-/// A number's digits, with or without a country code, on their way from what was dialled to what was meant.
+/// A number's digits, with or without a country code, while they are being normalized from their dialed form.
 struct DialledDigits {
-    /// In ASCII, at least one.
+    /// The ASCII digits, at least one.
     private(set) var digits: [UInt8]
-    /// Whether they begin with a country code.
+    /// Whether the digits begin with a country code.
     private(set) var hasCountryCode: Bool
-    /// Where a gap is, as the count of digits behind it.
+    /// The position of each separator, expressed as the count of digits after it.
     private let gaps: Set<Int>
-    /// The first group in brackets, by its count of digits.
+    /// The length of the first group in parentheses.
     private let bracketed: Int?
 
-    /// - Throws: for a plus sign where no number begins.
+    /// - Throws: `PhoneNumberError` if a plus sign appears anywhere other than the start of the number.
     init(_ groups: NumberGroups) throws(PhoneNumberError) {
         let plus = UInt8(ascii: "+")
         let groups = groups.groups
@@ -24,7 +24,7 @@ struct DialledDigits {
         }
         self.gaps = gaps
         bracketed = groups.first { $0.marks.last == UInt8(ascii: "(") }?.text.count
-        // `1+212` and `+1 +1 212`: a country code before the plus sign as well as behind it, or there alone.
+        // Accept a country code before the plus sign, either alone (`1+212`) or repeated after it (`+1 +1 212`).
         guard let start, start > 0 else {
             return
         }
@@ -36,20 +36,20 @@ struct DialledDigits {
         }
     }
 
-    /// Whether ten digits have the form of a number with its area code: NXX NXX XXXX, N being 2 to 9.
+    /// Whether the digits are ten digits in the form NXX NXX XXXX, where N is 2 to 9.
     static func isNorthAmerican(_ digits: [UInt8]) -> Bool {
         digits.count == 10 && digits[0] >= UInt8(ascii: "2") && digits[3] >= UInt8(ascii: "2")
     }
 
-    /// Puts a country code, and maybe an area code, before the digits.
+    /// Prepends a country code, and possibly an area code, to the digits.
     mutating func prepend(_ context: [UInt8]) {
         digits = context + digits
         hasCountryCode = true
     }
 
-    /// Takes away what is dialled before a country code, and a country code that is there twice.
+    /// Removes an international dialing prefix and a duplicated country code.
     ///
-    /// - Throws: where a country code is missing.
+    /// - Throws: `PhoneNumberError` if the country code is missing or the number is too short.
     mutating func settle(isNorthAmerican: Bool) throws(PhoneNumberError) {
         if hasCountryCode || isNorthAmerican {
             dropPrefix()
@@ -67,9 +67,9 @@ struct DialledDigits {
         }
     }
 
-    /// What is dialled before a country code: 011 in North America, 00 nearly everywhere else.
+    /// Removes the international dialing prefix: 011 in North America, and 00 almost everywhere else.
     ///
-    /// Shorter numbers that begin so are of places abroad, as 011 is Turin, Delhi and Sapporo.
+    /// In shorter numbers these digits are a foreign area code. For example, 011 is Turin, Delhi and Sapporo.
     private mutating func dropPrefix() {
         for prefix in ["011", "00"] where digits.starts(with: prefix.utf8) && digits.count >= prefix.utf8.count + 9 {
             digits.removeFirst(prefix.utf8.count)
@@ -78,7 +78,7 @@ struct DialledDigits {
         }
     }
 
-    /// `+201 555 0123` would be a number in Egypt, where it is +20. Whoever wrote it took 201 for an area code.
+    /// Rejects input such as `+201 555 0123`, which would parse as Egypt (+20) although 201 was meant as an area code.
     private func checkCountryCode() throws(PhoneNumberError) {
         let code = CountryCode.length(in: digits)
         guard !Self.isNorthAmerican(digits) || code == 3 || !gaps.contains(7) || gaps.contains(10 - code) else {
@@ -86,7 +86,7 @@ struct DialledDigits {
         }
     }
 
-    /// In North America a number begins with 2 to 9, or with 1 before all ten digits.
+    /// Checks that a North American number begins with 2 to 9, or with a 1 followed by all ten digits.
     private func checkArea() throws(PhoneNumberError) {
         guard digits.count >= 7 else {
             return

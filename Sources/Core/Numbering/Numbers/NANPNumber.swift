@@ -1,7 +1,7 @@
-/// A number under country code 1, split as NPA NXX XXXX. Splitting only: rule N1 and the others judge the parts.
+/// A number under country code 1, split into NPA, NXX and XXXX. The parts are not validated; rules N1 to N9 do that.
 ///
-/// NANP is the North American Numbering Plan: `+1`, three digits of area code (NPA), three of central office code
-/// (NXX), four of line number.
+/// In the North American Numbering Plan (NANP), `+1` is followed by a three-digit area code (NPA), a three-digit
+/// central office code (NXX) and a four-digit line number.
 public struct NANPNumber: Hashable, Sendable {
     /// The area code (NPA), 0...999.
     public let areaCode: UInt16
@@ -10,7 +10,7 @@ public struct NANPNumber: Hashable, Sendable {
     /// The line number, 0...9999.
     public let line: UInt16
 
-    /// The first digit of the line number, 0...9: which of the code's ten thousands-blocks the number is in.
+    /// The first digit of the line number, 0...9, which identifies the thousands-block within the CO code.
     public var thousandsDigit: UInt8 {
         UInt8(line / 1000)
     }
@@ -26,7 +26,7 @@ extension TelephoneNumber {
         return first == 1
     }
 
-    /// The number's parts when it is `1` and ten digits more; `nil` for every other number.
+    /// The number's parts if it is `1` followed by ten digits, and `nil` otherwise.
     public var nanp: NANPNumber? {
         guard (10_000_000_000...19_999_999_999).contains(value) else {
             return nil

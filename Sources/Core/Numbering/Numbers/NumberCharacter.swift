@@ -1,10 +1,10 @@
-/// What a character means where telephone numbers are typed, whatever script, word processor or web page it is from.
+/// The meaning of a character in a typed or pasted telephone number, regardless of its script or source.
 enum NumberCharacter {
-    /// A letter, a digit or a mark of ASCII.
+    /// The equivalent ASCII letter, digit or punctuation mark.
     case plain(UInt8)
-    /// Nothing: nobody sees it, and it changes nothing.
+    /// An invisible character that is ignored.
     case nothing
-    /// It does not belong there.
+    /// A character that is not allowed in a telephone number.
     case foreign
 
     init(_ scalar: Unicode.Scalar) {
@@ -38,13 +38,13 @@ enum NumberCharacter {
         case .dashPunctuation:
             return .plain(UInt8(ascii: "-"))
         case .format:
-            // What stands behind this one is seen from right to left: another number than the one that was typed.
+            // A right-to-left override would display a different number from the one that was entered.
             return scalar == "\u{202E}" ? .foreign : .nothing
         case .nonspacingMark, .enclosingMark:
-            // How an emoji's digit is drawn.
+            // These marks only render a digit as an emoji.
             return scalar == "\u{20E3}" || ("\u{FE00}"..."\u{FE0F}").contains(scalar) ? .nothing : .foreign
         default:
-            // Letters and marks of full width stand in the order of ASCII.
+            // Full-width letters and punctuation are in ASCII order.
             guard ("\u{FF01}"..."\u{FF5E}").contains(scalar) else {
                 return .foreign
             }
@@ -52,7 +52,7 @@ enum NumberCharacter {
         }
     }
 
-    /// Bullets, and marks that look like those of ASCII.
+    /// Bullets, and characters that look like ASCII punctuation.
     private static let marks: [Unicode.Scalar: UInt8] = {
         var marks: [Unicode.Scalar: UInt8] = [:]
         let rows: [(UInt8, String)] = [

@@ -1,8 +1,8 @@
 extension NumberGroups {
-    /// Turns letters into the digits that they stand for: O and l beside digits for 0 and 1, words for the keys of a
-    /// telephone.
+    /// Converts letters to digits: O and l next to digits become 0 and 1, and words are mapped to the phone keypad.
     ///
-    /// - Throws: where they are no part of the number, as in `212-5550 fax`, or where nobody can tell.
+    /// - Throws: `PhoneNumberError.letters` if the letters are ambiguous or are not part of the number (`212-5550
+    ///   fax`).
     mutating func readLetters() throws(PhoneNumberError) {
         guard groups.contains(where: { !$0.isNumeric }) else {
             return
@@ -29,10 +29,10 @@ extension NumberGroups {
         }
     }
 
-    /// Three or more letters that complete a number are a word to dial, as in `1-800-FLOWERS`.
+    /// Checks that the letters are a vanity word: three or more that complete the number, as in `1-800-FLOWERS`.
     private func checkWords() throws(PhoneNumberError) {
         let letters = groups.flatMap(\.text).filter(FieldText.isLetter)
-        // A number begins with a digit, `212-555-XXXX` is the form of one, and `lol` is a word or 101.
+        // A number must begin with a digit. `212-555-XXXX` is a placeholder, and `lol` could be a word or 101.
         guard let first = groups.first?.text.first, FieldText.isDigit(first), letters.count >= 3,
             !letters.allSatisfy({ "XxNn".utf8.contains($0) }),
             !letters.allSatisfy({ LookAlike.digit(for: $0) != nil })
@@ -47,8 +47,8 @@ extension NumberGroups {
         }
     }
 
-    /// Whether the digits before a group could be a number by themselves, with or without its area code: then what
-    /// follows is a note.
+    /// Whether the digits before a group could be a complete number, with or without an area code. If so, the group is
+    /// a label and not part of the number.
     private func isComplete(before index: Int) -> Bool {
         let before = groups[..<index].map(\.text)
         guard groups[index].isWord, let last = before.last else {
@@ -65,21 +65,21 @@ extension NumberGroups {
 extension NumberGroups.Group {
     fileprivate var hasDigit: Bool { text.contains(where: FieldText.isDigit) }
 
-    /// Whether it is `OO` or `l`, but not `lol`, which may be a word.
+    /// Whether the group repeats one digit look-alike, such as `OO` or `l`. `lol` does not, and may be a word.
     fileprivate var isOneLookAlike: Bool {
         LookAlike.digit(for: text[0]) != nil && text.allSatisfy { $0 == text[0] }
     }
 
-    /// Whether seven or more digits have a note right behind them, as `2125550fax`.
+    /// Whether the group is seven or more digits followed directly by a label, such as `2125550fax`.
     fileprivate var hasNote: Bool {
         let word = String(decoding: text.drop(while: FieldText.isDigit), as: UTF8.self).lowercased()
         return text.count - word.utf8.count >= 7 && ["fax", "tel", "cel", "cell", "mob", "home", "work"].contains(word)
     }
 }
 
-/// Letters that look like digits, for whoever reads a number from paper.
+/// Letters that are easily mistaken for digits when a number is copied from paper.
 enum LookAlike {
-    /// In ASCII; `nil` for every other byte.
+    /// Returns the ASCII digit that a letter resembles, or `nil` for any other byte.
     static func digit(for byte: UInt8) -> UInt8? {
         switch byte {
         case UInt8(ascii: "O"), UInt8(ascii: "o"): UInt8(ascii: "0")

@@ -3,7 +3,7 @@ struct NumberGroups {
     struct Group {
         /// ASCII letters and digits, at least one.
         var text: [UInt8]
-        /// What stands between the group before and this one.
+        /// The separators between the previous group and this one.
         var marks: [UInt8]
 
         var isNumeric: Bool { text.allSatisfy(FieldText.isDigit) }
@@ -11,10 +11,10 @@ struct NumberGroups {
     }
 
     var groups: [Group] = []
-    /// What stands behind the last group.
+    /// The separators after the last group.
     private var end: [UInt8] = []
 
-    /// `text`: ASCII, as `NumberCharacter` has it.
+    /// Splits ASCII text, as normalized by `NumberCharacter`, into groups.
     init(_ text: [UInt8]) {
         var marks: [UInt8] = []
         var isInside = false
@@ -33,7 +33,7 @@ struct NumberGroups {
         end = marks
     }
 
-    /// Refuses marks that mean something else than a gap, as in `*67 212...`.
+    /// Rejects punctuation that is not a separator, such as the star in `*67 212...`.
     func checkMarks() throws(PhoneNumberError) {
         for mark in groups.flatMap(\.marks) + end where !" +-(),./".utf8.contains(mark) {
             throw .unexpectedCharacter(Unicode.Scalar(mark))
@@ -45,10 +45,10 @@ struct NumberGroups {
 
     // MARK: - Decimals
 
-    /// Takes the `.0` away that a spreadsheet adds to what it takes for an amount.
+    /// Removes the `.0` that a spreadsheet appends when it treats a telephone number as a numeric value.
     ///
-    /// A point between groups of digits is no decimal point: only one behind seven digits in a row, or behind thousands
-    /// that are set apart by something else, as in `12,125,550,123.00`.
+    /// A period between groups of digits is a separator. It is a decimal point only after seven consecutive digits, or
+    /// after thousands groups that use a different separator, as in `12,125,550,123.00`.
     mutating func dropDecimals() throws(PhoneNumberError) {
         guard let fraction = groups.last, fraction.isNumeric, fraction.marks.count == 1,
             let point = fraction.marks.first,
@@ -57,7 +57,7 @@ struct NumberGroups {
             return
         }
         let whole = groups.dropLast().reduce(0) { $0 + $1.text.count }
-        // `1212555.0123` is a code and a line.
+        // In `1212555.0123`, the period separates the CO code from the line number.
         guard fraction.text.count != 4 || whole > 7 else {
             return
         }
@@ -82,12 +82,12 @@ struct NumberGroups {
 
     // MARK: - Extensions
 
-    /// What an extension is called, in the languages of the continent.
+    /// Words for "extension" in English, Spanish, Portuguese and French.
     private static let extensionNames: Set<String> = [
         "x", "xt", "ext", "extn", "exten", "extension", "int", "interno", "anexo", "ramal", "poste",
     ]
 
-    /// Takes an extension off the end, as `ext. 5`, `x5`, `#5` or `,5`. Whether there was one.
+    /// Removes a trailing extension such as `ext. 5`, `x5`, `#5` or `,5`, and returns whether there was one.
     mutating func dropExtension() -> Bool {
         guard let last = groups.last, last.text.last.map(FieldText.isDigit) == true else {
             return false
@@ -121,7 +121,7 @@ struct NumberGroups {
         } else if last.marks.contains(UInt8(ascii: "#")) && digits >= 7
             || last.marks.contains(UInt8(ascii: ",")) && digits >= 10
         {
-            // A telephone waits at a comma before it dials on.
+            // In a dial string, a comma is a pause before further digits.
             groups.removeLast()
         } else {
             return false

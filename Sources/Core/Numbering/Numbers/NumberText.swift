@@ -1,28 +1,28 @@
-/// A telephone number as somebody wrote it, reduced to the digits that were meant.
+/// A telephone number as entered, reduced to its intended digits.
 ///
-/// Reads what people, spreadsheets and telephones make of a number: `(212) 555-0123`, `212•555•0123`, `212-555-O1OO`
-/// with letters for digits, `1-800-FLOWERS`, `12125550123.0`, `011 44 20 7946 0958`, `tel:+1-212-555-0123`. Which
-/// digits a country's numbers have is not known here: libphonenumber judges that.
+/// This type parses the forms produced by people, spreadsheets and phones: `(212) 555-0123`, `212•555•0123`,
+/// `212-555-O1OO` with letters in place of digits, `1-800-FLOWERS`, `12125550123.0`, `011 44 20 7946 0958` and
+/// `tel:+1-212-555-0123`. It does not know which numbers are valid in each country; libphonenumber checks that.
 public struct NumberText: Hashable, Sendable {
-    /// ASCII digits, at least one; behind a country code when `hasCountryCode`.
+    /// The ASCII digits, at least one. They begin with the country code if `hasCountryCode` is true.
     public let digits: String
     public let hasCountryCode: Bool
 
-    /// Longest text looked at, in Unicode scalars. The longest international format has about 30.
+    /// The maximum input length, in Unicode scalars. The longest international format has about 30.
     public static let longestText = 64
 
-    /// Takes a text apart.
+    /// Parses a text.
     ///
-    /// `isNorthAmerican`: whether a number without a country code is in North America. `allowsExtension`: whether an
-    /// extension is passed over, as where a number is only looked up.
+    /// `isNorthAmerican` is whether a number without a country code is assumed to be North American. `allowsExtension`
+    /// ignores an extension instead of rejecting it, which suits lookups.
     ///
-    /// - Throws: what keeps it from being one number and no other.
+    /// - Throws: `PhoneNumberError` if the text is not exactly one unambiguous number.
     public init(
         _ text: String,
         isNorthAmerican: Bool = true,
         allowsExtension: Bool = false
     ) throws(PhoneNumberError) {
-        // The byte count is known without a walk, so a huge text costs nothing.
+        // The byte count is available in constant time, so a huge text is rejected at no cost.
         guard text.utf8.count <= 4 * Self.longestText, text.unicodeScalars.count <= Self.longestText else {
             throw .tooMuchText
         }
@@ -43,17 +43,17 @@ public struct NumberText: Hashable, Sendable {
         hasCountryCode = number.hasCountryCode
     }
 
-    /// The digits, behind a plus sign when they begin with a country code.
+    /// The digits, preceded by a plus sign if they begin with a country code.
     public var plain: String {
         (hasCountryCode ? "+" : "") + digits
     }
 
-    /// Whether they would be a number of North America if a country code had not been claimed, as `+212 555 0123`.
+    /// Whether the digits would be a North American number without the plus sign, such as `+212 555 0123`.
     public var lacksNorthAmericanCode: Bool {
         hasCountryCode && DialledDigits.isNorthAmerican(Array(digits.utf8))
     }
 
-    /// The text in ASCII, without what only keeps a spreadsheet from taking it for a sum: `'`, `="..."`.
+    /// Converts the text to ASCII and strips the quoting that forces a spreadsheet cell to be text (`'`, `="..."`).
     private static func plain(_ text: String) throws(PhoneNumberError) -> [UInt8] {
         let quotes: Set<Unicode.Scalar> = ["\"", "'", "\u{2018}", "\u{2019}", "\u{201C}", "\u{201D}"]
         var scalars = text.unicodeScalars[...]
@@ -77,7 +77,7 @@ public struct NumberText: Hashable, Sendable {
         return bytes
     }
 
-    /// What surrounds a text that was copied from somewhere.
+    /// Whether a scalar is whitespace or invisible, which often surrounds pasted text.
     private static func isMargin(_ scalar: Unicode.Scalar) -> Bool {
         guard !scalar.properties.isWhitespace else {
             return true

@@ -1,12 +1,12 @@
-/// Operating Company Number: the 4-character code of the company responsible for a number, as `9104` or `073H`.
+/// An Operating Company Number: the 4-character code of the company responsible for a number, such as `9104` or `073H`.
 ///
-/// Digits and capital letters only. Sorts like its text. A value of this type need not be in the OCN table.
-/// Assigned by NECA.
+/// NECA assigns OCNs. They contain only digits and uppercase letters and sort like their text. A value of this type is
+/// not necessarily in the OCN table.
 public struct OCN: Hashable, Sendable {
     /// The four ASCII characters, the first in the most significant byte.
     public let packed: UInt32
 
-    /// `nil` unless `text` is four of `0`-`9` and `A`-`Z`.
+    /// Returns `nil` unless `text` is four characters from `0`-`9` and `A`-`Z`.
     public init?(_ text: some StringProtocol) {
         var packed: UInt32 = 0
         var count = 0
@@ -23,9 +23,10 @@ public struct OCN: Hashable, Sendable {
         self.packed = packed
     }
 
-    /// Reads an OCN as people and their programs write it (`FieldText.code`).
+    /// Parses an OCN as typed or exported, after normalizing it with `FieldText.code`.
     public init?(written text: some StringProtocol) {
-        // As a `String`: the bytes of a text of unknown type are read through the runtime, one by one, in every row of a list.
+        // Convert to `String` first. Reading a generic text's bytes costs a runtime call per byte, for every row of a
+        // list.
         let text = String(text)
         guard let ocn = OCN(text) ?? OCN(FieldText.code(text)) else {
             return nil
@@ -33,7 +34,7 @@ public struct OCN: Hashable, Sendable {
         self = ocn
     }
 
-    /// Reads the packed form; `nil` unless every byte is a permitted character.
+    /// Creates an OCN from its packed form. Returns `nil` unless every byte is a permitted character.
     public init?(packed: UInt32) {
         for shift in [24, 16, 8, 0] as [UInt32] where !Self.isPermitted(UInt8(truncatingIfNeeded: packed >> shift)) {
             return nil
@@ -41,11 +42,11 @@ public struct OCN: Hashable, Sendable {
         self.packed = packed
     }
 
-    /// Whether the code names one company that can hold numbers.
+    /// Whether the code identifies a single company that can hold numbers.
     ///
-    /// `0000` (unknown), `NONE` and `MULT` (many holders) occur in NANPA's data in place of a company.
+    /// NANPA's data uses `0000` (unknown), `NONE` and `MULT` (multiple holders) as placeholders.
     public var isAllocatable: Bool {
-        // The three pseudo codes in packed form.
+        // The three placeholder codes in packed form.
         packed != 0x3030_3030 && packed != 0x4E4F_4E45 && packed != 0x4D55_4C54
     }
 
@@ -61,7 +62,6 @@ extension OCN: Comparable {
 }
 
 extension OCN: CustomStringConvertible {
-    /// The four characters.
     public var description: String {
         String(unsafeUninitializedCapacity: 4) { buffer in
             for index in 0..<4 {

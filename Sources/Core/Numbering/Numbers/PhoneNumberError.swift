@@ -1,21 +1,22 @@
-/// Why a text is no telephone number. HTTP 422 in every case; `description` is a sentence for whoever typed it.
+/// The reason that a text is not a telephone number. Always HTTP 422. `description` is a sentence for the user.
 public enum PhoneNumberError: Error, Hashable, Sendable {
-    /// Nothing but spaces.
+    /// The text is empty or only whitespace.
     case empty
     /// Longer than `NumberText.longestText` characters (Unicode scalars).
     case tooMuchText
-    /// Neither a digit, a Latin letter nor punctuation of telephone numbers: an emoji, a NUL, a reversing mark.
+    /// A character other than a digit, a Latin letter or telephone punctuation, such as an emoji, NUL or direction
+    /// override.
     case unexpectedCharacter(Unicode.Scalar)
-    /// Letters where digits belong. Three or more letters that complete a number ("1-800-FLOWERS") are fine.
+    /// Letters in place of digits. Three or more letters that complete a number ("1-800-FLOWERS") are allowed.
     case letters
-    /// No number can be read from it.
+    /// The text contains no number.
     case notANumber
     /// The country code does not exist, or there is none and the default region is unknown.
     case invalidCountryCode
-    /// A number of North America without its 1 behind the plus sign ("+201 555 0123"), or one of another country
-    /// without its country code ("(021) 555 0123").
+    /// A North American number without the 1 after the plus sign ("+201 555 0123"), or a foreign number without its
+    /// country code ("(021) 555 0123").
     case countryCodeMissing
-    /// Fits a number of the region without its area code ("555-0123").
+    /// A local number without its area code ("555-0123").
     case areaCodeMissing
     /// Fewer digits than any number of the country.
     case tooShort
@@ -25,11 +26,11 @@ public enum PhoneNumberError: Error, Hashable, Sendable {
     case wrongLength
     /// An extension ("ext. 5") is not part of a telephone number, and the registry keeps none.
     case hasExtension
-    /// Other digits than zeros behind a decimal point ("12125550123.5").
+    /// Nonzero digits after a decimal point ("12125550123.5").
     case decimals
-    /// A spreadsheet wrote the number as a power of ten and left digits out ("1.2125E+10").
+    /// A spreadsheet converted the number to scientific notation and dropped digits ("1.2125E+10").
     case rounded
-    /// libphonenumber failed, for want of memory for instance; the text may be fine.
+    /// libphonenumber failed, for example because it ran out of memory. The text may be valid.
     case unavailable
 }
 
@@ -39,11 +40,11 @@ extension PhoneNumberError: CustomStringConvertible {
         case .empty:
             "Enter a telephone number."
         case .tooMuchText:
-            "A telephone number has at most \(NumberText.longestText) characters."
+            "A telephone number can have at most \(NumberText.longestText) characters."
         case .unexpectedCharacter(let scalar):
-            "The character \(Self.name(of: scalar)) does not belong in a telephone number."
+            "The character \(Self.name(of: scalar)) is not allowed in a telephone number."
         case .letters:
-            "There are letters where digits belong."
+            "The number contains letters where digits are expected."
         case .notANumber:
             "This is not a telephone number."
         case .invalidCountryCode:
@@ -57,19 +58,20 @@ extension PhoneNumberError: CustomStringConvertible {
         case .tooLong:
             "The number has too many digits."
         case .wrongLength:
-            "No number of this country has that many digits."
+            "The number has the wrong number of digits for its country."
         case .hasExtension:
-            "Leave out the extension: it is not part of the telephone number."
+            "Remove the extension. It is not part of the telephone number."
         case .decimals:
-            "There are digits behind a decimal point, where a telephone number has none."
+            "A telephone number cannot have digits after a decimal point."
         case .rounded:
-            "A spreadsheet has rounded the number, and its last digits are lost. Make the column text there."
+            "A spreadsheet rounded the number and its last digits were lost. Format the column as text."
         case .unavailable:
-            "The number could not be read just now. Try again."
+            "The number could not be parsed because of a temporary error. Try again."
         }
     }
 
-    /// Printable ASCII as it is, anything else as U+0000: it may be invisible or upset a terminal.
+    /// Returns printable ASCII in quotes. Other characters may be invisible or disrupt a terminal, so they use U+0000
+    /// notation.
     private static func name(of scalar: Unicode.Scalar) -> String {
         (" "..."~").contains(scalar) ? "\"\(scalar)\"" : FieldText.codePoint(scalar)
     }

@@ -1,15 +1,15 @@
-/// The client-made id of one request, stored by the client before it sends (HTTP header `Idempotency-Key`).
+/// The client-generated ID of a request (HTTP header `Idempotency-Key`). The client stores it before sending.
 ///
-/// 1 to 64 printable ASCII characters without spaces; opaque otherwise.
-/// Rule 27 of `docs/PROTOCOL.md`.
+/// It is an opaque string of 1 to 64 printable ASCII characters without spaces. Rule 27 of `docs/PROTOCOL.md`.
 public struct RequestID: Hashable, Sendable, CustomStringConvertible {
     public let text: String
 
-    /// The greatest number of characters.
+    /// The maximum length in characters.
     public static let maximumLength = 64
 
-    // Inlinable, so that other modules get it specialised: it runs for every request id of every record that is read.
-    /// `nil` when `text` is empty, longer than 64 characters, or has a space, a control character or non-ASCII.
+    // Inlinable so that other modules can specialize it: it runs for every request ID of every record that is read.
+    /// Returns `nil` if `text` is empty, is longer than 64 characters, or contains a space, control or non-ASCII
+    /// character.
     @inlinable
     public init?(_ text: some StringProtocol) {
         guard (1...Self.maximumLength).contains(text.utf8.count), text.utf8.allSatisfy({ (0x21...0x7E).contains($0) })

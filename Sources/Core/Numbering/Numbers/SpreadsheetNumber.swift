@@ -1,8 +1,8 @@
-/// A telephone number that a spreadsheet took for a quantity, and wrote as a power of ten.
+/// Recovers a telephone number that a spreadsheet converted to scientific notation.
 enum SpreadsheetNumber {
-    /// `12125550123` for `1.2125550123E+10`; `nil` for a text of another form.
+    /// Returns `12125550123` for `1.2125550123E+10`, or `nil` if the text is not in scientific notation.
     ///
-    /// - Throws: for one that lacks digits, as `1.21256E+10`.
+    /// - Throws: `PhoneNumberError` if digits were lost, as in `1.21256E+10`, or the value is not an integer.
     static func digits(of text: [UInt8]) throws(PhoneNumberError) -> [UInt8]? {
         let sides = text.split(maxSplits: 1, omittingEmptySubsequences: false) { $0 | 0x20 == UInt8(ascii: "e") }
         guard sides.count == 2, let exponent = exponent(sides[1]), let first = sides[0].first, FieldText.isDigit(first),
@@ -20,7 +20,7 @@ enum SpreadsheetNumber {
         guard fraction.count <= exponent else {
             throw .decimals
         }
-        // Zeros at the end are left out, too, so nobody knows whether these were zeros.
+        // Spreadsheets also drop trailing zeros, so there is no way to tell whether the missing digits were zeros.
         guard fraction.count == exponent else {
             throw .rounded
         }

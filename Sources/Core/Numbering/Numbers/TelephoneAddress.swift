@@ -1,15 +1,15 @@
-/// A number apart from what RFC 3966 puts around it, as in `tel:212-555-0123;phone-context=+1;isub=1`.
+/// The parts of an RFC 3966 telephone URI, such as `tel:212-555-0123;phone-context=+1;isub=1`.
 struct TelephoneAddress {
-    /// What stands between `tel:` and the first parameter, in ASCII.
+    /// The ASCII text between `tel:` and the first parameter.
     let subscriber: [UInt8]
-    /// The digits that belong before the subscriber's; `nil` when none are given, or a domain instead.
+    /// The `phone-context` digits that precede the subscriber number, or `nil` if the context is absent or is a domain.
     private(set) var context: [UInt8]?
     private(set) var hasExtension = false
 
     init(_ text: [UInt8]) {
         var parts = text.split(separator: UInt8(ascii: ";"), omittingEmptySubsequences: false)
         if parts.dropFirst().contains(where: Self.isNumber) {
-            // Two numbers: the semicolon stays where it is, and is refused.
+            // The text contains two numbers. Keep the semicolon so that it is rejected later.
             parts = [text[...]]
         }
         subscriber = Array(Self.withoutScheme(parts.first ?? []))
@@ -22,7 +22,7 @@ struct TelephoneAddress {
                     context = value.filter(FieldText.isDigit)
                 }
             case "ext": hasExtension = true
-            // A telephone waits at a semicolon before it dials on.
+            // In a dial string, a semicolon is a wait before further digits.
             case let name where name.utf8.contains(where: FieldText.isDigit): hasExtension = true
             default: break
             }
@@ -33,7 +33,7 @@ struct TelephoneAddress {
         !parameter.contains(UInt8(ascii: "=")) && parameter.count(where: FieldText.isDigit) >= 7
     }
 
-    /// Also without `Tel.` and `Tel `, as letters have it.
+    /// Removes the `tel:` scheme, or a `Tel.` or `Tel ` label as printed on letterheads.
     private static func withoutScheme(_ text: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
         let scheme = text.prefix(3).map { $0 | 0x20 }
         guard scheme.elementsEqual("tel".utf8), let mark = text.dropFirst(3).first, ":. ".utf8.contains(mark) else {

@@ -1,16 +1,16 @@
 /// A telephone number in E.164 form: 1 to 15 digits, the first of which is not 0.
 ///
-/// As the first digit is never 0, the digits and `value` stand for each other without doubt. Numbers sort by `value`,
-/// so shorter numbers come first. A value of this type need not be assignable: `NumberingPolicy` decides that.
-/// Source: ITU-T E.164, clause 6.
+/// Because the first digit is never 0, the digits and `value` map one to one. Numbers sort by `value`, so shorter
+/// numbers come first. A value of this type is not necessarily assignable; `NumberingPolicy` decides that. Source:
+/// ITU-T E.164, clause 6.
 public struct TelephoneNumber: Hashable, Sendable {
     /// The digits read as one decimal number, 1...999_999_999_999_999.
     public let value: UInt64
 
-    /// The greatest number of digits, country code included.
+    /// The maximum number of digits, including the country code.
     public static let maximumDigitCount = 15
 
-    /// `nil` when `value` is 0 or has more than 15 digits.
+    /// Returns `nil` if `value` is 0 or has more than 15 digits.
     @inlinable
     public init?(value: UInt64) {
         guard (1...999_999_999_999_999).contains(value) else {
@@ -19,9 +19,9 @@ public struct TelephoneNumber: Hashable, Sendable {
         self.value = value
     }
 
-    /// Reads ASCII digits and nothing else: no plus sign, no separators.
+    /// Parses ASCII digits only, with no plus sign or separators.
     ///
-    /// `nil` for an empty sequence, a leading 0, more than 15 digits, or any other byte.
+    /// Returns `nil` for an empty sequence, a leading 0, more than 15 digits, or any other byte.
     @inlinable
     public init?(utf8 digits: some Sequence<UInt8>) {
         var value: UInt64 = 0
@@ -35,15 +35,15 @@ public struct TelephoneNumber: Hashable, Sendable {
         self.init(value: value)
     }
 
-    /// Reads ASCII digits and nothing else, as `"12125550123"`.
+    /// Parses ASCII digits only, such as `"12125550123"`.
     @inlinable
     public init?(digits: some StringProtocol) {
         self.init(utf8: digits.utf8)
     }
 
-    /// Reads the canonical form: a plus sign and the digits, as `"+12125550123"`.
+    /// Parses the canonical form, a plus sign followed by the digits, such as `"+12125550123"`.
     ///
-    /// Everything people type (brackets, spaces, `tel:`) is translated at the edge, by libphonenumber.
+    /// User input with parentheses, spaces or `tel:` is normalized at the edge by libphonenumber.
     @inlinable
     public init?(e164: some StringProtocol) {
         guard e164.utf8.first == 0x2B else {
@@ -63,12 +63,13 @@ public struct TelephoneNumber: Hashable, Sendable {
         return count
     }
 
-    /// The digits without a plus sign, as `"12125550123"`.
+    /// The digits without a plus sign, such as `"12125550123"`.
     public var digits: String {
         String(value)
     }
 
-    /// Lends one byte and the digits behind it, in ASCII: every key and answer has them.
+    /// Calls `body` with a temporary buffer that holds `first` followed by the ASCII digits. Every key and response
+    /// uses this.
     @inlinable
     public func withDigits<Result>(after first: UInt8, _ body: (UnsafeRawBufferPointer) -> Result) -> Result {
         withUnsafeTemporaryAllocation(byteCount: 16, alignment: 1) { text in
@@ -84,7 +85,7 @@ public struct TelephoneNumber: Hashable, Sendable {
         }
     }
 
-    /// The number `count` places later, or `nil` when it would have another count of digits.
+    /// Returns the number `count` positions later, or `nil` if it would have a different number of digits.
     public func advanced(by count: Int) -> TelephoneNumber? {
         let (sum, overflow) = Int64(value).addingReportingOverflow(Int64(count))
         guard !overflow, sum > 0, let later = TelephoneNumber(value: UInt64(sum)), later.digitCount == digitCount else {
@@ -102,7 +103,7 @@ extension TelephoneNumber: Comparable {
 }
 
 extension TelephoneNumber: CustomStringConvertible {
-    /// The canonical form, as `"+12125550123"`.
+    /// The canonical form, such as `"+12125550123"`.
     public var description: String {
         withDigits(after: UInt8(ascii: "+")) { String(decoding: $0, as: UTF8.self) }
     }

@@ -1,9 +1,9 @@
-/// Reads the parts of a date and time in ISO 8601's form from left to right. After a failure it stands anywhere.
+/// Parses the parts of an ISO 8601 date and time from left to right. After a failure, the position is unspecified.
 struct TimeParser {
     private let bytes: [UInt8]
     private var index = 0
 
-    /// Looks at 40 bytes, more than any time has.
+    /// Reads at most 40 bytes, which is more than any valid time needs.
     init(_ bytes: some Sequence<UInt8>) {
         self.bytes = Array(bytes.prefix(40))
     }
@@ -12,7 +12,7 @@ struct TimeParser {
         index == bytes.count
     }
 
-    /// Passes over a text if it stands here.
+    /// Consumes `text` if it is next in the input, and returns whether it was.
     mutating func skip(_ text: StaticString) -> Bool {
         let expected = UnsafeBufferPointer(start: text.utf8Start, count: text.utf8CodeUnitCount)
         guard bytes[index...].starts(with: expected) else {
@@ -22,7 +22,7 @@ struct TimeParser {
         return true
     }
 
-    /// A date as `2026-01-31`; `nil` when it does not exist or is before 1970.
+    /// Parses a date such as `2026-01-31`. Returns `nil` if it does not exist or is before 1970.
     mutating func date() -> CivilDate? {
         guard let year = number(digits: 4), skip("-"), let month = number(digits: 2), skip("-"),
             let day = number(digits: 2)
@@ -32,7 +32,7 @@ struct TimeParser {
         return CivilDate(year: year, month: month, day: day)
     }
 
-    /// A time of day as `12:00`, `12:00:00` or `12:00:00.123`, in milliseconds.
+    /// Parses a time of day such as `12:00`, `12:00:00` or `12:00:00.123`, and returns it in milliseconds.
     mutating func time(needsSeconds: Bool) -> Int? {
         guard let hour = number(digits: 2), hour < 24, skip(":"), let minute = number(digits: 2), minute < 60 else {
             return nil
@@ -47,9 +47,9 @@ struct TimeParser {
         return minutes + second * 1000 + milliseconds
     }
 
-    /// How far a zone's clocks are before UTC, in milliseconds: `Z`, `UTC`, `+05:30`, `-0500`, `-05`.
+    /// Parses a UTC offset (`Z`, `UTC`, `+05:30`, `-0500`, `-05`) and returns it in milliseconds.
     ///
-    /// In an address a plus sign may have become a blank.
+    /// A space is accepted in place of the plus sign, because URL decoding turns one into the other.
     mutating func offset() -> Int? {
         let hasBlank = skip(" ")
         if skip("Z") || skip("UTC") || skip("GMT") {
@@ -91,7 +91,8 @@ struct TimeParser {
         return value
     }
 
-    /// Milliseconds of a fraction such as `.1234`; 0 when there is none; `nil` when it has no digit or more than nine.
+    /// Parses a fraction such as `.1234` into milliseconds. Returns 0 if there is none, and `nil` unless it has 1 to 9
+    /// digits.
     private mutating func fraction() -> Int? {
         guard skip(".") else {
             return 0

@@ -35,10 +35,11 @@ extension Timestamp: CustomStringConvertible {
         }
     }
 
-    /// Reads RFC 3339 in UTC: `2026-01-31T12:00:00Z` with 0 to 9 digits of a second's fraction, of which three count.
+    /// Parses RFC 3339 in UTC, such as `2026-01-31T12:00:00Z`. Up to nine fractional digits are allowed, and three are
+    /// kept.
     ///
-    /// `nil` for other offsets than `Z`, dates that do not exist, second 60, and years before 1970. For what people write
-    /// there is `init(typed:day:)`.
+    /// Returns `nil` for offsets other than `Z`, nonexistent dates, second 60 and years before 1970. For user input,
+    /// use `init(typed:day:)`.
     public init?(_ text: some StringProtocol) {
         var parser = TimeParser(text.utf8)
         guard let date = parser.date(), parser.skip("T"), let time = parser.time(needsSeconds: true), parser.skip("Z"),

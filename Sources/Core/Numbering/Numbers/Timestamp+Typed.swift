@@ -1,18 +1,19 @@
 extension Timestamp {
-    /// Which instant of a day somebody means who gives no time.
+    /// Which end of the day a date without a time refers to.
     public enum DayEdge: Sendable {
         case beginning
         case end
     }
 
-    /// What a text must be, for messages.
-    public static let typedRule = "must be a time with its zone, as 2026-01-31T12:00:00Z or 2026-01-31T07:00-05:00"
+    /// The format requirement, for error messages.
+    public static let typedRule =
+        "must be a time with a time zone, such as 2026-01-31T12:00:00Z or 2026-01-31T07:00-05:00"
 
-    /// Reads a time as people and programs write it, with any offset from UTC.
+    /// Parses a time entered by a user or a program, with any UTC offset.
     ///
-    /// Seconds may be missing, a blank may stand for `T`, and `UTC` for `Z`. A time without a zone is none: nobody knows
-    /// when it is. `day`: what a day alone, as `2026-01-31`, stands for, in UTC; `nil` where it is no time. `zone`: whose clocks
-    /// a time without a zone is by, where a form says so.
+    /// Seconds are optional, a space can replace `T`, and `UTC` can replace `Z`. A time without a zone is ambiguous and
+    /// is rejected unless `zone` supplies one, as a form can. A bare date such as `2026-01-31` means the beginning or
+    /// end of that day in UTC, according to `day`, and is rejected if `day` is `nil`.
     public init?(typed text: some StringProtocol, day: DayEdge? = nil, in zone: CivilZone? = nil) {
         var parser = TimeParser(Self.plain(text))
         guard let date = parser.date() else {
@@ -39,7 +40,7 @@ extension Timestamp {
         self.init(milliseconds: midnight + time - offset)
     }
 
-    /// `nil` before 1970 and after 9999.
+    /// Returns `nil` for times before 1970 or after 9999.
     private init?(milliseconds: Int) {
         guard milliseconds >= 0, milliseconds <= Int(Timestamp.latest.millisecondsSinceEpoch) else {
             return nil
@@ -47,7 +48,7 @@ extension Timestamp {
         self.init(millisecondsSinceEpoch: UInt64(milliseconds))
     }
 
-    /// In ASCII and capital letters, without what surrounds it.
+    /// Converts the text to uppercase ASCII and trims surrounding whitespace.
     private static func plain(_ text: some StringProtocol) -> [UInt8] {
         var bytes: [UInt8] = []
         for scalar in text.unicodeScalars.prefix(64) {

@@ -1,23 +1,23 @@
 /// An instant: milliseconds since 1970-01-01T00:00:00Z, without leap seconds, up to the end of the year 9999.
 ///
-/// The core never reads a clock; instants come in as arguments.
+/// The core never reads a clock, so timestamps are passed in as arguments.
 public struct Timestamp: Hashable, Sendable {
     /// Milliseconds since the epoch, 0...253_402_300_799_999.
     public let millisecondsSinceEpoch: UInt64
 
     /// 1970-01-01T00:00:00.000Z.
     public static let epoch = Timestamp(millisecondsSinceEpoch: 0)
-    /// 9999-12-31T23:59:59.999Z, the last instant that RFC 3339 can write.
+    /// 9999-12-31T23:59:59.999Z, the last instant that RFC 3339 can represent.
     public static let latest = Timestamp(millisecondsSinceEpoch: .max)
 
     static let millisecondsPerDay: UInt64 = 86_400_000
 
-    /// Instants after `latest` become `latest`.
+    /// Values after `latest` are clamped to `latest`.
     public init(millisecondsSinceEpoch: UInt64) {
         self.millisecondsSinceEpoch = min(millisecondsSinceEpoch, 253_402_300_799_999)
     }
 
-    /// The instant `days` times 24 hours later (earlier when negative), held between `epoch` and `latest`.
+    /// Returns the instant `days` times 24 hours later (earlier if negative), clamped to `epoch...latest`.
     public func adding(days: Int) -> Timestamp {
         let (milliseconds, overflow) = Int64(days).multipliedReportingOverflow(by: Int64(Self.millisecondsPerDay))
         guard !overflow else {
@@ -26,7 +26,7 @@ public struct Timestamp: Hashable, Sendable {
         return adding(milliseconds: milliseconds)
     }
 
-    /// The instant `milliseconds` later (earlier when negative), held between `epoch` and `latest`.
+    /// Returns the instant `milliseconds` later (earlier if negative), clamped to `epoch...latest`.
     public func adding(milliseconds: Int64) -> Timestamp {
         let size = milliseconds.magnitude
         guard milliseconds < 0 else {

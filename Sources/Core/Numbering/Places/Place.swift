@@ -1,14 +1,15 @@
-/// Where a postal code is.
+/// The location of a postal code.
 public struct Place: Hashable, Sendable {
-    /// As `10025`; in Canada as much of it as is known, `K1A 0B1` or `K1A`. Empty for a town as a whole.
+    /// The postal code, such as `10025`. A Canadian code can be full or partial (`K1A 0B1`, `K1A`). Empty for an entire
+    /// city.
     public var postalCode: String
-    /// A town, as `New York`.
+    /// The city, such as `New York`.
     public var city: String
-    /// A state, province or territory as two letters, as `NY`.
+    /// The two-letter state, province or territory, such as `NY`.
     public var region: String
-    /// As `USA` or `Canada`.
+    /// The country, such as `USA` or `Canada`.
     public var country: String
-    /// The middle of the place; `nil` when that is not known, as of the military's codes.
+    /// The center of the place, or `nil` if it is unknown, as it is for military ZIP codes.
     public var position: GeographicPosition?
 
     public init(
@@ -25,7 +26,7 @@ public struct Place: Hashable, Sendable {
         self.position = position
     }
 
-    /// As `New York, NY 10025, USA`, the form of the field `location`.
+    /// The format of the `location` field, such as `New York, NY 10025, USA`.
     public var text: String {
         let region = [region, postalCode].filter { !$0.isEmpty }.joined(separator: " ")
         return [city, region, country].filter { !$0.isEmpty }.joined(separator: ", ")

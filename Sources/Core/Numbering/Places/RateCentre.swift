@@ -1,12 +1,12 @@
-/// The place by which calls to a block's numbers are charged, as published lists have it: in capital letters, with its state
-/// where the list has one, as `BELLEVUE, WA`.
+/// A rate center: the area used to rate calls to a block's numbers. It is stored in uppercase, as in published lists,
+/// with the state if the list includes one, such as `BELLEVUE, WA`.
 public struct RateCentre: Hashable, Sendable {
     /// At most 60 characters.
     public let text: String
 
-    /// `nil` for a text without a letter, or one that is too long.
+    /// Returns `nil` if the name has no letters or is too long.
     ///
-    /// `state`: Two letters; empty when the list has none.
+    /// `state` is a two-letter code, or empty if the list has none.
     public init?(_ name: String, state: String = "") {
         guard !name.isEmpty else {
             return nil
@@ -20,7 +20,7 @@ public struct RateCentre: Hashable, Sendable {
         self.text = text
     }
 
-    /// Whether somebody who says `other` can mean this one: who names no state means all of the name.
+    /// Whether `other` matches this rate center. A name without a state matches that name in every state.
     public func isMeant(by other: RateCentre) -> Bool {
         text == other.text || text.hasPrefix(other.text + ", ")
     }

@@ -1,10 +1,10 @@
-/// What the numbers of an area code under +1 are for, as its digits tell.
+/// The use of an area code under +1, as determined by its digits.
 ///
 /// Source: NANPA, NPA Database report; rule N5 of `docs/RULES.md`.
 public enum AreaCodePool: String, CaseIterable, Sendable {
-    /// Everything that is not in another pool: mostly geographic.
+    /// Every code that is not in another pool. Most are geographic.
     case general
-    /// The last two digits are alike, and no use has been given to the code yet.
+    /// The last two digits are the same, and the code has no designated use yet.
     case easilyRecognisable
     /// 800, 833, 844, 855, 866, 877, 888.
     case tollFree
@@ -19,7 +19,7 @@ public enum AreaCodePool: String, CaseIterable, Sendable {
     /// 900.
     case premium
 
-    /// The pool of an area code, 0...999.
+    /// Finds the pool of an area code, 0...999.
     public init(areaCode: UInt16) {
         switch areaCode {
         case 800, 833, 844, 855, 866, 877, 888: self = .tollFree
@@ -33,11 +33,11 @@ public enum AreaCodePool: String, CaseIterable, Sendable {
         }
     }
 
-    /// What the pool is called in a sentence.
+    /// The pool's name, for error messages.
     var name: String {
         switch self {
         case .general: "general purpose"
-        case .easilyRecognisable: "easily recognisable"
+        case .easilyRecognisable: "easily recognizable"
         case .tollFree: "toll-free"
         case .personal: "500-type"
         case .canadianServices: "Canadian service"

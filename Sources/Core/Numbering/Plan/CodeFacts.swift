@@ -1,10 +1,10 @@
-/// What the registry's tables say about the area code and the block of one number. Looked up by the caller.
+/// The registry's data about one number's area code and block. The caller looks it up.
 public struct CodeFacts: Hashable, Sendable {
-    /// The area code's standing; `nil` when the table has no such area code.
+    /// The area code's status and kind, or `nil` if it has no record.
     public var areaCode: AreaCodeStanding?
-    /// Who holds the number's block, by the narrowest block that has a record; `nil` when nobody does.
+    /// The holder of the narrowest enclosing block that has a record, or `nil` if there is no holder.
     public var blockHolder: OCN?
-    /// Whether that block is changing hands, so that nobody gets a number of it for the moment.
+    /// Whether that block is changing holders, which temporarily prevents allocation from it.
     public var isBlockChanging: Bool
 
     public init(areaCode: AreaCodeStanding?, blockHolder: OCN? = nil, isBlockChanging: Bool = false) {
@@ -13,10 +13,10 @@ public struct CodeFacts: Hashable, Sendable {
         self.isBlockChanging = isBlockChanging
     }
 
-    /// Takes the facts from records.
+    /// Derives the facts from records.
     ///
-    /// The narrowest block that has a record decides, even when that record says that nobody holds it: so a
-    /// thousands-block can be open within a held code.
+    /// The narrowest block that has a record takes precedence, even if it has no holder. A thousands-block can
+    /// therefore be in the open pool while a carrier holds its CO code.
     public init(areaCode: AreaCodeRecord?, thousandsBlock: BlockRecord?, wholeCode: BlockRecord?) {
         self.areaCode = areaCode.map { AreaCodeStanding(status: $0.status, kind: $0.kind) }
         let block = thousandsBlock ?? wholeCode
@@ -25,7 +25,7 @@ public struct CodeFacts: Hashable, Sendable {
     }
 }
 
-/// Whether numbers of an area code can be allocated at all, and of what kind they are.
+/// Whether an area code is open for allocation, and what kind of numbers it has.
 public struct AreaCodeStanding: Hashable, Sendable {
     public var status: AreaCodeStatus
     public var kind: AreaCodeKind

@@ -1,21 +1,21 @@
-/// Decides whether a number may be allocated at all, whoever asks.
+/// Decides whether a number can be allocated at all, regardless of the caller.
 ///
-/// Under +1 the rules N1 to N9 apply; numbers of other countries have no rules here, because libphonenumber validates
-/// them at the edge. Within +1 the verdict depends on NPA and NXX only, except in 555, so that a range can be judged
-/// once per block with `checkBlock`.
+/// Rules N1 to N9 apply under +1. Numbers in other countries have no rules here, because libphonenumber validates them
+/// at the edge. Under +1, the result depends only on the NPA and NXX (except in 555), so `checkBlock` can check a range
+/// once per block.
 ///
-/// The rules are asked in the order N1, N2, N3, N5 for 710, N4, N5, N9, N6, N8, N7, and the first that is broken is
-/// named: what is wrong with an area code comes before what is wrong within it.
+/// The rules are checked in the order N1, N2, N3, N5 for 710, N4, N5, N9, N6, N8, N7, and the first violation is
+/// reported. Problems with an area code therefore come before problems with the digits that follow it.
 public struct NumberingPolicy: Hashable, Sendable {
     /// Demo mode: whether 555-0100 to 555-0199, and 800-555-0199, may be allocated.
     public var allowsFictionalNumbers: Bool
-    /// Central office codes with a special use, ascending, each 200...999 (rule N8).
+    /// Central office codes with a special use, each 200...999, in ascending order (rule N8).
     ///
-    /// The industry also avoids an NXX equal to the own or a neighbouring area code. Numbers like that are in use, so
-    /// it is not a rule here; an operator can list codes of that kind.
+    /// The industry also avoids an NXX that equals its own or an adjacent area code. Such numbers are in use, so that
+    /// is not a rule here, but an operator can list those codes.
     public var reservedExchanges: [UInt16]
 
-    /// How many numbers of the open pool a carrier may take in a month; `nil` for any. Rule B2.
+    /// How many numbers a carrier can allocate from the open pool per month, or `nil` for no limit. Rule B2.
     public var monthlyFromPool: Int?
 
     /// 950 carrier access, 958 and 959 plant test, 976 information services.
@@ -26,9 +26,9 @@ public struct NumberingPolicy: Hashable, Sendable {
         self.reservedExchanges = reservedExchanges.sorted()
     }
 
-    /// Judges one number.
+    /// Checks one number.
     ///
-    /// - Throws: the first rule that the number breaks.
+    /// - Throws: The first rule that the number breaks.
     public func check(_ number: TelephoneNumber, facts: CodeFacts) throws(RuleViolation) {
         guard number.hasCountryCodeOne else {
             return
@@ -46,10 +46,10 @@ public struct NumberingPolicy: Hashable, Sendable {
         }
     }
 
-    /// Judges all numbers of a block at once.
+    /// Checks all numbers in a block at once.
     ///
-    /// - Returns: the numbers that may be allocated: the whole block, or the fictional part of a 555 block.
-    /// - Throws: the first rule that every number of the block breaks.
+    /// - Returns: The numbers that can be allocated: the entire block, or the fictional range of a 555 block.
+    /// - Throws: The first rule that every number in the block breaks.
     @discardableResult
     public func checkBlock(_ block: BlockPrefix, facts: CodeFacts) throws(RuleViolation) -> ClosedRange<TelephoneNumber>
     {
@@ -69,9 +69,9 @@ public struct NumberingPolicy: Hashable, Sendable {
         return first...last
     }
 
-    /// Judges an area code by itself: whether it could ever be in service.
+    /// Checks whether an area code could ever be in service.
     ///
-    /// - Throws: N1, N2 or N3, for area codes of country 1 only.
+    /// - Throws: A violation of N1, N2 or N3. Only area codes under +1 are checked.
     public func checkAreaCode(_ areaCode: AreaCode) throws(RuleViolation) {
         guard areaCode.countryCode == 1 else {
             return
@@ -111,7 +111,7 @@ public struct NumberingPolicy: Hashable, Sendable {
         if areaCode / 10 % 10 == 9 {
             throw RuleViolation(
                 .expansionCode,
-                "area code \(areaCode) has second digit 9, which is kept for expansion of the plan"
+                "area code \(areaCode) has second digit 9, which is reserved for expansion of the numbering plan"
             )
         }
         let reason: String? =
@@ -142,7 +142,7 @@ public struct NumberingPolicy: Hashable, Sendable {
         if pool != .general, standing.kind != .nongeographic {
             throw RuleViolation(
                 .serviceAreaCode,
-                "area code \(areaCode) is in the \(pool.name) pool, but not open as a non-geographic code"
+                "area code \(areaCode) is in the \(pool.name) pool, but is not open as a non-geographic code"
             )
         }
     }
@@ -157,7 +157,7 @@ public struct NumberingPolicy: Hashable, Sendable {
         if exchange % 100 == 11, !isHeld {
             throw RuleViolation(
                 .serviceExchange,
-                "central office code \(exchange) is a service code and nobody holds \(areaCode)-\(exchange)"
+                "central office code \(exchange) is a service code and no carrier holds \(areaCode)-\(exchange)"
             )
         }
         if reservedExchanges.contains(exchange) {
@@ -165,7 +165,7 @@ public struct NumberingPolicy: Hashable, Sendable {
         }
     }
 
-    /// The lines of 555 that may be allocated in an area code.
+    /// Returns the 555 line numbers that can be allocated in an area code.
     private func permittedLines(areaCode: UInt16) throws(RuleViolation) -> ClosedRange<UInt16> {
         guard allowsFictionalNumbers else {
             throw RuleViolation(.fictionalExchange, "central office code 555 is never allocated")
@@ -178,7 +178,7 @@ public struct NumberingPolicy: Hashable, Sendable {
         let digits = String(10_000 + Int(line)).dropFirst()
         return RuleViolation(
             .fictionalExchange,
-            "\(areaCode)-555-\(digits) is never allocated: \(permitted) for fiction"
+            "\(areaCode)-555-\(digits) is never allocated: \(permitted) reserved for fictional use"
         )
     }
 }

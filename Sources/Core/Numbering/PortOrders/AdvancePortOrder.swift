@@ -1,16 +1,16 @@
-/// Takes a port order a step further that needs nobody's word. Any node does it, and it does not matter how many.
+/// Advances a port order through a step that requires no user action. Any number of nodes can run this command.
 ///
-/// It is not kept among the requests of the record, which are clients'.
+/// It is not added to the record's client requests.
 public struct AdvancePortOrder: Sendable {
     public enum Step: Sendable {
-        /// Writes down what time alone did to the order. From then on it counts.
+        /// Persists time-driven changes to the order. They are authoritative only after this step.
         case settle
-        /// All numbers are bound but these, by the code of what kept them: the losing carrier is asked for the others, unless
-        /// their PIN was shown.
+        /// Binding has finished, except for the given numbers, which are keyed by the problem code that prevented it.
+        /// The remaining numbers go to the losing carrier for approval, unless their PIN was provided.
         case ask(without: [String: [TelephoneNumber]])
-        /// All numbers that this version was done with say so.
+        /// The records of all numbers that this version of the order ported or removed have been updated.
         case tidy(version: UInt64)
-        /// The gaining carrier is closed and takes no numbers any more. Rule A3 of `docs/RULES.md`.
+        /// The gaining carrier was deactivated and cannot receive numbers. Rule A3 of `docs/RULES.md`.
         case stop
     }
 
@@ -22,7 +22,7 @@ public struct AdvancePortOrder: Sendable {
         self.step = step
     }
 
-    /// Decides from the order's present record and its version.
+    /// Decides the outcome from the current record and its version.
     public func decide(current: PortOrderRecord?, version: UInt64) -> Decision<PortOrderRecord> {
         if let denial = context.denial(of: .completePort, resource: .common) {
             return .refuse(denial)

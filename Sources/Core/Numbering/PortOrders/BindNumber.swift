@@ -1,11 +1,11 @@
-/// Binds a number to a port order, which decides from then on what becomes of the number's port.
+/// Binds a number to a port order, which is authoritative for the number's port from then on.
 ///
-/// Nodes do it for each number of an order that is being placed. It is not kept among the requests of the record, which are
-/// clients'; whoever comes second finds nothing to do.
+/// Nodes run this command for each number of an order that is being placed; after the first, it has no effect. It is
+/// not added to the record's client requests.
 public struct BindNumber: Sendable {
     public var context: CommandContext
     public var order: PortOrderRecord
-    /// The gaining carrier's entry in the OCN table; `nil` when it has none.
+    /// The gaining carrier's record in the OCN table, or `nil` if it has none.
     public var gainingRecord: OCNRecord?
     public var policy: PortingPolicy
 
@@ -21,7 +21,7 @@ public struct BindNumber: Sendable {
         self.policy = policy
     }
 
-    /// Decides from the number's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the number's current record and version (`nil` and 0 if it has no record).
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         if let denial = context.denial(of: .completePort, resource: .common) {
             return .refuse(denial)
@@ -42,12 +42,12 @@ public struct BindNumber: Sendable {
         guard var record = current?.settled(at: context.now) else {
             return .refuse(.notAssigned)
         }
-        // An order moves a number once: one that has come back since is another matter.
+        // An order ports a number only once. Do not bind a number that has since returned to the losing carrier.
         guard record.port?.order != order.id, record.carrierSince <= order.placedAt else {
             return .refuse(.portState(record.portState))
         }
         if let hash = order.pin?.hash {
-            // It may have been replaced since it was compared.
+            // The PIN may have been replaced since it was verified.
             let obstacles = record.obstacles(toMovingBy: hash, dueAt: order.dueAt, policy, at: order.placedAt)
             if let obstacle = obstacles.first {
                 return .refuse(obstacle)
@@ -72,12 +72,12 @@ public struct BindNumber: Sendable {
     }
 }
 
-/// Writes down what a port order did to a number that is bound to it: it moved, or is free again.
+/// Writes a port order's outcome to a number that is bound to it: the number was either ported or unbound.
 ///
-/// Whoever comes second finds nothing to do.
+/// Running the command again has no effect.
 public struct SettleNumber: Sendable {
     public var context: CommandContext
-    /// As a majority has it.
+    /// The order, from a quorum read.
     public var order: PortOrderRecord
 
     public init(context: CommandContext, order: PortOrderRecord) {
@@ -85,7 +85,7 @@ public struct SettleNumber: Sendable {
         self.order = order
     }
 
-    /// Decides from the number's present record and its version.
+    /// Decides the outcome from the current record and its version.
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         if let denial = context.denial(of: .completePort, resource: .common) {
             return .refuse(denial)

@@ -1,5 +1,5 @@
 extension NumberRecord {
-    /// The order that decides what becomes of the number's port; `nil` when it decides for itself, or is over.
+    /// The order that controls the number's port, or `nil` if the port is not part of an order or has ended.
     public var boundOrder: Identifier? {
         guard let port, port.isOpen else {
             return nil
@@ -7,7 +7,7 @@ extension NumberRecord {
         return port.order
     }
 
-    /// The record with everything done that its port order did to it up to an instant. Other numbers stay as they are.
+    /// Returns the record with the order's effects up to `now` applied. A number that is not bound to it is unchanged.
     public func settled(at now: Timestamp, under order: PortOrderRecord) -> NumberRecord {
         guard boundOrder == order.id else {
             return self
@@ -28,7 +28,7 @@ extension NumberRecord {
         return record
     }
 
-    /// The record with its port as the order has it: for showing, and never for writing.
+    /// Returns the record with its port updated from the order. Use it only for display, and never write it.
     public func showing(_ order: PortOrderRecord) -> NumberRecord {
         guard boundOrder == order.id else {
             return self
@@ -42,11 +42,11 @@ extension NumberRecord {
         return record
     }
 
-    /// Decides about a number that may be bound to a port order: every command goes through this, so none needs to know of
-    /// orders, and none can take a number out of one that still counts on it.
+    /// Runs a command on a number that may be bound to a port order.
     ///
-    /// `order`: the order as a majority has it; `nil` when nobody looked yet.
-    /// `command`: decides from the present record and its version.
+    /// Every command goes through this method, so commands don't need to know about orders, and none can remove a
+    /// number from an order that still depends on it. `order` comes from a quorum read, or is `nil` if it has not been
+    /// read yet. `command` decides from the current record and its version.
     public static func decide(
         _ current: NumberRecord?,
         _ version: UInt64,
@@ -68,7 +68,7 @@ extension NumberRecord {
         return .refuse(.portOrdered(id))
     }
 
-    /// Whether the number can still move as its order says.
+    /// Whether the number can still be ported as its order specifies.
     private func keepsPort(of former: NumberRecord) -> Bool {
         port == former.port && ocn == former.ocn && Self.portableStates.contains(state)
             && !locks.contains(.registryPort)
@@ -76,10 +76,10 @@ extension NumberRecord {
 }
 
 extension NumberRecord {
-    /// All that keeps a number from being ported by an order now; empty when nothing does.
+    /// Returns every reason that an order cannot port a number now. The result is empty if the number is portable.
     ///
-    /// `current`: `nil` for a number that nobody ever took.
-    /// `losing`: the carrier that the order goes to; `nil` when that is open.
+    /// `current` is `nil` for a number that was never allocated. `losing` is the carrier that the order goes to, or
+    /// `nil` if that is not determined yet.
     public static func obstacles(
         toOrdering current: NumberRecord?,
         from losing: OCN?,

@@ -1,28 +1,28 @@
-/// Places an order for many numbers of another carrier. Its numbers are bound to it next, and then the losing carrier is
-/// asked (`AdvancePortOrder`).
+/// Places an order to port multiple numbers from another carrier. The numbers are then bound to the order, and the
+/// request goes to the losing carrier (`AdvancePortOrder`).
 ///
-/// Source: 47 CFR 52.35 for the times, with `PortingPolicy.otherDays`: many numbers are no simple port.
+/// The intervals come from 47 CFR 52.35. An order uses `PortingPolicy.otherDays` because it is not a simple port.
 public struct PlacePortOrder: Sendable {
     public var context: CommandContext
     public var id: Identifier
     public var gaining: OCN
-    /// That carrier's entry in the OCN table; `nil` when it has none.
+    /// The carrier's record in the OCN table, or `nil` if it has none.
     public var gainingRecord: OCNRecord?
     public var losing: OCN
-    /// All that are asked for: ascending, each once.
+    /// All requested numbers, in ascending order and without duplicates.
     public var numbers: [TelephoneNumber]
-    /// Those among them that can't be ported and are left out, by the code of what is in the way.
+    /// The requested numbers that are excluded because they are not portable, keyed by problem code.
     public var unportable: [String: [TelephoneNumber]] = [:]
     public var dueAt: Timestamp
     public var reference: String?
     public var details: PortDetails
     public var remarks: String?
-    /// The PIN that was shown and is right; `nil` when the losing carrier is to be asked.
+    /// The verified PIN, or `nil` if the order needs the losing carrier's approval.
     public var pin: PortOrderPIN?
-    /// Whether `numbers` are all for which that PIN stands, instead of those that somebody named.
+    /// Whether `numbers` is every number that the PIN covers, instead of a list that the caller provided.
     public var isWholePIN = false
     public var policy: PortingPolicy
-    /// Where the numbers are.
+    /// The business calendar for the numbers' location.
     public var calendar: BusinessCalendar
 
     public init(
@@ -53,7 +53,7 @@ public struct PlacePortOrder: Sendable {
         self.calendar = calendar
     }
 
-    /// Decides from the order's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the order's current record and version (`nil` and 0 if it has no record).
     public func decide(current: PortOrderRecord?, version: UInt64) -> Decision<PortOrderRecord> {
         let digest = digest
         if let answer = context.repetition(of: .requestPort, digest: digest, in: current) {
@@ -96,7 +96,7 @@ public struct PlacePortOrder: Sendable {
         return .write(order)
     }
 
-    /// Why nobody can place this order, whatever becomes of its numbers; `nil` when one can.
+    /// Returns the reason that the order is invalid regardless of its numbers' states, or `nil` if it can be placed.
     public func refusal(at now: Timestamp) -> Refusal? {
         if let denial = context.denial(of: .requestPort, resource: .init(ocn: gaining)) {
             return denial
@@ -104,7 +104,7 @@ public struct PlacePortOrder: Sendable {
         if let refusal = gainingRecord.refusalAsHolder(gaining) {
             return refusal
         }
-        // Which numbers a PIN stands for only the PIN tells.
+        // The list can be empty for a PIN order, because its numbers are known only after the PIN is verified.
         guard ((isWholePIN ? 0 : 1)...PortOrderRecord.maximumCount).contains(numbers.count) else {
             let rule = "must be 1 to \(PortOrderRecord.maximumCount) numbers"
             return .field(FieldError(field: "numbers", value: "\(numbers.count)", rule: rule))
@@ -114,12 +114,12 @@ public struct PlacePortOrder: Sendable {
 
     private var digest: RequestDigest {
         var digest = context.digest(of: .requestPort)
-        // The losing carrier is what the numbers say, and may be another one when the request comes again.
+        // Omit the losing carrier. It is derived from the numbers and may have changed by the time of a retry.
         for text in [gaining.description, dueAt.description, reference, remarks] {
             digest.combine(text)
         }
         details.combine(into: &digest)
-        // Never the PIN, of which a digest would tell too much; nor what it stood for, which is less when it is used up.
+        // Omit the PIN, which a digest would leak, and the numbers it covers, which shrink as the PIN is used.
         if pin != nil { digest.combine("PIN") }
         for number in isWholePIN ? [] : numbers {
             digest.combine(number.digits)
@@ -129,11 +129,11 @@ public struct PlacePortOrder: Sendable {
 }
 
 extension PortOrderRecord {
-    /// Why an order can't have this time; `nil` when it can.
+    /// Returns the reason that `dueAt` is not a valid due date for an order, or `nil` if it is valid.
     static func refusal(ofTime dueAt: Timestamp, at now: Timestamp) -> Refusal? {
         guard dueAt > now.adding(milliseconds: closing) else {
             return .field(
-                FieldError(field: "dueAt", value: dueAt.description, rule: "must be more than a minute ahead")
+                FieldError(field: "dueAt", value: dueAt.description, rule: "must be more than a minute in the future")
             )
         }
         guard dueAt <= now.adding(days: horizon) else {
@@ -145,9 +145,10 @@ extension PortOrderRecord {
 }
 
 extension PortingPolicy {
-    /// What the losing carrier's silence means for an order: sooner than the rules have it only its word counts.
+    /// Returns what happens if the losing carrier does not respond. An expedited order, which is due sooner than the
+    /// required interval, is never auto-approved.
     func silence(dueAt: Timestamp, placedAt: Timestamp, _ calendar: BusinessCalendar) -> PortSilence {
-        // The time is a minute of the last business day at the earliest, which ends at midnight.
+        // The standard interval allows any time on its last business day, which ends at midnight.
         let earliest = calendar.end(ofBusinessDays: otherDays, after: placedAt).adding(days: -1)
         return dueAt >= earliest ? silence : .refuses
     }

@@ -1,53 +1,56 @@
-/// Many numbers that move from one carrier to another at one instant: all that are in the order then, and no others.
+/// An order that ports multiple numbers from one carrier to another atomically. Exactly the numbers that are in the
+/// order at its due date are ported.
 ///
-/// The order alone decides. Its numbers are bound to it (`NumberPort.order`), and their ports do nothing by themselves: so
-/// whatever happens to the order is one change of one register, and holds for all or for none. Numbers leave an order and
-/// never come back into it, and what is closed stays as it is: whoever read it late does no harm.
-/// See `docs/PORTING.md`, "Orders", and rule 30 of `docs/PROTOCOL.md`.
+/// The order is authoritative for its numbers. They are bound to it (`NumberPort.order`), and their ports never advance
+/// on their own, so every change to the order is a single write to one record and applies to all numbers or none. A
+/// removed number never rejoins the order, and a closed order never changes, so acting on a stale read is safe. See
+/// `docs/PORTING.md`, "Orders", and rule 30 of `docs/PROTOCOL.md`.
 public struct PortOrderRecord: RegistryRecord {
     public let id: Identifier
-    /// The carrier that gets the numbers.
+    /// The carrier that receives the numbers.
     public let gaining: OCN
-    /// The carrier that all of them are at.
+    /// The carrier that serves all of the numbers before the port.
     public let losing: OCN
     public var state: PortOrderState
-    /// Numbers that the losing carrier has still to answer for, ascending.
+    /// The numbers awaiting the losing carrier's response, in ascending order.
     public var asked: [TelephoneNumber]
-    /// Numbers that it, or its silence, agreed to, ascending.
+    /// The numbers that were approved or auto-approved, in ascending order.
     public var agreed: [TelephoneNumber] = []
-    /// What was taken out, and why.
+    /// The numbers that were removed, grouped by reason.
     public var removals: [PortOrderRemoval] = []
-    /// The gaining carrier's own reference; `nil` when it gave none.
+    /// The gaining carrier's own reference, if it provided one.
     public var reference: String?
-    /// What the losing carrier compares.
+    /// The data for customer service record (CSR) validation by the losing carrier.
     public var details: PortDetails
-    /// What the gaining desk has to say, and what the losing one has.
+    /// The gaining carrier's remarks. `answer` holds the losing carrier's.
     public var remarks: String?
     public var answer: String?
     public var placedAt: Timestamp
-    /// When the losing carrier has to have answered; then `silence` is what counts.
+    /// The losing carrier's response deadline. After it passes, `silence` applies.
     public var respondBy: Timestamp
-    /// When the numbers move, or moved.
+    /// The due date: when the numbers are or were ported.
     public var dueAt: Timestamp
     public var silence: PortSilence
-    /// The PIN that was shown; `nil` when the losing carrier is asked.
+    /// The PIN that was provided, or `nil` if the order needs the losing carrier's approval.
     public var pin: PortOrderPIN?
-    /// When it came into its present state, and who brought it there; nobody when time did.
+    /// When the order entered its current state. `changedBy` is the party that caused it, or `nil` if it was
+    /// time-driven.
     public var changedAt: Timestamp
     public var changedBy: PortParty?
-    /// Whether numbers may be bound to it that it has nothing more to do with, or that moved and don't say so yet.
+    /// Whether some removed or ported numbers may still have records that are bound to the order.
     public var hasLooseEnds = false
     public var provenance: Provenance
     public var requests = RequestRing()
 
-    /// The most numbers of an order.
+    /// The maximum count of numbers in an order.
     public static let maximumCount = 20_000
-    /// How long before its time an order is closed to changes, in milliseconds: a minute, in which every node hears what will be.
+    /// How long before its due date an order is closed to changes, in milliseconds. One minute gives every node time to
+    /// learn the outcome.
     public static let closing: Int64 = 60_000
-    /// How far ahead an order can be placed, in days.
+    /// How far in advance an order can be placed, in days.
     public static let horizon = 180
 
-    /// `numbers`: ascending, each once.
+    /// `numbers` must be in ascending order and have no duplicates.
     public init(
         id: Identifier,
         gaining: OCN,
@@ -75,18 +78,18 @@ public struct PortOrderRecord: RegistryRecord {
         self.provenance = provenance
     }
 
-    /// The numbers that are in it, ascending.
+    /// The numbers currently in the order, in ascending order.
     public var numbers: [TelephoneNumber] {
         asked.isEmpty ? agreed : agreed.isEmpty ? asked : agreed.merged(with: asked)
     }
 
-    /// How many numbers are in it.
+    /// The count of numbers currently in the order.
     public var count: Int { asked.count + agreed.count }
 
-    /// From when on nobody can change it.
+    /// The time from which the order can no longer be changed.
     public var closesAt: Timestamp { dueAt.adding(milliseconds: -Self.closing) }
 
-    /// When time alone changes it next; `nil` when it does not.
+    /// The time of the next time-driven change, or `nil` if there is none.
     public var nextEventAt: Timestamp? {
         switch state {
         case .placing, .approved: closesAt
@@ -95,7 +98,7 @@ public struct PortOrderRecord: RegistryRecord {
         }
     }
 
-    /// What it has to say about one number.
+    /// Returns the order's outcome for one number.
     public func fate(of number: TelephoneNumber) -> PortOrderFate {
         guard agreed.isSortedAndContains(number) || asked.isSortedAndContains(number) else {
             return .left(removals.first { $0.numbers.isSortedAndContains(number) })
@@ -107,11 +110,11 @@ public struct PortOrderRecord: RegistryRecord {
         }
     }
 
-    // MARK: - What time does
+    // MARK: - Time-driven changes
 
-    /// The order with everything done that time alone does to it up to an instant.
+    /// Returns the order with all time-driven changes up to `now` applied.
     ///
-    /// What it says counts only once it is written down: a change that was under way may still be found first.
+    /// The result is authoritative only after it is written, because an in-flight change may still be chosen first.
     public func settled(at now: Timestamp) -> PortOrderRecord {
         var order = self
         while let time = order.nextEventAt, time <= now {
@@ -124,23 +127,23 @@ public struct PortOrderRecord: RegistryRecord {
         switch state {
         case .approved: move(to: .moving, at: time, by: nil)
         case .requested where respondBy <= time && silence == .approves: agree(to: asked, at: time, by: nil)
-        // Nobody answered for them in time.
+        // The losing carrier did not respond for these numbers in time.
         default: remove(asked, as: .expired, at: time, by: nil)
         }
     }
 
-    // MARK: - What people do
+    // MARK: - User actions
 
-    /// Notes that the losing carrier agrees to these numbers, which are among those that it was asked for.
+    /// Records the losing carrier's approval of the given numbers, which must be in `asked`.
     mutating func agree(to numbers: [TelephoneNumber], at time: Timestamp, by party: PortParty?) {
         agreed = agreed.merged(with: numbers)
         asked = asked.subtracting(numbers)
         if asked.isEmpty { move(to: .approved, at: time, by: party) }
     }
 
-    /// Takes numbers out for good. An order without numbers has ended as the last of them did.
+    /// Permanently removes numbers from the order. If none remain, the order ends in the same state as the last ones.
     ///
-    /// `state`: rejected, cancelled or expired.
+    /// `state` must be `.rejected`, `.cancelled` or `.expired`.
     mutating func remove(
         _ numbers: [TelephoneNumber],
         as state: PortOrderState,
@@ -157,7 +160,7 @@ public struct PortOrderRecord: RegistryRecord {
             at: time,
             by: party
         )
-        // One for each reason, so that there are few however often somebody takes one out.
+        // Keep one entry per reason, so that the list stays short even if numbers are removed one at a time.
         if let index = removals.firstIndex(where: { $0.isLike(removal) }) {
             removals[index].numbers = removals[index].numbers.merged(with: numbers)
             removals[index].at = time

@@ -1,21 +1,21 @@
-/// Where an order is.
+/// The state of a port order.
 public enum PortOrderState: String, CaseIterable, Sendable {
-    /// Its numbers are being bound to it. Nobody has been asked yet.
+    /// The numbers are being bound to the order. The losing carrier has not been asked yet.
     case placing
-    /// The losing carrier is to answer.
+    /// Waiting for the losing carrier's response.
     case requested
-    /// All numbers that are in it move at its time.
+    /// All numbers in the order will be ported on its due date.
     case approved
-    /// Its time is near, and nothing can change it any more.
+    /// The due date is imminent, and the order can no longer be changed.
     case moving
-    /// All its numbers moved, and say so.
+    /// All numbers were ported, and their records have been updated.
     case completed
     case rejected
     case cancelled
-    /// Nobody answered in time.
+    /// The losing carrier did not respond in time.
     case expired
 
-    /// Whether it can still move numbers.
+    /// Whether the order can still port numbers.
     public var isOpen: Bool {
         switch self {
         case .placing, .requested, .approved, .moving: true
@@ -23,7 +23,7 @@ public enum PortOrderState: String, CaseIterable, Sendable {
         }
     }
 
-    /// The nearest state of a single port.
+    /// The closest equivalent state of a single-number port.
     public var portState: PortState {
         switch self {
         case .placing, .requested: .requested
@@ -36,19 +36,19 @@ public enum PortOrderState: String, CaseIterable, Sendable {
     }
 }
 
-/// Numbers that were taken out of an order for one reason.
+/// Numbers that were removed from an order for the same reason.
 public struct PortOrderRemoval: Hashable, Sendable {
-    /// Ascending.
+    /// The numbers, in ascending order.
     public var numbers: [TelephoneNumber]
-    /// Rejected, cancelled or expired.
+    /// One of `.rejected`, `.cancelled` or `.expired`.
     public var state: PortOrderState
     /// Why the losing carrier rejected them.
     public var cause: PortCause?
-    /// The code of what kept them from being ported, when that was found out while the order was placed.
+    /// The problem code for why the numbers are not portable, if that was found while the order was being placed.
     public var obstacle: String?
-    /// When the last of them went.
+    /// When the last of the numbers was removed.
     public var at: Timestamp
-    /// `nil` for time alone.
+    /// The party that removed the numbers, or `nil` if the removal was time-driven.
     public var by: PortParty?
 
     public init(
@@ -73,12 +73,12 @@ public struct PortOrderRemoval: Hashable, Sendable {
     }
 }
 
-/// What an order says about a number that is bound to it.
+/// An order's outcome for a number that is bound to it.
 public enum PortOrderFate: Hashable, Sendable {
-    /// It is not certain yet whether and when the number moves.
+    /// It is not yet certain whether or when the number will be ported.
     case waits
-    /// The number moves then, whatever happens.
+    /// The number is certain to be ported at the given time.
     case moves(at: Timestamp)
-    /// The order has nothing to do with it any more; `nil`: the whole order ended.
+    /// The number is no longer in the order. The removal is `nil` if the entire order ended.
     case left(PortOrderRemoval?)
 }

@@ -1,6 +1,6 @@
-/// Numbers in ascending order, each once: how an order keeps them.
+/// Set operations on numbers that are sorted and have no duplicates, which is how an order stores them.
 extension [TelephoneNumber] {
-    /// The numbers of any list, as an order keeps them.
+    /// Sorts the numbers and removes duplicates.
     public static func sortedOnce(_ numbers: some Sequence<TelephoneNumber>) -> [TelephoneNumber] {
         var result: [TelephoneNumber] = []
         for number in numbers.sorted(by: { $0.value < $1.value }) where result.last != number {

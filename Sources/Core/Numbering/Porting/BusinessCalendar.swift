@@ -1,23 +1,23 @@
-/// Business days where a number is: its time zone, Mondays to Fridays, without holidays.
+/// The business days at a number's location: Monday through Friday in its time zone, excluding holidays.
 ///
 /// Source: 47 CFR 52.35; 5 U.S.C. 6103 for the federal holidays.
 public struct BusinessCalendar: Hashable, Sendable {
     public let zone: CivilZone
-    /// Further days that are no business days, as days since 1970-01-01, ascending.
+    /// Additional holidays, as days since 1970-01-01, in ascending order.
     private let holidays: [Int]
 
-    /// A request that comes in later than 13:00 counts as of the next business day. 47 CFR 52.35.
+    /// The cutoff hour. A request received from 1:00 PM on counts as received on the next business day (47 CFR 52.35).
     static let lastHour = 13
 
-    /// `holidays`: as in `PortingPolicy`.
+    /// `holidays` has the same format as in `PortingPolicy`.
     public init(zone: CivilZone, holidays: [String] = []) {
         self.zone = zone
         self.holidays = holidays.compactMap { CivilDate($0)?.daysSinceEpoch }.sorted()
     }
 
-    /// The end of the `count`th business day, local midnight, of something that came in at `time`.
+    /// Returns the end (local midnight) of the `count`th business day for a request received at `time`.
     ///
-    /// The day on which it came in is the first one, if it is a business day and it was before 13:00.
+    /// The day of receipt counts as the first if it is a business day and the request arrived before 1:00 PM.
     public func end(ofBusinessDays count: Int, after time: Timestamp) -> Timestamp {
         let local = zone.local(time)
         var day = local.hour < Self.lastHour ? local.day : local.day + 1
@@ -31,9 +31,9 @@ public struct BusinessCalendar: Hashable, Sendable {
         }
     }
 
-    /// Noon of the last business day that is over when `due` comes.
+    /// Returns noon of the last business day before the day on which a port is due.
     public func noonOfBusinessDay(before due: Timestamp) -> Timestamp {
-        // Midnight ends a day, so a millisecond earlier is on the day that the port is due at the end of.
+        // A due time of midnight belongs to the day that it ends, so step back one millisecond.
         var day = zone.local(due.adding(milliseconds: -1)).day - 1
         while !isBusinessDay(day) { day -= 1 }
         return zone.instant(day: day, hour: 12)
@@ -47,7 +47,7 @@ public struct BusinessCalendar: Hashable, Sendable {
     }
 }
 
-/// The holidays of 5 U.S.C. 6103, with those on a Saturday kept on Friday and those on a Sunday on Monday.
+/// The federal holidays of 5 U.S.C. 6103. A Saturday holiday is observed on Friday, and a Sunday holiday on Monday.
 enum FederalHolidays {
     static func contains(_ day: Int) -> Bool {
         let weekday = (day + 3) % 7

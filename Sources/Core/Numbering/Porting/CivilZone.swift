@@ -1,6 +1,6 @@
-/// The clocks of a place: how far they are ahead of UTC, and since when.
+/// A time zone: its UTC offsets and the times at which they change.
 public struct CivilZone: Hashable, Sendable {
-    /// From an instant on, clocks are so many seconds ahead; behind when negative.
+    /// A new UTC offset, in seconds, and the time at which it takes effect. The offset is negative west of Greenwich.
     public struct Change: Hashable, Sendable {
         public let time: Timestamp
         public let offset: Int
@@ -11,46 +11,47 @@ public struct CivilZone: Hashable, Sendable {
         }
     }
 
-    /// As the tz database has it.
+    /// The zone's name in the tz database.
     public let name: String
-    /// Before the first change.
+    /// The UTC offset before the first change, in seconds.
     private let offset: Int
-    /// Ascending.
+    /// The offset changes, in chronological order.
     private let changes: [Change]
 
     public static let utc = CivilZone(name: "UTC", offset: 0)
 
-    /// `changes`: ascending; as many as matter for the days that are asked about.
+    /// `changes` must be in chronological order and cover all dates that will be queried.
     public init(name: String, offset: Int, changes: [Change] = []) {
         self.name = name
         self.offset = offset
         self.changes = changes
     }
 
-    /// The date, as days since 1970-01-01, and the hour that clocks there show.
+    /// Returns the local date, as days since 1970-01-01, and the local hour.
     func local(_ time: Timestamp) -> (day: Int, hour: Int) {
         let seconds = Int(time.millisecondsSinceEpoch / 1_000) + offset(at: time)
         let day = seconds >= 0 ? seconds / 86_400 : -1
         return (day, (seconds - 86_400 * day) / 3_600)
     }
 
-    /// What clocks there show, with the place: `2026-12-26 22:00 America/New_York`.
+    /// Formats the local time with the zone's name, such as `2026-12-26 22:00 America/New_York`.
     public func clock(_ time: Timestamp) -> String {
         let shown = reading(time).description
         return "\(shown.prefix(10)) \(shown.dropFirst(11).prefix(5)) \(name)"
     }
 
-    /// The instant at which clocks of UTC show what clocks there show now: its description has date and time of that place.
+    /// Shifts a timestamp by the zone's offset, so that its UTC description shows the local date and time.
     public func reading(_ time: Timestamp) -> Timestamp {
         Self.timestamp(Int(time.millisecondsSinceEpoch / 1_000) + offset(at: time))
     }
 
     private func offset(at time: Timestamp) -> Int { changes.last { $0.time <= time }?.offset ?? offset }
 
-    /// The instant at which clocks there first show a full hour of a day, or a later one where it is left out.
+    /// Returns the first instant at which the local time reaches an hour of a day. If a clock change skips that hour,
+    /// returns the instant of the change.
     func instant(day: Int, hour: Int) -> Timestamp { instant(showing: 86_400 * day + 3_600 * hour) }
 
-    /// The same for any time, in seconds from the beginning of 1970.
+    /// Like `instant(day:hour:)`, for a local time in seconds since 1970-01-01.
     func instant(showing clock: Int) -> Timestamp {
         var (offset, start) = (offset, Timestamp.epoch)
         for change in changes {

@@ -1,42 +1,42 @@
-/// A port of a number to another carrier: under way, or the last one that ended.
+/// A number's pending port to another carrier, or its most recent one.
 ///
-/// All its instants are absolute, so that what time alone does to it (`NumberRecord.settled(at:)`) depends on the record
-/// and on nothing else.
+/// All times are absolute, so time-driven changes (`NumberRecord.settled(at:)`) depend only on the record.
 public struct NumberPort: Hashable, Sendable {
-    /// Never `.idle`: then there is no port.
+    /// Never `.idle`, which means that there is no port.
     public var state: PortState
-    /// The carrier that gets the number.
+    /// The carrier that receives the number.
     public var gaining: OCN
-    /// The carrier that had it when the port was asked for.
+    /// The carrier that held the number when the port was requested.
     public var losing: OCN?
-    /// Whether the PIN was shown: then nobody's leave is needed.
+    /// Whether the PIN was provided. A port with a PIN needs no approval.
     public var hasPIN: Bool
     public var requestedAt: Timestamp
-    /// When the losing carrier has to have answered, of a port without PIN; then `silence` is what counts.
+    /// The losing carrier's response deadline for a port without a PIN. After it passes, `silence` applies.
     public var respondBy: Timestamp?
-    /// When the number moves, or moved.
+    /// The due date: when the number is or was ported.
     public var dueAt: Timestamp
-    /// When a conflict that nobody resolves ends the port.
+    /// When an unresolved conflict expires and ends the port.
     public var conflictUntil: Timestamp?
-    /// What the losing carrier's silence means.
+    /// What happens if the losing carrier does not respond.
     public var silence: PortSilence
-    /// When the losing carrier, or its silence, approved; `nil` before that.
+    /// When the port was approved or auto-approved, or `nil` if it has not been.
     public var approvedAt: Timestamp?
-    /// Why it was rejected, is in conflict, or was stopped by the registry itself.
+    /// Why the port was rejected, put in conflict, or stopped by the registry.
     public var cause: PortCause?
-    /// Whether it was in conflict already: it can be so once.
+    /// Whether the port has been in conflict, which is allowed only once.
     public var wasDisputed: Bool
-    /// When it came into its present state.
+    /// When the port entered its current state.
     public var changedAt: Timestamp
-    /// Who brought it into its present state; `nil` for time alone.
+    /// The party that caused the current state, or `nil` if the change was time-driven.
     public var changedBy: PortParty?
-    /// The state that it was cancelled in; `nil` in other states.
+    /// The state that the port was in when it was canceled, or `nil` if it is not canceled.
     public var cancelledIn: PortState?
-    /// The order that it is part of, which alone decides while the port is open; `nil` for a port of one number.
+    /// The order that the port belongs to, which is authoritative while the port is open. `nil` for a single-number
+    /// port.
     public var order: Identifier?
-    /// What the losing carrier compares; an order has that for all its numbers.
+    /// The data for customer service record (CSR) validation. An order stores it once for all its numbers.
     public var details: PortDetails
-    /// Why the losing carrier rejected it before it was asked again; `nil` when it did not.
+    /// Why the losing carrier rejected the port before it was resubmitted, or `nil` if it did not.
     public var formerCause: PortCause?
 
     public init(
@@ -79,10 +79,10 @@ public struct NumberPort: Hashable, Sendable {
         self.formerCause = formerCause
     }
 
-    /// Whether it can still move the number.
+    /// Whether the port can still complete.
     public var isOpen: Bool { state.isOpen }
 
-    /// When time alone changes it next; `nil` when it does not, as that of an order.
+    /// The time of the next time-driven change. `nil` if there is none, which is always the case in an order.
     public var nextEventAt: Timestamp? {
         guard order == nil else {
             return nil
@@ -95,7 +95,7 @@ public struct NumberPort: Hashable, Sendable {
         }
     }
 
-    /// What the party does to it, as a state that it is in from now on.
+    /// Moves the port to a new state on behalf of `party`.
     mutating func move(to state: PortState, at time: Timestamp, by party: PortParty?) {
         cancelledIn = state == .cancelled ? self.state : nil
         if self.state == .rejected, let cause { formerCause = cause }
@@ -106,27 +106,28 @@ public struct NumberPort: Hashable, Sendable {
     }
 }
 
-/// Where a port is. `PortLifeCycle` has the moves.
+/// The state of a port. `PortLifeCycle` defines the transitions.
 public enum PortState: String, CaseIterable, Sendable {
-    /// There is none.
+    /// There is no port.
     case idle
-    /// The PIN was right; the number moves at `dueAt` unless somebody who may stops it.
+    /// The PIN was correct and the port is in its hold period. It completes at `dueAt` unless an authorized party stops
+    /// it.
     case cooling
-    /// Without PIN: the losing carrier is to answer by `respondBy`.
+    /// The port was requested without a PIN. The losing carrier must respond by `respondBy`.
     case requested
-    /// The number moves at `dueAt`.
+    /// The number will be ported at `dueAt`.
     case approved
-    /// The losing carrier objects to what it, or its silence, had approved or was asked for.
+    /// The losing carrier disputes a port that was requested, approved or auto-approved.
     case conflict
-    /// The number moved.
+    /// The number was ported.
     case completed
-    /// The losing carrier refused, for a permitted cause.
+    /// The losing carrier rejected the port for a permitted cause.
     case rejected
     case cancelled
-    /// Nobody did what there was to do in time.
+    /// A deadline passed without the required action.
     case expired
 
-    /// Whether a port in this state can still move the number.
+    /// Whether a port in this state can still complete.
     public var isOpen: Bool {
         switch self {
         case .cooling, .requested, .approved, .conflict: true
@@ -135,51 +136,51 @@ public enum PortState: String, CaseIterable, Sendable {
     }
 }
 
-/// Who does something to a port.
+/// A party that acts on a port.
 public enum PortParty: String, CaseIterable, Sendable {
-    /// The carrier that is to get the number.
+    /// The carrier that receives the number.
     case gaining
-    /// The carrier that has it.
+    /// The carrier that currently holds the number.
     case losing
     case subscriber
-    /// A system administrator, or a node when time has come.
+    /// A system administrator, or a node that is processing a deadline.
     case registry
 }
 
-/// What the losing carrier's silence means at the end of its time.
+/// What happens when the losing carrier does not respond by its deadline.
 ///
-/// Source: RFC 5730, section 2.9.3.4, leaves it to the registry; NPAC lets the port go on.
+/// Source: RFC 5730, section 2.9.3.4, leaves this to the registry. NPAC lets the port proceed.
 public enum PortSilence: String, CaseIterable, Sendable {
     case approves
     case refuses
 }
 
-/// Why a losing carrier rejects a port, or objects to it, or why the registry stops it. Nothing else is a reason.
+/// The only permitted reasons for a losing carrier to reject or dispute a port, or for the registry to stop it.
 ///
-/// Source: 47 CFR 52.36 for what may be compared; NPAC cause codes 50 to 54 (NANC 375) for conflicts.
+/// Source: 47 CFR 52.36 for the fields that can be validated; NPAC cause codes 50 to 54 (NANC 375) for conflicts.
 public enum PortCause: String, CaseIterable, Sendable {
-    /// The number is not served by the losing carrier any more. 52.36(b), telephone number.
+    /// The losing carrier no longer serves the number. 52.36(b), telephone number.
     case numberNotServed = "number-not-served"
-    /// The account number given does not belong to the number. 52.36(b).
+    /// The account number does not match the number's account. 52.36(b).
     case accountNumberMismatch = "account-number-mismatch"
-    /// The ZIP code given is not that of the account. 52.36(b).
+    /// The ZIP code does not match the account. 52.36(b).
     case postalCodeMismatch = "postal-code-mismatch"
-    /// The account has a passcode, and the one given is not it. 52.36(b).
+    /// The account has a passcode, and the one provided does not match. 52.36(b).
     case passcodeMismatch = "passcode-mismatch"
-    /// The subscriber says that nobody asked for the port. 52.37(b).
+    /// The subscriber says that they did not authorize the port. 52.37(b).
     case notAuthorised = "not-authorised"
-    /// NPAC 50: the losing carrier never got the request.
+    /// NPAC 50: the losing carrier never received the request.
     case requestNotReceived = "request-not-received"
     /// NPAC 51: the losing carrier has not confirmed yet.
     case notConfirmed = "not-confirmed"
-    /// NPAC 52: another due date was agreed.
+    /// NPAC 52: the due date differs from the agreed one.
     case dueDateMismatch = "due-date-mismatch"
-    /// NPAC 54: another conflict.
+    /// NPAC 54: general conflict.
     case general
-    /// The gaining carrier was closed while the port was under way. Nobody gives it: nodes find it (`StopPort`).
+    /// The gaining carrier was deactivated while the port was pending. Only nodes set this cause (`StopPort`).
     case gainingCarrierInactive = "gaining-carrier-inactive"
 
-    /// Whether a request can be rejected for it.
+    /// Whether the cause is a valid reason to reject a request.
     public var permitsRejection: Bool {
         switch self {
         case .numberNotServed, .accountNumberMismatch, .postalCodeMismatch, .passcodeMismatch, .notAuthorised: true
@@ -187,7 +188,7 @@ public enum PortCause: String, CaseIterable, Sendable {
         }
     }
 
-    /// Whether a port can be put into conflict for it.
+    /// Whether the cause is a valid reason to put a port in conflict.
     public var permitsConflict: Bool {
         switch self {
         case .numberNotServed, .notAuthorised, .requestNotReceived, .notConfirmed, .dueDateMismatch, .general: true
@@ -195,7 +196,7 @@ public enum PortCause: String, CaseIterable, Sendable {
         }
     }
 
-    /// Whether only the losing carrier can end the conflict. Source: NANC 375, causes 50 and 51.
+    /// Whether only the losing carrier can resolve the conflict. Source: NANC 375, causes 50 and 51.
     public var isForLosingCarrierToEnd: Bool {
         self == .requestNotReceived || self == .notConfirmed
     }

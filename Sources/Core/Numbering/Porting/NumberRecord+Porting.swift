@@ -1,21 +1,21 @@
 extension NumberRecord {
-    /// The states in which a number can be ported. Source: rule T5; suspended and delegated numbers have users too.
+    /// The states in which a number can be ported (rule T5). Suspended and delegated numbers also have end users.
     static let portableStates: Set<NumberState> = [.assigned, .suspended, .intermediate]
 
     /// All locks that forbid porting.
     public static let portLocks: NumberLocks = [.subscriberPort, .carrierPort, .registryPort]
 
-    /// The port's state; idle when there is none.
+    /// The port's state, or `.idle` if there is no port.
     public var portState: PortState { port?.state ?? .idle }
 
-    /// When the present carrier got the number: by a port, or from the registry.
+    /// When the current carrier got the number, through either a port or an allocation.
     public var carrierSince: Timestamp {
         port.flatMap { $0.state == .completed ? $0.changedAt : nil } ?? createdAt
     }
 
-    /// The record with everything done that time alone does to its port up to an instant.
+    /// Returns the record with all time-driven changes to its port up to `now` applied.
     ///
-    /// Every command begins with it, so it does not matter which node comes first, and doing it twice is doing it once.
+    /// This is idempotent, and every command starts with it, so it does not matter which node acts first.
     public func settled(at now: Timestamp) -> NumberRecord {
         var record = self
         while let port = record.port, let time = port.nextEventAt, time <= now {
@@ -56,16 +56,16 @@ extension NumberRecord {
         port = moved
     }
 
-    /// Ends a port that is under way.
+    /// Cancels the port if it is pending.
     mutating func cancelPort(at time: Timestamp, by party: PortParty) {
         if port?.isOpen ?? false { port?.move(to: .cancelled, at: time, by: party) }
     }
 
-    /// What keeps the number from being ported now, in the order in which it would be told; empty when nothing does.
-    /// Changes nothing, and says nothing about a PIN.
+    /// Returns the reasons that the number is not portable now, in reporting order. The result is empty if it is
+    /// portable.
     ///
-    /// `gaining`: The carrier it is to go to; `nil` when that is open.
-    /// `gainingRecord`: That carrier's entry in the OCN table.
+    /// This method does not check or reveal anything about the PIN. `gaining` is `nil` if the gaining carrier is not
+    /// known yet, and `gainingRecord` is that carrier's record in the OCN table.
     public func obstaclesToPorting(to gaining: OCN?, _ gainingRecord: OCNRecord?, at now: Timestamp) -> [Refusal] {
         let record = settled(at: now)
         let state = record.effectiveState(at: now)
@@ -79,7 +79,7 @@ extension NumberRecord {
         }
         if let gaining, gaining == record.ocn {
             obstacles.append(
-                .field(FieldError(field: "ocn", value: gaining.description, rule: "must not be the present carrier"))
+                .field(FieldError(field: "ocn", value: gaining.description, rule: "must not be the current carrier"))
             )
         }
         let locks = record.locks.intersection(Self.portLocks)

@@ -1,24 +1,24 @@
-/// What the losing carrier compares with its own records, as far as the gaining carrier gives it.
+/// The data that the gaining carrier provides for the losing carrier's customer service record (CSR) validation.
 ///
-/// The subscriber's personal data: for the two carriers and administrators only.
-/// Source: 47 CFR 52.36(b) for what may be compared.
+/// This is the subscriber's personal data, visible only to the two carriers and administrators. Source: 47 CFR 52.36(b)
+/// for the fields that can be validated.
 public struct PortDetails: Hashable, Sendable {
     /// The subscriber's name at the losing carrier.
     public private(set) var name: String?
     public private(set) var accountNumber: String?
-    /// As on the subscriber's bill.
+    /// The postal code on the subscriber's bill.
     public private(set) var postalCode: String?
-    /// The day on which the subscriber authorised the port, as `2026-12-24`.
+    /// The date of the letter of authorization (LOA), such as `2026-12-24`.
     public private(set) var authorisedOn: String?
 
-    /// Nothing was given.
+    /// No details.
     public static let none = PortDetails()
 
     private init() {}
 
-    /// Empty texts count as not given.
+    /// Validates the details. Empty texts are treated as absent.
     ///
-    /// - Throws: what is wrong with which field, by its name in the API.
+    /// - Throws: `FieldError` with the API name of the invalid field.
     public init(
         name: String? = nil,
         accountNumber: String? = nil,
@@ -30,14 +30,15 @@ public struct PortDetails: Hashable, Sendable {
         self.postalCode = try Self.text(postalCode, "postalCode", atMost: 12)
         let day = try Self.text(authorisedOn, "authorisedOn", atMost: 10)
         if let day, CivilDate(day) == nil {
-            throw FieldError(field: "authorisedOn", value: day, rule: "must be a day, as 2026-12-24")
+            throw FieldError(field: "authorisedOn", value: day, rule: "must be a date, such as 2026-12-24")
         }
         self.authorisedOn = day
     }
 
-    /// Whether a request with these can be rejected for a cause: nobody can say that something is wrong that was not given.
+    /// Whether a request with these details can be rejected for `cause`. A field that was not provided cannot be a
+    /// mismatch.
     ///
-    /// `hasPasscode`: whether the subscriber's PIN was shown.
+    /// `hasPasscode` is whether the subscriber's PIN was provided.
     public func permits(_ cause: PortCause, hasPasscode: Bool = false) -> Bool {
         switch cause {
         case .accountNumberMismatch: accountNumber != nil
@@ -47,7 +48,7 @@ public struct PortDetails: Hashable, Sendable {
         }
     }
 
-    /// A text of one line, as the two desks write it for each other; `nil` for an empty one.
+    /// Validates a single line of text that the two carriers exchange. Returns `nil` if it is empty.
     public static func text(_ text: String?, _ field: String, atMost count: Int) throws(FieldError) -> String? {
         guard let text, !text.isEmpty else {
             return nil
@@ -58,7 +59,7 @@ public struct PortDetails: Hashable, Sendable {
         return FieldText.withPlainSpaces(text)
     }
 
-    /// Adds what was given to a request's digest; nothing when nothing was, as older nodes have it.
+    /// Adds the details to a request digest. Empty details add nothing, which matches the digests of older nodes.
     func combine(into digest: inout RequestDigest) {
         guard self != .none else {
             return

@@ -1,10 +1,10 @@
-/// The life of a port: the one table of states, operations, parties and conditions.
+/// The port life cycle: the single table of states, operations, parties and conditions.
 ///
-/// What is not in the table is refused. What time alone does is in it too, as `completePort`, which is nobody's: it is
-/// done by whichever node touches the record next (`NumberRecord.settled(at:)`).
-/// Sources: EPP (RFC 5730), NPAC and kazoo (github.com/2600hz/kazoo); rules T1 to T5 and K1 to K3 of `docs/PORTING.md`.
+/// Any transition that is not in the table is refused. Time-driven transitions are listed under `completePort`. No user
+/// performs them; the next node to write the record does (`NumberRecord.settled(at:)`). Sources: EPP (RFC 5730), NPAC
+/// and kazoo (github.com/2600hz/kazoo); rules T1 to T5 and K1 to K3 of `docs/PORTING.md`.
 public enum PortLifeCycle {
-    /// States in which a new port can be asked for.
+    /// The states in which a new port can be requested.
     static let free: [PortState] = [.idle, .completed, .rejected, .cancelled, .expired]
 
     // swift-format-ignore
@@ -54,7 +54,7 @@ public enum PortLifeCycle {
     }
 }
 
-/// Some edges of a port's life: what an operation makes of a port in these states, for whom and under which conditions.
+/// One row of the port life cycle: an operation's source states, resulting state, permitted parties and conditions.
 public struct PortMove: Hashable, Sendable {
     public let operation: Operation
     public let from: [PortState]
@@ -65,48 +65,48 @@ public struct PortMove: Hashable, Sendable {
     public let source: String
 }
 
-/// A condition of a port's move.
+/// A condition on a port transition.
 public enum PortGuard: String, CaseIterable, Sendable {
-    /// The PIN that was shown is the number's, usable, and PIN porting is not locked out.
+    /// The PIN matches and has not expired, and PIN porting is not locked out.
     case rightPIN
-    /// Nothing asks for a cooling time.
+    /// No hold period is required.
     case noCooling
-    /// The policy, a chosen PIN, or a change of PIN or contact not long ago asks for a cooling time.
+    /// A hold period is required by the policy, by a user-chosen PIN, or by a recent PIN or contact change.
     case cooling
-    /// No PIN was shown.
+    /// No PIN was provided.
     case withoutPIN
     /// The due time is in the future.
     case later
-    /// The losing carrier approves it for at once.
+    /// The losing carrier approves an immediate port.
     case now
-    /// The cause is one that a request can be rejected for.
+    /// The cause is a valid reason to reject a request.
     case rejectionCause
-    /// The cause is one that a port can be put into conflict for.
+    /// The cause is a valid reason to put a port in conflict.
     case conflictCause
     /// It is not yet noon, in the number's time zone, of the business day before the due time.
     case beforeNoonOfDayBefore
-    /// The port was not in conflict before.
+    /// The port has not been in conflict before.
     case firstConflict
-    /// The party that cancelled it undoes that, within a day.
+    /// The party that canceled the port is restoring it, within one day.
     case ownCancellation
     case wasCooling
     case wasRequested
     case wasApproved
     case wasConflict
-    /// It ended less than 30 days ago.
+    /// The port ended less than 30 days ago.
     case withinResubmission
     /// Six hours have passed since the conflict began.
     case conflictWaited
-    /// The cause is not one that only the losing carrier can settle.
+    /// The cause is not one that only the losing carrier can resolve.
     case conflictForBoth
     case neverApproved
     case onceApproved
-    /// The due time has come.
+    /// The due date has been reached.
     case due
-    /// The losing carrier's time is over.
+    /// The losing carrier's response deadline has passed.
     case unanswered
     case silenceApproves
     case silenceRefuses
-    /// The time to resolve the conflict is over.
+    /// The deadline to resolve the conflict has passed.
     case conflictOver
 }

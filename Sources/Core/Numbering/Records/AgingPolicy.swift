@@ -1,6 +1,6 @@
-/// How long a number rests after release, before somebody else can have it.
+/// How long a released number ages before it can be reassigned.
 ///
-/// Source: FCC 18-177 (84 FR 11226): at least 45 days, at most 90 residential and 365 business (rule S4).
+/// Source: FCC 18-177 (84 FR 11226): at least 45 days, and at most 90 for residential or 365 for business (rule S4).
 public struct AgingPolicy: Hashable, Sendable {
     /// 45...90.
     public let residentialDays: Int
@@ -13,7 +13,7 @@ public struct AgingPolicy: Hashable, Sendable {
     /// 45 days residential, 90 business.
     public static let standard = AgingPolicy(validResidentialDays: 45, businessDays: 90)
 
-    /// `nil` when a figure is outside its range.
+    /// Returns `nil` if either value is out of range.
     public init?(residentialDays: Int, businessDays: Int) {
         guard Self.residentialRange.contains(residentialDays), Self.businessRange.contains(businessDays) else {
             return nil
@@ -26,12 +26,13 @@ public struct AgingPolicy: Hashable, Sendable {
         self.businessDays = businessDays
     }
 
-    /// Days of rest; a number of unknown class rests like a residential one.
+    /// Returns the aging period in days. A number of unknown class ages like a residential number.
     public func days(for businessClass: BusinessClass?) -> Int {
         businessClass == .business ? businessDays : residentialDays
     }
 
-    /// The most days that any policy lets a number rest; one of unknown class may have been a business's.
+    /// Returns the longest aging period that any policy allows. A number of unknown class may have been a business
+    /// number.
     static func maximumDays(for businessClass: BusinessClass?) -> Int {
         (businessClass == .residential ? residentialRange : businessRange).upperBound
     }

@@ -1,4 +1,4 @@
-/// What a system administrator says about an area code; `nil` leaves what was said before, `.some(nil)` clears it.
+/// An administrator's changes to an area code. `nil` leaves a property unchanged, and `.some(nil)` clears it.
 public struct AreaCodeDraft: Hashable, Sendable {
     public var status: AreaCodeStatus?
     public var kind: AreaCodeKind?
@@ -9,10 +9,10 @@ public struct AreaCodeDraft: Hashable, Sendable {
     public var overlay: String??
     public var agingPolicy: AgingPolicy?
 
-    /// A draft that says nothing.
+    /// Creates a draft with no changes.
     public init() {}
 
-    /// Adds the draft to a request's digest: what was asked, not what it came to.
+    /// Adds the draft to a request digest. The digest covers what was requested, not the resulting record.
     func combine(into digest: inout RequestDigest) {
         digest.combine(status?.rawValue)
         digest.combine(kind?.rawValue)

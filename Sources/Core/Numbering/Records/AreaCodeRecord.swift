@@ -3,18 +3,18 @@ public struct AreaCodeRecord: ClosableRecord {
     public var areaCode: AreaCode
     public var status: AreaCodeStatus
     public var kind: AreaCodeKind
-    /// State, province or service, as `NY` or `Toll-Free`; at most 100 characters.
+    /// The state, province or service, such as `NY` or `Toll-Free`. At most 100 characters.
     public var place: String?
-    /// Two capital letters of ISO 3166-1, or a region's name as NANPA writes it; at most 40 characters.
+    /// An ISO 3166-1 two-letter code, or NANPA's name for the region. At most 40 characters.
     public var country: String?
-    /// Where the area is; `nil` for services.
+    /// The location of the area, or `nil` for service codes.
     public var position: GeographicPosition?
-    /// As NANPA writes it (`E`, `C`, `EC`), or a tz database name; at most 40 characters.
+    /// NANPA's time zone code (`E`, `C`, `EC`) or a tz database name. At most 40 characters.
     public var timeZone: String?
-    /// The codes that share the area, as `212/332/646`; at most 100 characters.
+    /// The area codes that overlay the same area, such as `212/332/646`. At most 100 characters.
     public var overlay: String?
     public var agingPolicy: AgingPolicy
-    /// The closing that is under way.
+    /// The two-phase deactivation in progress, if any.
     public var closing: Closing?
     public var provenance: Provenance
     public var requests: RequestRing

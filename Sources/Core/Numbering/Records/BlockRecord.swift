@@ -1,15 +1,15 @@
-/// Who holds a block. Numbers that were taken before the block was granted stay with whoever has them.
+/// The holder of a block. Numbers that were allocated before the block was granted stay with their carriers.
 public struct BlockRecord: ClosableRecord {
     public var prefix: BlockPrefix
-    /// `nil` when the block was given back: its numbers are in the open pool, whoever holds the code around it.
+    /// `nil` if the block was returned. Its numbers are then in the open pool, even if a carrier holds its CO code.
     public var holder: OCN?
-    /// What kind of carrier the holder was when it got the block.
+    /// The holder's company type when it received the block.
     public var companyType: CompanyType?
-    /// Where calls to the holder's numbers of the block go; `nil`: where its other calls go.
+    /// The LRN for the holder's numbers in the block, or `nil` to use the carrier's routing.
     public var routingNumber: TelephoneNumber?
-    /// `nil` when no list has said it.
+    /// `nil` if no imported list has provided it.
     public var rateCentre: RateCentre?
-    /// The change of holder that is under way: until it is over, nobody gets a number of the block.
+    /// The change of holder in progress, if any. No numbers are allocated from the block until it finishes.
     public var closing: Closing?
     public var provenance: Provenance
     public var requests: RequestRing

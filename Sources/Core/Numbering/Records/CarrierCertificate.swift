@@ -1,12 +1,11 @@
-/// A certificate by which a carrier signs calls from all of its numbers, as SHAKEN has it: its TNAuthList names the OCN.
+/// A SHAKEN certificate that a carrier uses to sign calls from all of its numbers. Its TNAuthList contains the OCN.
 ///
-/// A carrier may have several at a time, for the change from one to the next. A removed one stays known until its end, for
-/// the revocation list.
-/// Source: ATIS-1000080; RFC 8226, section 9.
+/// A carrier can have several at once so that it can rotate them. A removed certificate is kept until it expires, for
+/// the revocation list. Source: ATIS-1000080; RFC 8226, section 9.
 public struct CarrierCertificate: RegistryRecord {
     public var ocn: OCN
     public var certificate: NumberCertificate
-    /// `nil` as long as the carrier signs by it.
+    /// `nil` while the certificate is in use.
     public var removedAt: Timestamp?
     public var provenance: Provenance
     public var requests: RequestRing

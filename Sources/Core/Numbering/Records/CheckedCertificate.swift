@@ -1,11 +1,11 @@
-/// A certificate whose chain was checked at the edge, on its way into a number's record.
+/// A certificate whose chain was validated at the edge and that is about to be stored in a number's record.
 public struct CheckedCertificate: Hashable, Sendable {
     public let certificate: NumberCertificate
     /// The number that it proves authority over.
     public let number: TelephoneNumber
-    /// The carriers by whose codes the chain has its authority, ascending: the number must belong to one of them.
+    /// The OCNs from which the chain derives its authority, in ascending order. One of them must hold the number.
     ///
-    /// `nil` when the chain names the number all the way.
+    /// `nil` if every certificate in the chain lists the number itself.
     public let carriers: [OCN]?
 
     public init(certificate: NumberCertificate, number: TelephoneNumber, carriers: [OCN]?) {
@@ -14,7 +14,7 @@ public struct CheckedCertificate: Hashable, Sendable {
         self.carriers = carriers
     }
 
-    /// Why the certificate proves nothing for a number with this record; `nil` when it does.
+    /// Returns the reason that the certificate is not valid for the number in `record`, or `nil` if it is valid.
     func refusal(by record: NumberRecord) -> Refusal? {
         guard number == record.number else {
             return .field(
@@ -29,7 +29,7 @@ public struct CheckedCertificate: Hashable, Sendable {
             FieldError(
                 field: NumberField.certificate.name,
                 value: "",
-                rule: "must be of the number's carrier, not of \(names) (RFC 9060, section 4.1)"
+                rule: "must be issued for the number's carrier, not for \(names) (RFC 9060, section 4.1)"
             )
         )
     }

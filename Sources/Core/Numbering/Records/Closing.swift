@@ -1,17 +1,17 @@
-/// A closing that is under way: from now on nobody gets a number because of the record, but a node that has not heard
-/// of it may still be giving one.
+/// A two-phase deactivation in progress. The record no longer permits allocations, but a node that has not seen the
+/// change may still be making one.
 ///
-/// It ends when every voter has confirmed that it knows of the closing and has nothing older under way, and then has
-/// fenced off what might still be on its way between the nodes. Only then is the record closed for certain.
-/// docs/decisions/0006-closing.md has the argument.
+/// First, every voter confirms that it has seen the change and has no older operation in flight. Then every voter
+/// fences off older messages that may still be in transit between nodes. Only then is the deactivation guaranteed. See
+/// `docs/decisions/0006-closing.md` for the reasoning.
 public struct Closing: Hashable, Sendable {
-    /// The version of the record that began it; tells one closing from the next.
+    /// The record version that started the deactivation, which distinguishes it from later ones.
     public let began: UInt64
-    /// The nodes that have nothing older under way, ascending.
+    /// The nodes that have no older operation in flight, in ascending order.
     public var confirmed: [UInt16]
-    /// The nodes that have fenced off everything older, ascending.
+    /// The nodes that have fenced off all older operations, in ascending order.
     public var fenced: [UInt16]
-    /// The epoch of the membership in which they did.
+    /// The membership epoch in which they fenced.
     public var epoch: UInt32
 
     public init(began: UInt64, confirmed: [UInt16] = [], fenced: [UInt16] = [], epoch: UInt32 = 0) {
@@ -21,14 +21,14 @@ public struct Closing: Hashable, Sendable {
         self.epoch = epoch
     }
 
-    /// Fences of an earlier epoch count for nothing: since then nodes have taken over what others had accepted.
+    /// Enters a newer epoch and discards earlier fences, because nodes have since adopted values that others accepted.
     public mutating func enter(_ epoch: UInt32) {
         guard epoch > self.epoch else { return }
         self.epoch = epoch
         fenced = []
     }
 
-    /// What a node has to do for it next; `nil` when it is the others' turn.
+    /// Returns a node's next step, or `nil` if it is waiting for other nodes.
     public func next(for node: UInt16, voters: [UInt16]) -> ClosingStep? {
         if !confirmed.contains(node) {
             return .confirm
@@ -36,23 +36,23 @@ public struct Closing: Hashable, Sendable {
         return !fenced.contains(node) && waitingFor(.confirm, voters: voters).isEmpty ? .fence : nil
     }
 
-    /// The voters that have not taken a step, ascending.
+    /// Returns the voters that have not completed a step, in ascending order.
     public func waitingFor(_ step: ClosingStep, voters: [UInt16]) -> [UInt16] {
         let done = step == .confirm ? confirmed : fenced
         return voters.filter { !done.contains($0) }.sorted()
     }
 }
 
-/// What each voter does for a closing, one after the other.
+/// The steps that each voter takes, in order, during a two-phase deactivation.
 public enum ClosingStep: String, CaseIterable, Sendable {
-    /// Let everything end that began before the closing was known here.
+    /// Wait for all operations that began before this node learned of the deactivation.
     case confirm
-    /// Once all have confirmed: shut out whatever may still come from before.
+    /// After all voters have confirmed, block any older operation that could still arrive.
     case fence
 }
 
-/// A record that others depend on, so that it has to be closed with care: an OCN, an area code, a block.
+/// A record that allocations depend on and that therefore needs two-phase deactivation: an OCN, area code or block.
 public protocol ClosableRecord: RegistryRecord {
-    /// `nil` when nothing is being closed.
+    /// `nil` if no deactivation is in progress.
     var closing: Closing? { get set }
 }

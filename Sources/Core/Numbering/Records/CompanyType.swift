@@ -1,4 +1,4 @@
-/// What kind of carrier an OCN stands for, by the names that NANPA's code and block reports use.
+/// The type of carrier, using the names in NANPA's CO code and block reports.
 public enum CompanyType: String, CaseIterable, Sendable {
     /// Regional Bell operating company.
     case rboc = "RBOC"

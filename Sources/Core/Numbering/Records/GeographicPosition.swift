@@ -5,7 +5,7 @@ public struct GeographicPosition: Hashable, Sendable {
     /// -180_000_000...180_000_000, east positive.
     public let longitudeMicrodegrees: Int32
 
-    /// `nil` when a figure is outside its range.
+    /// Returns `nil` if either coordinate is out of range.
     public init?(latitudeMicrodegrees: Int32, longitudeMicrodegrees: Int32) {
         guard (-90_000_000...90_000_000).contains(latitudeMicrodegrees),
             (-180_000_000...180_000_000).contains(longitudeMicrodegrees)

@@ -1,20 +1,20 @@
-/// What an inventory says of a number beside its carrier: where it stands there, since when, and what is known of it.
+/// An inventory's data about a number, other than its carrier: its state, dates and fields.
 ///
-/// `nil` is what the inventory does not say.
+/// A property is `nil` if the inventory does not provide it.
 public struct InventoryEntry: Hashable, Sendable {
     public var state: NumberState
     /// When a reserved or aging number becomes available.
     public var stateUntil: Timestamp?
     /// When the carrier got the number.
     public var since: Timestamp?
-    /// Whether the number came from another carrier, where only that is said.
+    /// Whether the number was ported in, for inventories that do not name the previous carrier.
     public var isPorted: Bool
-    /// The carrier that it was ported from last. It need not be in this registry's table: it may be long gone.
+    /// The carrier that the number was last ported from. It may no longer exist, so it need not be in the OCN table.
     public var portedFrom: OCN?
-    /// The carrier whose block the number is from, under the same condition.
+    /// The carrier whose block the number came from. It also need not be in the OCN table.
     public var originalOCN: OCN?
     public var locks: NumberLocks?
-    /// The other fields that the inventory has.
+    /// The inventory's other fields.
     public var changes: NumberChanges
 
     public init(

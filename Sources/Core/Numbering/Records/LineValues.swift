@@ -13,21 +13,22 @@ public enum CollectCalls: String, CaseIterable, Sendable {
     case deny
 }
 
-/// Who uses the number; decides how long it ages (field `business_class`).
+/// The type of subscriber, which determines the aging period (field `business_class`).
 public enum BusinessClass: String, CaseIterable, Sendable {
     case residential
     case business
 }
 
-/// Kind of equipment behind the line, by the ANI II digit pair that it implies (field `service_indicator`).
+/// The type of equipment on the line, as an ANI II digit pair (field `service_indicator`).
 ///
-/// The deck's field has no public list of values; this one is ours, by NANPA's "ANI II Digits".
+/// The source presentation defines this field without a public list of values, so this list follows NANPA's "ANI II
+/// Digits".
 public enum ServiceIndicator: String, CaseIterable, Sendable {
     /// Plain old telephone service.
     case ordinary = "00"
     case hotel = "06"
     case specialOperatorHandling = "07"
-    /// A station of a PBX, identified by automatic identification of outward dialling.
+    /// A PBX station, identified by automatic identified outward dialing (AIOD).
     case pbxStation = "20"
     case coinOrUnknown = "23"
     case coin = "27"

@@ -6,11 +6,11 @@ public struct NumberCertificate: Hashable, Sendable {
     public var pemChain: String
     /// SHA-256 of the leaf in DER, 32 bytes.
     public var fingerprint: [UInt8]
-    /// The leaf's serial number in lower-case hexadecimal.
+    /// The leaf's serial number in lowercase hexadecimal.
     public var serialNumber: String
-    /// The leaf is valid from this instant on.
+    /// The start of the leaf's validity period.
     public var notBefore: Timestamp
-    /// The leaf is valid up to this instant.
+    /// The end of the leaf's validity period.
     public var notAfter: Timestamp
 
     public init(
@@ -27,17 +27,17 @@ public struct NumberCertificate: Hashable, Sendable {
         self.notAfter = notAfter
     }
 
-    /// The fingerprint in lower-case hexadecimal.
+    /// The fingerprint in lowercase hexadecimal.
     public var fingerprintText: String {
         fingerprint.map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
     }
 
-    /// What the certificate's dates say at a time.
+    /// Returns the certificate's status at `now`, based on its validity period.
     public func status(at now: Timestamp) -> Status {
         now < notBefore ? .notYetValid : now <= notAfter ? .valid : .expired
     }
 
-    /// Whether a certificate can be used, by its dates. One that a port or a release has made void is not in the record.
+    /// A certificate's status based on its validity period. A port or release removes the certificate from the record.
     public enum Status: String, CaseIterable, Sendable {
         case notYetValid = "not-yet-valid"
         case valid

@@ -1,4 +1,4 @@
-/// What is forbidden on a number until whoever set the lock lifts it.
+/// Locks that prohibit operations on a number until the party that set them removes them.
 ///
 /// Source: the client and server statuses of RFC 5731, section 2.3.
 public struct NumberLocks: OptionSet, Hashable, Sendable {
@@ -14,9 +14,9 @@ public struct NumberLocks: OptionSet, Hashable, Sendable {
     public static let carrierPort = NumberLocks(rawValue: 1 << 1)
     /// The registry forbids porting.
     public static let registryPort = NumberLocks(rawValue: 1 << 2)
-    /// The registry forbids changes of fields.
+    /// The registry forbids updating fields.
     public static let registryUpdate = NumberLocks(rawValue: 1 << 3)
-    /// The registry forbids giving the number back.
+    /// The registry forbids releasing the number.
     public static let registryRelease = NumberLocks(rawValue: 1 << 4)
 
     /// Every lock and its API name, in a fixed order.
@@ -28,7 +28,7 @@ public struct NumberLocks: OptionSet, Hashable, Sendable {
         ("registry_release", .registryRelease),
     ]
 
-    /// The locks that a role sets and lifts.
+    /// Returns the locks that a role can set and remove.
     public static func settable(by role: Role) -> NumberLocks {
         switch role {
         case .subscriber, .customer: .subscriberPort
@@ -38,7 +38,7 @@ public struct NumberLocks: OptionSet, Hashable, Sendable {
         }
     }
 
-    /// The lock that a role means when it names none.
+    /// Returns the default lock for a role that does not specify one.
     public static func own(of role: Role) -> NumberLocks {
         role == .systemAdministrator ? .registryPort : settable(by: role)
     }

@@ -1,7 +1,7 @@
 extension NumberRecord {
-    /// The state at an instant: a reservation or aging that has run out counts as available.
+    /// Returns the state at `now`. A number whose reservation or aging period has expired is available.
     ///
-    /// The stored state changes only when somebody writes the record next.
+    /// The stored state changes only at the next write to the record.
     public func effectiveState(at now: Timestamp) -> NumberState {
         switch state {
         case .reserved, .aging:
@@ -14,8 +14,8 @@ extension NumberRecord {
         }
     }
 
-    /// Whether time alone has changed something since the record was written: a reservation or aging has run out, or
-    /// something about a port is due.
+    /// Whether a time-driven change is due since the record was written: a reservation or aging period has expired, or
+    /// a port has reached a deadline.
     public func isOvertaken(by now: Timestamp) -> Bool {
         guard effectiveState(at: now) == state else {
             return true
@@ -26,12 +26,12 @@ extension NumberRecord {
         return port.dueAt <= now || port.nextEventAt.map { $0 <= now } ?? false
     }
 
-    /// Whether somebody entitled to it can take the number.
+    /// Whether an eligible carrier can allocate the number.
     public func isAvailable(at now: Timestamp) -> Bool {
         effectiveState(at: now) == .available
     }
 
-    /// The calling name as it is delivered: in capital letters.
+    /// The caller name as delivered, in uppercase.
     public var deliveredCNAM: String? {
         cnam?.uppercased()
     }

@@ -1,21 +1,21 @@
-/// Where a number is in its life, as stored. `NumberRecord.effectiveState(at:)` takes elapsed times into account.
+/// A number's stored life cycle state. `NumberRecord.effectiveState(at:)` also accounts for expirations.
 ///
-/// Source: 47 CFR 52.15(f)(1) for the six categories of the FCC; rule S1 of `docs/RULES.md`.
+/// Source: 47 CFR 52.15(f)(1) for the FCC's six categories; rule S1 of `docs/RULES.md`.
 public enum NumberState: String, CaseIterable, Sendable {
-    /// Anybody entitled to it can take it. A number without a record is available too.
+    /// Any eligible carrier can allocate the number. A number without a record is also available.
     case available
-    /// Held for somebody who has not taken it yet, until `stateUntil`.
+    /// Reserved for a carrier until `stateUntil`.
     case reserved
-    /// A holder has it.
+    /// In service with its holder.
     case assigned
-    /// The holder has it, but it is out of service.
+    /// Still held, but out of service.
     case suspended
-    /// Given back, and resting until `stateUntil` so that the next holder does not get the last one's calls.
+    /// Released and aging until `stateUntil`, so that the next subscriber does not get the previous one's calls.
     case aging
-    /// Passed on to another carrier or a reseller.
+    /// Delegated to another carrier or a reseller.
     case intermediate
-    /// In use by the registry or a carrier itself, as for tests.
+    /// Used internally by the registry or a carrier, for example for testing.
     case administrative
-    /// Held back by the registry, as after fraud.
+    /// Withheld by the registry, for example after fraud.
     case quarantined
 }

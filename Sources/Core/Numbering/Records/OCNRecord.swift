@@ -3,28 +3,29 @@ public struct OCNRecord: ClosableRecord {
     public var ocn: OCN
     /// The company's name, 1 to 100 characters.
     public var company: String
-    /// Two capital letters, as `NY`; `nil` when unknown.
+    /// The two-letter state code, such as `NY`, or `nil` if unknown.
     public var state: String?
     public var companyType: CompanyType
-    /// An inactive OCN keeps its numbers and can lose them by port, but gets no more. For certain once `closing` is over.
+    /// An inactive OCN keeps its numbers and can port them out, but cannot receive new ones. This is guaranteed once
+    /// `closing` has finished.
     public var isActive: Bool
     /// At most 10.
     public var contacts: [Contact]
     public var routing: CarrierRouting
-    /// The deactivation that is under way.
+    /// The two-phase deactivation in progress, if any.
     public var closing: Closing?
-    /// Wrong PINs that the company showed as a gaining carrier lately; `nil` when there were none.
+    /// The wrong PINs that the company recently submitted as a gaining carrier, or `nil` if there were none.
     public var portAttempts: PortAttempts?
-    /// What it has had of the open pool lately; `nil` where that is not limited.
+    /// The company's recent use of the open pool, or `nil` if that use is not limited.
     public var poolUse: PoolUse?
     public var provenance: Provenance
     public var requests: RequestRing
 
-    /// A person or desk to talk to. Restricted: never shown outside the company and the registry.
+    /// A person or team to contact. Never shown outside the company and the registry.
     public struct Contact: Hashable, Sendable {
         /// 1 to 100 characters.
         public var name: String
-        /// Mail address, at most 254 characters; empty when there is none.
+        /// The email address, at most 254 characters. Empty if there is none.
         public var mail: String
         public var telephone: TelephoneNumber?
 

@@ -1,13 +1,13 @@
-/// What was leased to nodes of what a carrier may take of the open pool in a month.
+/// How much of a carrier's monthly open pool quota has been leased to nodes.
 ///
-/// Nodes lease portions beforehand, so that an allocation needs no second round. What a node has leased and not used when it
-/// stops is lost until the month is over.
+/// Nodes lease quota in advance so that an allocation does not need a second consensus round. If a node stops, its
+/// unused quota is lost for the rest of the month.
 public struct PoolUse: Hashable, Sendable {
-    /// The month in UTC: twelve times the year, and 0 for January.
+    /// The month in UTC, as `year * 12 + month`, where January is 0.
     public var month: UInt32
-    /// Numbers that were leased since it began.
+    /// The count of numbers leased this month.
     public var leased: UInt32
-    /// The last of these leases.
+    /// The size of the most recent lease.
     public var last: UInt32
 
     public init(month: UInt32, leased: UInt32 = 0, last: UInt32 = 0) {
@@ -16,13 +16,13 @@ public struct PoolUse: Hashable, Sendable {
         self.last = last
     }
 
-    /// The month of an instant.
+    /// Returns the month that contains `time`.
     public static func month(of time: Timestamp) -> UInt32 {
         let date = CivilDate(daysSinceEpoch: Int(time.millisecondsSinceEpoch / 86_400_000))
         return UInt32(date.year * 12 + date.month - 1)
     }
 
-    /// When a month is over.
+    /// Returns the end of a month.
     static func end(of month: UInt32) -> Timestamp {
         let next = Int(month) + 1
         guard let date = CivilDate(year: next / 12, month: next % 12 + 1, day: 1) else {

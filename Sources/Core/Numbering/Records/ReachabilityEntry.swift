@@ -1,18 +1,18 @@
-/// One way to reach a number, as an ENUM NAPTR record would say it (field `reachability`).
+/// One way to reach a number, in the form of an ENUM NAPTR record (field `reachability`).
 ///
 /// Source: RFC 6116, section 3.
 public struct ReachabilityEntry: Hashable, Sendable {
-    /// The ENUM service, as `sip`: 1 to 32 of `a`-`z`, `0`-`9`, `:`, `+` and `-`.
+    /// The ENUM service, such as `sip`: 1 to 32 characters from `a`-`z`, `0`-`9`, `:`, `+` and `-`.
     public var service: String
-    /// An absolute URI of 3 to 200 printable ASCII characters, without spaces and `|`. In old records `!`, `\` and `"` may
-    /// stand in clear.
+    /// An absolute URI of 3 to 200 printable ASCII characters, without spaces or `|`. Old records may contain unencoded
+    /// `!`, `\` and `"`.
     public var uri: String
     /// Entries of lower order come first.
     public var order: UInt16
     /// Among entries of the same order, lower comes first.
     public var preference: UInt16
 
-    /// The values are taken as they are; `FieldEdit` validates what comes from outside.
+    /// Does not validate the values. `FieldEdit` validates external input.
     public init(service: String, uri: String, order: UInt16 = 100, preference: UInt16 = 10) {
         self.service = service
         self.uri = uri
@@ -20,7 +20,7 @@ public struct ReachabilityEntry: Hashable, Sendable {
         self.preference = preference
     }
 
-    /// A URI with `!`, `\` and `"` percent-encoded: they end or change the rule of a NAPTR record.
+    /// Percent-encodes `!`, `\` and `"`, which would end or alter the regular expression of a NAPTR record.
     public static func encoded(_ uri: String) -> String {
         guard uri.utf8.contains(where: { [0x21, 0x22, 0x5C].contains($0) }) else {
             return uri
@@ -39,7 +39,7 @@ public struct ReachabilityEntry: Hashable, Sendable {
 }
 
 extension ReachabilityEntry: CustomStringConvertible {
-    /// Order, preference, service and URI, as `"100 10 sip sip:+12125550123@carrier-a.example"`.
+    /// The order, preference, service and URI, such as `"100 10 sip sip:+12125550123@carrier-a.example"`.
     public var description: String {
         "\(order) \(preference) \(service) \(uri)"
     }

@@ -1,6 +1,6 @@
-/// What every record has: who made this version, and which requests made the last ones.
+/// The metadata that every record has: who wrote this version, and which requests wrote the most recent ones.
 ///
-/// A record does not hold its own version number; the consensus layer counts versions, from 1.
+/// A record does not store its own version number. The consensus layer counts versions, starting at 1.
 public protocol RegistryRecord: Equatable, Sendable {
     /// The change that made this version.
     var provenance: Provenance { get set }

@@ -1,14 +1,13 @@
 /// A digest of a request's content that is the same on every node and in every process: 32-bit FNV-1a.
 ///
-/// It tells requests apart that share an id by accident. It does not withstand an attacker, who could only make his own
-/// second request look like his first.
-/// Source: Fowler, Noll, Vo, draft-eastlake-fnv.
+/// It distinguishes requests that share an ID by accident. It is not collision resistant, but an attacker could only
+/// make their own second request look like their first. Source: Fowler, Noll, Vo, draft-eastlake-fnv.
 public struct RequestDigest: Sendable {
     public private(set) var value: UInt32 = 0x811C_9DC5
 
     public init() {}
 
-    /// Adds a text and an end mark, so that "ab", "c" differs from "a", "bc".
+    /// Adds a text and a terminator, so that "ab", "c" differs from "a", "bc".
     public mutating func combine(_ text: String) {
         var text = text
         text.withUTF8 { bytes in
@@ -18,7 +17,7 @@ public struct RequestDigest: Sendable {
         add(0xFF)
     }
 
-    /// Adds a text or the fact that there is none.
+    /// Adds a text, or a marker for `nil`.
     public mutating func combine(_ text: String?) {
         guard let text else {
             add(0xFE)

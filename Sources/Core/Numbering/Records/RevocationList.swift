@@ -1,21 +1,21 @@
-/// A certificate that proves nothing any more, though its dates say so.
+/// A certificate that was revoked before its expiration.
 public struct RevokedCertificate: Hashable, Sendable {
-    /// The name of whoever issued it, in DER.
+    /// The issuer's name in DER.
     public var issuer: [UInt8]
-    /// Without zeros before it.
+    /// The serial number without leading zeros.
     public var serialNumber: [UInt8]
     public var since: Timestamp
-    /// When it would have ended.
+    /// When the certificate would have expired.
     public var notAfter: Timestamp
     public var reason: Reason
 
     /// Raw values as in RFC 5280, section 5.3.1.
     public enum Reason: UInt8, Sendable {
-        /// The number went to another carrier.
+        /// The number was ported to another carrier.
         case affiliationChanged = 3
-        /// Another certificate took its place.
+        /// Another certificate replaced it.
         case superseded = 4
-        /// The number was given back, or the certificate removed.
+        /// The number was released or the certificate was removed.
         case cessationOfOperation = 5
     }
 
@@ -28,33 +28,33 @@ public struct RevokedCertificate: Hashable, Sendable {
     }
 }
 
-/// What all nodes say of revoked certificates for a minute, each with its own signature.
+/// The certificate revocation list for one minute. All nodes produce the same content, and each signs its own copy.
 ///
-/// It follows from the records and the time alone: nobody has to number the lists, and a later one has a greater number.
+/// The list depends only on the records and the time, so list numbers increase without any coordination.
 public struct RevocationList: Hashable, Sendable {
-    /// When it begins to be true. Certificates revoked since then come into the next one.
+    /// When the list takes effect. Certificates revoked after this time appear in the next list.
     public let thisUpdate: Timestamp
-    /// By issuer and serial number.
+    /// The entries, sorted by issuer and serial number.
     public let entries: [RevokedCertificate]
 
-    /// From one list to the next, in milliseconds, as the next one.
+    /// The interval between lists, in milliseconds.
     private static let period: UInt64 = 60_000
-    /// How long after its time a list is made: by then every node has heard of what it names.
+    /// The delay before a list is published, in milliseconds, so that every node has received its revocations.
     private static let spread: UInt64 = 5_000
-    /// How long a list may be used, should no new one be had.
+    /// How long a list can be used if no newer one is available.
     private static let validDays = 1
 
-    /// The beginning of the list that is true at a time.
+    /// Returns the `thisUpdate` of the list that is current at `now`.
     public static func update(at now: Timestamp) -> Timestamp {
         Timestamp(millisecondsSinceEpoch: (max(now.millisecondsSinceEpoch, spread) - spread) / period * period)
     }
 
-    /// When a certificate ended by itself that a list has to name no more. One that has just ended stays for a day, so that nobody
-    /// misses it whose clock is behind.
-    /// Source: RFC 5280, section 3.3.
+    /// Returns the earliest expiration time that a list must still include. An expired certificate stays listed for one
+    /// day, so that clients with slow clocks do not miss it. Source: RFC 5280, section 3.3.
     public static func earliestEnd(at time: Timestamp) -> Timestamp { time.adding(days: -1) }
 
-    /// `certificates`: in any order; those that ended by themselves, or are revoked only since `thisUpdate`, are left out.
+    /// Creates a list from certificates in any order. Omits those that expired more than a day ago or were not revoked
+    /// before `thisUpdate`.
     public init(of certificates: [RevokedCertificate], thisUpdate: Timestamp) {
         self.thisUpdate = thisUpdate
         let earliestEnd = Self.earliestEnd(at: thisUpdate)
@@ -66,9 +66,9 @@ public struct RevocationList: Hashable, Sendable {
 
     public var number: UInt64 { thisUpdate.millisecondsSinceEpoch / Self.period }
 
-    /// When the next list is there.
+    /// When the next list becomes available.
     public var replacedAt: Timestamp { thisUpdate.adding(milliseconds: Int64(Self.period + Self.spread)) }
 
-    /// After this nobody should go by it.
+    /// The time after which clients should not rely on this list.
     public var nextUpdate: Timestamp { thisUpdate.adding(days: Self.validDays) }
 }

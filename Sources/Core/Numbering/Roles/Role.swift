@@ -1,4 +1,4 @@
-/// What a caller is to the registry.
+/// A caller's role in the registry.
 ///
 /// See `docs/ACCOUNTS.md`.
 public enum Role: String, CaseIterable, Sendable {
@@ -10,18 +10,19 @@ public enum Role: String, CaseIterable, Sendable {
     case ocnManager
     /// Responsible for every OCN.
     case systemAdministrator
-    /// Somebody of a carrier's customer: responsible for all numbers of that customer.
+    /// A user at a carrier's customer, responsible for all of that customer's numbers.
     case customer
-    /// Sees what system administrators see of numbers and carriers, and changes nothing.
+    /// Has a system administrator's read access to numbers and carriers, and cannot change anything.
     case auditor
 
-    /// Whether somebody with this role has numbers of a carrier's, as a subscriber or a customer, and acts for no carrier.
+    /// Whether the role is served by a carrier, as a subscriber or customer, instead of acting for one.
     public var isServed: Bool { self == .subscriber || self == .customer }
 
-    /// Whether it is for all carriers and belongs to none.
+    /// Whether the role covers all carriers instead of belonging to one.
     public var isForAllCarriers: Bool { self == .systemAdministrator || self == .auditor }
 
-    /// Whether somebody with this role can give `role` to somebody else, within the own OCN except for administrators.
+    /// Whether this role can grant `role` to others. Except for system administrators, this is limited to the caller's
+    /// OCN.
     public func mayGrant(_ role: Role) -> Bool {
         switch self {
         case .subscriber, .customer, .auditor: false
@@ -31,8 +32,8 @@ public enum Role: String, CaseIterable, Sendable {
         }
     }
 
-    /// Whether somebody with this role can make, change and disable accounts with `role`, within the own OCN except for
-    /// administrators.
+    /// Whether this role can create, update and disable accounts with `role`. Except for system administrators, this is
+    /// limited to the caller's OCN.
     public func mayAdminister(_ role: Role) -> Bool {
         switch self {
         case .subscriber, .customer, .auditor: false
@@ -44,7 +45,7 @@ public enum Role: String, CaseIterable, Sendable {
 }
 
 extension Role {
-    /// The role in words, as messages and pages say it.
+    /// The role's display name, for messages and pages.
     public var words: String {
         switch self {
         case .subscriber: "subscriber"

@@ -1,11 +1,11 @@
-/// Where a carrier's calls go: a switch for all, and others for some area codes.
+/// A carrier's routing: a default LRN, and overrides for individual area codes.
 public struct CarrierRouting: Hashable, Sendable {
-    /// The routing number where no area code has its own; `nil` when there is none.
+    /// The default LRN for area codes without an override, or `nil` if there is none.
     public var standard: TelephoneNumber?
-    /// By area code, ascending, each once.
+    /// The overrides, sorted by area code, with at most one per area code.
     public private(set) var areas: [Area]
 
-    /// The routing number of one area code.
+    /// The LRN for one area code.
     public struct Area: Hashable, Sendable {
         public let areaCode: AreaCode
         public let routingNumber: TelephoneNumber
@@ -16,10 +16,10 @@ public struct CarrierRouting: Hashable, Sendable {
         }
     }
 
-    /// The most area codes with routing numbers of their own.
+    /// The maximum number of area code overrides.
     public static let maximumAreaCount = 1_000
 
-    /// Nothing is said.
+    /// No routing information.
     public static let none = CarrierRouting()
 
     public init(standard: TelephoneNumber? = nil, areas: [Area] = []) {
@@ -30,9 +30,9 @@ public struct CarrierRouting: Hashable, Sendable {
         }
     }
 
-    /// Says where calls of an area code go; `nil`: where the others go.
+    /// Sets the LRN for an area code. `nil` removes the override.
     mutating func set(_ areaCode: AreaCode, _ routingNumber: TelephoneNumber?) {
-        // They mostly come in order.
+        // Area codes usually arrive in order, so check the end first.
         let place =
             areas.last.map { $0.areaCode < areaCode } ?? true
             ? areas.count : areas.firstIndex { $0.areaCode >= areaCode } ?? areas.count
@@ -40,7 +40,7 @@ public struct CarrierRouting: Hashable, Sendable {
         if let routingNumber { areas.insert(Area(areaCode, routingNumber), at: place) }
     }
 
-    /// Where the carrier's calls to a number go; `nil` when the carrier does not say.
+    /// Returns the carrier's LRN for a number, or `nil` if it has not set one.
     public func routingNumber(for number: TelephoneNumber) -> TelephoneNumber? {
         guard !areas.isEmpty else {
             return standard
@@ -55,7 +55,7 @@ public struct CarrierRouting: Hashable, Sendable {
 }
 
 extension CarrierRouting.Area: CustomStringConvertible {
-    /// As `"1-212 +12125550000"`.
+    /// The area code and LRN, such as `"1-212 +12125550000"`.
     public var description: String {
         "\(areaCode) \(routingNumber)"
     }

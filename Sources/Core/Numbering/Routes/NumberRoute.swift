@@ -1,25 +1,24 @@
-/// Where calls to a number go: what a switch asks before it sends one.
+/// The routing data for a number, which a switch queries before it sends a call.
 public struct NumberRoute: Hashable, Sendable {
     public let number: TelephoneNumber
-    /// The carrier that serves the number; `nil` when nobody uses it.
+    /// The carrier that serves the number, or `nil` if the number is not in use.
     public let ocn: OCN?
-    /// Whether another carrier has the number than the one whose block it is in, so that its digits lead astray.
+    /// Whether the serving carrier differs from the block holder, so that routing by the dialed digits would be wrong.
     public let isPorted: Bool
-    /// The switch that the call goes to; `nil` when the carrier does not say.
+    /// The LRN of the switch that receives the call, or `nil` if the carrier has not set one.
     public let routingNumber: TelephoneNumber?
 
-    /// States in which a carrier takes calls for a number, be it to say that it is out of service.
+    /// The states in which a carrier receives calls for a number, even if only to announce that it is out of service.
     private static let routedStates: Set<NumberState> = [.assigned, .suspended, .intermediate, .administrative]
 
-    /// Derives the route of a number from what a node knows.
+    /// Derives a number's route from a node's local data.
     ///
-    /// The number's own routing number counts before its block's, and that before its carrier's. Only a block of the
-    /// carrier that has the number now is asked: a number that was ported out of a block does not follow it. A node that
-    /// has not heard yet where the gaining carrier's calls go takes what the port brought along.
+    /// The number's own LRN takes precedence over its block's, and the block's over the carrier's. A block's LRN
+    /// applies only if the number's current carrier holds the block, so a ported-out number does not use it. If the
+    /// node does not have the gaining carrier's routing yet, it uses the LRN that was recorded with the port.
     ///
-    /// `record`: `nil` for a number that nobody ever took.
-    /// `blocks`: the records of the blocks that enclose the number, the narrowest first.
-    /// `carrier`: what is known of a carrier; `nil` when it has no record.
+    /// `record` is `nil` for a number that was never allocated. `blocks` are the records of the enclosing blocks,
+    /// narrowest first. `carrier` returns a carrier's record, or `nil` if it has none.
     public init(
         of number: TelephoneNumber,
         record: NumberRecord?,
@@ -47,7 +46,7 @@ public struct NumberRoute: Hashable, Sendable {
 }
 
 extension NumberRecord {
-    /// What the last port brought along, if the number is still where it went.
+    /// The LRN recorded with the last port, if the number is still with that port's gaining carrier.
     fileprivate var broughtRoutingNumber: TelephoneNumber? {
         port?.state == .completed && port?.gaining == ocn ? gainingRoutingNumber : nil
     }

@@ -1,8 +1,8 @@
 extension TelephoneNumber {
-    /// Reads a routing number as people and tables write it: `+12125550000`, or ten digits as the NPAC has it.
+    /// Parses a location routing number (LRN), either as `+12125550000` or as ten digits in NPAC format.
     ///
-    /// It has the form of a telephone number and stands for a switch (location routing number, LRN). `nil` for everything
-    /// else. Source: RFC 4694, section 5.1.
+    /// An LRN has the form of a telephone number and identifies a switch. Returns `nil` for any other text. Source: RFC
+    /// 4694, section 5.1.
     public init?(routing text: String) {
         guard let written = try? NumberText(text) else {
             return nil
@@ -17,6 +17,7 @@ extension TelephoneNumber {
         self = number
     }
 
-    /// What a routing number has to be, for whoever wrote something else.
-    public static let routingRule = "must be a telephone number that stands for a switch, as +12125550000"
+    /// The format requirement, for error messages.
+    public static let routingRule =
+        "must be an LRN (the telephone number that identifies a switch), such as +12125550000"
 }

@@ -1,26 +1,26 @@
-/// Digits that stand together somewhere in a number under +1: finds the numbers that have them, without a look at the others.
+/// A sequence of consecutive digits anywhere in a number under +1. Finds matching numbers without scanning the others.
 public struct DigitRun: Hashable, Sendable {
-    /// The digits read as one number, and ten to the power of how many they are.
+    /// The digits as one integer. `size` is ten to the power of their count.
     private let value: UInt64
     private let size: UInt64
 
-    /// Ten to the power of the digits of a number under +1.
+    /// Ten to the power of the length of a number under +1.
     private static let numbers: UInt64 = 100_000_000_000
 
-    /// `digits`: 0...9 each. `nil` for more than a number under +1 has.
+    /// Each digit must be 0...9. Returns `nil` if there are more digits than a number under +1 has.
     public init?(_ digits: [UInt8]) {
         guard digits.count <= 11 else { return nil }
         value = digits.reduce(0) { $0 * 10 + UInt64($1) }
         size = digits.reduce(1) { size, _ in size * 10 }
     }
 
-    /// The first number under +1 that has them and is not below another one; `nil` when there is none.
+    /// Returns the first number under +1 at or above `number` that contains the digits, or `nil` if there is none.
     public func first(atOrAbove number: TelephoneNumber) -> TelephoneNumber? {
         var first = UInt64.max
-        // What the place is worth where their last digit stands.
+        // The place value of the sequence's last digit.
         var place: UInt64 = 1
         while place * size <= Self.numbers {
-            // What is before them stays, or rises by one where they would lead back.
+            // Keep the leading digits, or increment them if the result would otherwise be less than `number`.
             let period = place * size
             var before = number.value / period
             let here = number.value % period / place
@@ -29,7 +29,7 @@ public struct DigitRun: Hashable, Sendable {
             first = min(first, before * period + value * place)
             place *= 10
         }
-        // The next country code begins with 2.
+        // Values that begin with 2 or higher are outside +1.
         return first < Self.numbers / 5 ? TelephoneNumber(value: first) : nil
     }
 }

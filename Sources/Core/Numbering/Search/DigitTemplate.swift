@@ -1,14 +1,14 @@
-/// Numbers of a fixed length, each place of which is given, free, or something between.
+/// A fixed-length number pattern in which each position allows a set of digits.
 struct DigitTemplate: Hashable, Sendable {
-    /// From left to right. At most 15.
+    /// The positions from left to right, at most 15.
     private(set) var places: [DigitPlace]
 
     init(places: [DigitPlace]) {
-        precondition(places.count <= TelephoneNumber.maximumDigitCount, "more digits than a number has")
+        precondition(places.count <= TelephoneNumber.maximumDigitCount, "a template has at most 15 digits")
         self.places = places
     }
 
-    /// The same template with places narrowed from an index on, or `nil` when they contradict what is given there.
+    /// Returns the template with the positions from `index` on restricted to `part`, or `nil` if the two conflict.
     func setting(_ part: [DigitPlace], at index: Int) -> DigitTemplate? {
         var result = self
         for (offset, place) in part.enumerated() {
@@ -20,10 +20,10 @@ struct DigitTemplate: Hashable, Sendable {
         return result
     }
 
-    /// The smallest value that fits and is not below `bound`; `nil` when there is none.
+    /// Returns the smallest matching value at or above `bound`, or `nil` if there is none.
     ///
-    /// The answer agrees with `bound` in its first digits, is greater in one, and has the smallest digits after it; the
-    /// longer the agreement the smaller the answer. So the places are tried from the right.
+    /// The result shares a prefix with `bound`, is greater in the next digit, and has the smallest allowed digits after
+    /// that. A longer shared prefix gives a smaller result, so positions are tried from the right.
     func first(atOrAbove bound: UInt64) -> UInt64? {
         var limit: [UInt8] = Array(repeating: 0, count: places.count)
         var rest = bound

@@ -1,8 +1,8 @@
-/// The letters on a telephone's keys.
+/// The letters on a telephone keypad.
 ///
 /// Source: ITU-T E.161, option A.
 public enum Keypad {
-    /// The digit, 0...9, of a letter of either case or a digit; `nil` for every other byte.
+    /// Returns the key, 0...9, for a digit or a letter of either case. Returns `nil` for any other byte.
     public static func digit(for byte: UInt8) -> UInt8? {
         let keys: StaticString = "22233344455566677778889999"
         let capital = FieldText.isSmall(byte) ? byte - 0x20 : byte

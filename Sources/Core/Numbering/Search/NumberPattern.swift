@@ -1,13 +1,13 @@
-/// What the seven digits after the area code (NXX-XXXX) of a wanted number look like.
+/// A search pattern for the seven digits after the area code (NXX-XXXX).
 ///
-/// Letters stand for the digits of their keys, so `contains: "PIZZA"` finds 74992. `?`, `*`, `#` and X stand for any
-/// digit and N for 2 to 9, so `startsWith: "555-XXXX"` finds what `"555"` does.
+/// Letters map to their keypad digits, so `contains: "PIZZA"` finds 74992. `?`, `*`, `#` and X match any digit, and N
+/// matches 2 to 9, so `startsWith: "555-XXXX"` is equivalent to `"555"`.
 public struct NumberPattern: Hashable, Sendable {
-    /// What comes first; empty for anything.
+    /// The required prefix. Empty matches anything.
     public let startsWith: [DigitPlace]
-    /// What comes last; empty for anything.
+    /// The required suffix. Empty matches anything.
     public let endsWith: [DigitPlace]
-    /// What stands together somewhere; empty for anything.
+    /// A required sequence at any position. Empty matches anything.
     public let contains: [DigitPlace]
 
     /// Any number.
@@ -22,7 +22,7 @@ public struct NumberPattern: Hashable, Sendable {
         contains = []
     }
 
-    /// - Throws: `FieldError` for a part that is longer than 7 digits or has a character that no key has.
+    /// - Throws: `FieldError` if a part is longer than 7 digits or contains a character that is not on the keypad.
     public init(startsWith: String = "", endsWith: String = "", contains: String = "") throws(FieldError) {
         self.startsWith = try Self.places("startsWith", startsWith)
         self.endsWith = try Self.places("endsWith", endsWith)
@@ -52,7 +52,7 @@ public struct NumberPattern: Hashable, Sendable {
                     field: name,
                     value: text,
                     rule:
-                        "must be digits, letters, or X, ? or * for any digit; \(FieldText.shown(scalar)) is none of them"
+                        "must be digits, letters, or X, ? or * for any digit; \(FieldText.shown(scalar)) is not allowed"
                 )
             }
             word = []
@@ -64,7 +64,7 @@ public struct NumberPattern: Hashable, Sendable {
         return places
     }
 
-    /// Letters and digits without a gap. X and N are letters of a word as soon as there is another one: `TAXI`.
+    /// Converts a run of letters and digits. X and N are wildcards unless the run has another letter, as in `TAXI`.
     private static func places(of word: [UInt8]) -> [DigitPlace] {
         let letters = word.filter(FieldText.isLetter)
         guard letters.contains(where: { !"XxNn".utf8.contains($0) }) else {
@@ -84,7 +84,7 @@ public struct NumberPattern: Hashable, Sendable {
         }
     }
 
-    /// Where `contains` stands first in digits 0...9; `nil` where it does not.
+    /// Returns the first range of `digits` (each 0...9) that matches `contains`, or `nil` if there is none.
     public func firstMatch(in digits: [UInt8]) -> Range<Int>? {
         let starts = 0..<max(0, digits.count - contains.count + 1)
         let start = starts.first { start in zip(contains, digits[start...]).allSatisfy { $0.admits($1) } }

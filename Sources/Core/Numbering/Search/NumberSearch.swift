@@ -1,28 +1,28 @@
-/// Finds free numbers under +1 in ascending order, without looking at those that cannot match.
+/// Finds available numbers under +1 in ascending order, skipping those that cannot match.
 ///
-/// The search itself keeps no table: the caller says, block by block, what may be allocated (policy and holder of the
-/// block), and which numbers are taken. Each step costs the same however sparse the pattern is. A search is a value:
-/// its `position` is a cursor that any node can go on from.
+/// The search has no data of its own. For each block, the caller reports what can be allocated (based on the policy and
+/// the block's holder) and which numbers are taken. Each step has the same cost no matter how sparse the pattern is. A
+/// search is a value, and its `position` is a cursor from which any node can resume.
 public struct NumberSearch: Sendable {
-    /// What the caller says about a block.
+    /// The caller's decision about a block.
     public enum Verdict: Hashable, Sendable {
-        /// These of its numbers may be allocated.
+        /// The given numbers in the block can be allocated.
         case search(ClosedRange<TelephoneNumber>)
-        /// None of the thousands-block.
+        /// Skip the thousands-block.
         case skipBlock
-        /// None of the whole code around it.
+        /// Skip the entire CO code that contains the block.
         case skipCode
     }
 
-    /// The first number that has not been looked at; `nil` when the search is over.
+    /// The first number that has not been examined, or `nil` if the search is finished.
     public private(set) var position: TelephoneNumber?
 
-    /// One for each place where the pattern's `contains` can stand.
+    /// One template for each position at which the pattern's `contains` can match.
     private let templates: [DigitTemplate]
     /// The block that `permitted` is for.
     private var block: BlockPrefix?
     private var permitted: ClosedRange<TelephoneNumber>?
-    /// What `firstTaken` said last, so that it is not asked before the search has got there.
+    /// The last result of `firstTaken`, cached until the search passes it.
     private var nextTaken: TelephoneNumber?
     private var isTakenKnown = false
 
@@ -37,7 +37,7 @@ public struct NumberSearch: Sendable {
         self.init(prefix: prefix, pattern: pattern, from: max(start ?? first, first))
     }
 
-    /// Searches a whole code or a thousands-block, from an earlier search's `position` or from the beginning.
+    /// Searches a CO code or a thousands-block, from an earlier search's `position` or from the beginning.
     public init(block: BlockPrefix, pattern: NumberPattern = .any, from start: TelephoneNumber? = nil) {
         var digits = [UInt8](String(block.code).utf8.dropFirst()).map { $0 - 0x30 }
         if let thousandsDigit = block.thousandsDigit {
@@ -57,22 +57,21 @@ public struct NumberSearch: Sendable {
         position = start
     }
 
-    /// The next free numbers.
+    /// Returns the next available numbers.
     ///
     /// - Parameters:
-    ///   - limit: the greatest count of numbers.
-    ///   - maximumSteps: how many candidates and blocks to look at before giving up for now; `position` then tells
-    ///     where to go on.
-    ///   - verdict: asked once for each thousands-block, in ascending order.
-    ///   - firstTaken: the first number at or above the given one that is not available. Asked in ascending order.
-    /// - Returns: at most `limit` numbers. Fewer while `position` is not `nil` means that the steps ran out.
+    ///   - limit: The maximum count of numbers to return.
+    ///   - maximumSteps: How many candidates and blocks to examine before pausing. `position` is where to resume.
+    ///   - verdict: Called once for each thousands-block, in ascending order.
+    ///   - firstTaken: Returns the first unavailable number at or above the given one. Called in ascending order.
+    /// - Returns: At most `limit` numbers. If there are fewer and `position` is not `nil`, the steps ran out.
     public mutating func next(
         limit: Int,
         maximumSteps: Int,
         verdict: (BlockPrefix) -> Verdict,
         firstTaken: (TelephoneNumber) -> TelephoneNumber?
     ) -> [TelephoneNumber] {
-        precondition(limit > 0 && maximumSteps > 0, "a search must be able to move")
+        precondition(limit > 0 && maximumSteps > 0, "limit and maximumSteps must be positive")
         var found: [TelephoneNumber] = []
         for _ in 0..<maximumSteps {
             guard found.count < limit, let candidate = candidate() else {
@@ -87,7 +86,7 @@ public struct NumberSearch: Sendable {
 
     // MARK: - Steps
 
-    /// The first number at or after `position` that fits the pattern. Ends the search when there is none.
+    /// Returns the first number at or after `position` that matches the pattern. Ends the search if there is none.
     private mutating func candidate() -> TelephoneNumber? {
         guard let bound = position?.value,
             let value = templates.lazy.compactMap({ $0.first(atOrAbove: bound) }).min()
@@ -98,7 +97,7 @@ public struct NumberSearch: Sendable {
         return TelephoneNumber(value: value)
     }
 
-    /// Moves on from one candidate, and returns it if it is free.
+    /// Advances past one candidate, and returns it if it is available.
     private mutating func examine(
         _ candidate: TelephoneNumber,
         verdict: (BlockPrefix) -> Verdict,
@@ -125,7 +124,7 @@ public struct NumberSearch: Sendable {
             return nil
         }
         guard candidate >= permitted.lowerBound else {
-            // A range that begins after this block must not lead past the next block unasked.
+            // If the permitted range starts after this block, stop at the next block so that it gets its own verdict.
             position = min(permitted.lowerBound, here.numbers.upperBound.advanced(by: 1) ?? permitted.lowerBound)
             return nil
         }
