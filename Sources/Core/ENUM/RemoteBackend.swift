@@ -34,14 +34,14 @@ public struct RemoteBackend: Sendable {
     /// Returns the response to one request line, without a trailing newline.
     public func answer(_ line: UnsafeBufferPointer<UInt8>) -> [UInt8] {
         guard let question = try? JSONParser.parse(line), let method = question["method"]?.string else {
-            return Self.failure("this is no question")
+            return Self.failure("the request is not a valid query")
         }
         let parameters = question["parameters"] ?? .null
         guard method == "lookup" else {
             return JSONValue.object([.init("result", result(of: method, parameters))]).bytes
         }
         guard let name = parameters["qname"]?.string, let type = parameters["qtype"]?.string else {
-            return Self.failure("a look-up has a name and a type")
+            return Self.failure("a lookup requires qname and qtype")
         }
         guard directory.isReady else {
             return Self.failure("the node is not ready")

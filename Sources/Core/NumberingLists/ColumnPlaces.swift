@@ -42,7 +42,8 @@ public struct ColumnPlaces: Hashable, Sendable {
             let (first, second) = (header.columns[place], header.columns[places[1]])
             let rule =
                 first == second
-                ? "must occur once in the heading" : "can mean the same as \(second): leave the right one of them"
+                ? "must appear only once in the header row"
+                : "can mean the same as \(second): keep only the correct column"
             throw FieldError(field: first, value: "", rule: rule)
         }
         return use(place)

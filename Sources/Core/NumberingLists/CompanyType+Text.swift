@@ -20,6 +20,6 @@ extension OCN {
     /// Returns the error text for an invalid OCN, with a hint if a spreadsheet may have turned `0341` into `341`.
     static func rule(for text: String) -> String {
         let isFigure = !text.isEmpty && text.utf8.count < 4 && text.utf8.allSatisfy { (0x30...0x39).contains($0) }
-        return "must be 4 digits or letters" + (isFigure ? "; a spreadsheet may have dropped zeros before it" : "")
+        return "must be 4 digits or letters" + (isFigure ? "; a spreadsheet may have dropped its leading zeros" : "")
     }
 }

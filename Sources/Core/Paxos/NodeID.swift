@@ -7,7 +7,7 @@ public struct NodeID: Hashable, Comparable, Sendable, CustomStringConvertible {
 
     /// Creates an ID from a trusted value. Traps unless the value is between 1 and 63.
     public init(_ rawValue: UInt16) {
-        precondition((1...NodeID.largest).contains(rawValue), "a node's number is 1 to 63")
+        precondition((1...NodeID.largest).contains(rawValue), "a node ID must be 1 to 63")
         self.rawValue = rawValue
     }
 

@@ -106,8 +106,8 @@ public struct Proposer: Hashable, Sendable {
     ///   - version: The register's first version.
     /// - Returns: The `.accept` action to carry out.
     public mutating func start(prepared ballot: Ballot, first version: Version) -> Action {
-        precondition(phase == .idle, "a prepared ballot serves for a first attempt")
-        precondition(version.follows(nil), "nothing else can be proposed on an untouched register")
+        precondition(phase == .idle, "a prepared ballot can only be used for the first attempt")
+        precondition(version.follows(nil), "only version 1 can be proposed on an untouched register")
         return send(ballot, version, isSettling: false)
     }
 
@@ -121,8 +121,8 @@ public struct Proposer: Hashable, Sendable {
     ///   - version: The successor of `own.version`.
     /// - Returns: The `.accept` action to carry out.
     public mutating func start(on own: Accepted, _ version: Version) -> Action {
-        precondition(phase == .idle, "the steps of a ballot are taken one after the other")
-        precondition(version.follows(own.version), "a change makes the next version of its base")
+        precondition(phase == .idle, "the steps of a ballot must run in sequence")
+        precondition(version.follows(own.version), "a change must produce the next version of its base")
         guard let ballot = own.ballot.next else { preconditionFailure("the last step of a ballot has no successor") }
         return send(ballot, version, isSettling: false)
     }
@@ -212,14 +212,16 @@ public struct Proposer: Hashable, Sendable {
         change: (Version?) -> Version?
     ) -> Action {
         guard isProven(state, known: known) else {
-            guard let found = state.highest else { preconditionFailure("promises that differ name something") }
+            guard let found = state.highest else {
+                preconditionFailure("promises that differ must include an accepted value")
+            }
             return send(state.ballot, found.version, isSettling: true)
         }
         guard let version = change(state.highest?.version) else {
             phase = .idle
             return .unchanged(state.highest)
         }
-        precondition(version.follows(state.highest?.version), "a change makes the next version of its base")
+        precondition(version.follows(state.highest?.version), "a change must produce the next version of its base")
         return send(state.ballot, version, isSettling: false)
     }
 

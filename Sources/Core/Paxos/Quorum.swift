@@ -6,7 +6,7 @@ public struct Quorum: Hashable, Sendable {
     /// Creates a quorum from voters in any order. Traps if `voters` is empty or contains duplicates.
     public init(voters: [NodeID]) {
         precondition(!voters.isEmpty, "a configuration has at least one voter")
-        precondition(Set(voters).count == voters.count, "a voter counts once")
+        precondition(Set(voters).count == voters.count, "voters must be unique")
         self.voters = voters.sorted()
     }
 

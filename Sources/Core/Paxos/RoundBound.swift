@@ -17,7 +17,7 @@ public struct RoundBound: Hashable, Sendable {
     ///   - durable: The bound read from the store, or 0 for a new store.
     ///   - step: The number of rounds to reserve at a time. Must be at least 1.
     public init(durable: UInt64, step: UInt64 = 1 << 20) {
-        precondition(step > 0, "a bound that is never raised stops the node")
+        precondition(step > 0, "the step must be positive, or the bound is never raised")
         self.step = step
         self.current = durable
         self.bound = durable

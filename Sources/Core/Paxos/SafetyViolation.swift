@@ -12,7 +12,8 @@ public enum SafetyViolation: Error, Hashable, Sendable, CustomStringConvertible 
     public var description: String {
         switch self {
         case .twoValues(let ballot): "two different values under ballot \(ballot)"
-        case .promiseOutOfOrder(let ballot, let accepted): "a promise for \(ballot) names the accepted \(accepted)"
+        case .promiseOutOfOrder(let ballot, let accepted):
+            "a promise for \(ballot) reports the accepted ballot \(accepted)"
         case .forkedChain(let ballot): "the version under ballot \(ballot) does not descend from the chosen one"
         }
     }

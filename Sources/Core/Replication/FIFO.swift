@@ -16,11 +16,13 @@ package struct FIFO<Element> {
     /// Accesses the element at `index`, counted from the front of the queue.
     package subscript(index: Int) -> Element {
         get {
-            guard index < count, let element = ring[place(index)] else { preconditionFailure("behind the queue's end") }
+            guard index < count, let element = ring[place(index)] else {
+                preconditionFailure("the index is past the end of the queue")
+            }
             return element
         }
         set {
-            precondition(index < count, "behind the queue's end")
+            precondition(index < count, "the index is past the end of the queue")
             ring[place(index)] = newValue
         }
     }

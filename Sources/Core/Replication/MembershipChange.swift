@@ -21,11 +21,11 @@ public enum MembershipError: Error, Hashable, Sendable, CustomStringConvertible 
     public var description: String {
         switch self {
         case .nodeInUse(let node, let largest):
-            "the number \(node.rawValue) is or was another node's: a new node's number must be above \(largest.rawValue)"
+            "node ID \(node.rawValue) is or was in use: a new node's ID must be greater than \(largest.rawValue)"
         case .storeInUse(let store): "the store \(store) belongs to another node"
-        case .notAMember(let node): "node \(node.rawValue) does not belong to the cluster"
-        case .notALearner(let node): "node \(node.rawValue) votes already"
-        case .lastVoter(let node): "node \(node.rawValue) is the last one that votes"
+        case .notAMember(let node): "node \(node.rawValue) is not a member of the cluster"
+        case .notALearner(let node): "node \(node.rawValue) is already a voter"
+        case .lastVoter(let node): "node \(node.rawValue) is the last voter"
         }
     }
 }

@@ -11,7 +11,7 @@ public struct RangeMap: Hashable, Sendable {
 
     /// Creates a set from its bitmap. Traps if there are more than `wordLimit` words.
     public init(words: [UInt64]) {
-        precondition(words.count <= RangeMap.wordLimit, "a range has no such registers")
+        precondition(words.count <= RangeMap.wordLimit, "the map has more registers than a range holds")
         self.words = words
     }
 
@@ -35,7 +35,7 @@ public struct RangeMap: Hashable, Sendable {
     /// Adds the register at `index`, and returns `true` if it was not already in the set.
     @discardableResult
     public mutating func insert(_ index: Int) -> Bool {
-        precondition(Self.places.contains(index), "a range has no such register")
+        precondition(Self.places.contains(index), "the register index is outside the range")
         let (word, bit) = (index / 64, UInt64(1) << UInt64(index % 64))
         if word >= words.count { words.append(contentsOf: repeatElement(0, count: word + 1 - words.count)) }
         guard words[word] & bit == 0 else { return false }

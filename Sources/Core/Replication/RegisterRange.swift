@@ -31,7 +31,7 @@ public struct RegisterRange: Hashable, Sendable, CustomStringConvertible {
 
     /// Returns the key of the register at `index`. Traps if the index is not in `places`.
     public func key(at index: Int) -> RegisterKey {
-        precondition(places.contains(index), "a range has no such register")
+        precondition(places.contains(index), "the register index is outside the range")
         let isWholeCode = Self.wholeCodes.contains(index)
         let code = isWholeCode ? index - Self.size : index / 10
         let three = UInt64(code / 100) << 16 | UInt64(code / 10 % 10) << 8 | UInt64(code % 10) | 0x30_3030

@@ -68,7 +68,9 @@ extension Replica {
         instead before: LiveRegister,
         settledBase: Version?
     ) {
-        guard let accepted = register.acceptor.accepted else { preconditionFailure("an acceptance was written") }
+        guard let accepted = register.acceptor.accepted else {
+            preconditionFailure("the register must have an accepted value")
+        }
         let old = before.acceptor.accepted?.version
         if let old, !before.isUnsettled {
             guard descends(accepted.version, from: old) else { return violate(.forkedChain(accepted.ballot)) }

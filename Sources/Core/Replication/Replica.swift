@@ -335,7 +335,7 @@ public struct Replica: ~Copyable {
     }
 
     private mutating func becameDurable(_ through: UInt64) {
-        precondition(through <= commit, "only what was written becomes durable")
+        precondition(through <= commit, "a commit cannot become durable before it is written")
         if through > durableThrough { writingSince = through == commit ? nil : now }
         durableThrough = max(durableThrough, through)
         if roundBoundCommit <= durableThrough { durableRoundBound = rounds.bound }

@@ -24,10 +24,10 @@ public struct CSVRecord: Hashable, Sendable {
 
 /// A syntax error in a CSV record.
 public enum CSVProblem: String, Error, Hashable, Sendable, CustomStringConvertible {
-    case quoteInsideField = "a quotation mark stands inside a field without quotation marks"
+    case quoteInsideField = "an unquoted field contains a quotation mark"
     case textAfterQuote = "text follows a closing quotation mark"
     case quoteNotClosed = "a quotation mark is never closed"
-    case invalidText = "the text has bytes that are no characters"
+    case invalidText = "the text contains bytes that are not valid characters"
     case tooLong = "the record is longer than 65,536 bytes"
 
     public var description: String { rawValue }

@@ -24,7 +24,7 @@ public struct JSONParser {
         var parser = JSONParser(bytes, maximumDepth: maximumDepth)
         let value = try parser.value(depth: 0)
         parser.skipSpace()
-        guard parser.index == bytes.count else { throw parser.error("there is something behind the value") }
+        guard parser.index == bytes.count else { throw parser.error("unexpected text after the value") }
         return value
     }
 
@@ -51,10 +51,10 @@ public struct JSONParser {
         case UInt8(ascii: "t"): return try literal("true", .bool(true))
         case UInt8(ascii: "f"): return try literal("false", .bool(false))
         case UInt8(ascii: "n"): return try literal("null", .null)
-        case nil: throw error("the text ends where a value belongs")
+        case nil: throw error("expected a value but reached the end of the input")
         case .some(let byte):
             guard byte == UInt8(ascii: "-") || (0x30...0x39).contains(byte) else {
-                throw error("a value belongs here")
+                throw error("expected a value")
             }
             return .number(try number())
         }
@@ -68,18 +68,18 @@ public struct JSONParser {
         var marks: UInt64 = 0
         while true {
             skipSpace()
-            guard peek == UInt8(ascii: "\"") else { throw error("a member's name belongs here") }
+            guard peek == UInt8(ascii: "\"") else { throw error("expected a member name") }
             let start = index
             let name = try string()
             let mark = mark(from: start)
             defer { marks |= mark }
             guard marks & mark == 0 || !members.contains(where: { $0.name == name }) else {
                 index = start
-                throw error("this name occurs twice in one object")
+                throw error("duplicate member name")
             }
-            try expect(":", "a colon belongs behind a member's name")
+            try expect(":", "expected a colon after the member name")
             members.append(.init(name, try value(depth: depth + 1)))
-            guard members.count <= 1_000 else { throw error("an object may have 1,000 members") }
+            guard members.count <= 1_000 else { throw error("an object can have at most 1,000 members") }
             if try isEnd(of: "}") { return .object(members) }
         }
     }
@@ -130,13 +130,13 @@ public struct JSONParser {
             index += 1
             return false
         default:
-            throw error("a comma or \"\(end)\" belongs here")
+            throw error("expected a comma or \"\(end)\"")
         }
     }
 
     private mutating func literal(_ text: StaticString, _ value: JSONValue) throws(JSONError) -> JSONValue {
         let expected = UnsafeBufferPointer(start: text.utf8Start, count: text.utf8CodeUnitCount)
-        guard bytes[index...].starts(with: expected) else { throw error("a value belongs here") }
+        guard bytes[index...].starts(with: expected) else { throw error("expected a value") }
         index += expected.count
         return value
     }
@@ -160,14 +160,14 @@ public struct JSONParser {
             if peek == UInt8(ascii: "+") || peek == UInt8(ascii: "-") { index += 1 }
             try digits()
         }
-        guard index - start <= 40 else { throw error("a number has at most 40 characters") }
+        guard index - start <= 40 else { throw error("a number can have at most 40 characters") }
         return String(decoding: bytes[start..<index], as: UTF8.self)
     }
 
     private mutating func digits() throws(JSONError) {
         let start = index
         while let byte = peek, (0x30...0x39).contains(byte) { index += 1 }
-        guard index > start else { throw error("a digit belongs here") }
+        guard index > start else { throw error("expected a digit") }
     }
 
     // MARK: - Strings
@@ -218,11 +218,11 @@ public struct JSONParser {
                 text.append(byte)
             }
         }
-        throw error("the text ends within a string")
+        throw error("unterminated string")
     }
 
     private mutating func escape(into text: inout [UInt8]) throws(JSONError) {
-        guard let byte = peek else { throw error("the text ends within a string") }
+        guard let byte = peek else { throw error("unterminated string") }
         index += 1
         switch byte {
         case UInt8(ascii: "\""), UInt8(ascii: "\\"), UInt8(ascii: "/"): text.append(byte)
@@ -234,7 +234,7 @@ public struct JSONParser {
         case UInt8(ascii: "u"): text.append(contentsOf: Array(String(try unicodeEscape()).utf8))
         default:
             index -= 1
-            throw error("this character can't be escaped")
+            throw error("invalid escape sequence")
         }
     }
 
@@ -243,12 +243,12 @@ public struct JSONParser {
         if let scalar = Unicode.Scalar(UInt32(first)) { return Character(scalar) }
         guard (0xD800...0xDBFF).contains(first), peek == UInt8(ascii: "\\"), index + 1 < bytes.count,
             bytes[index + 1] == UInt8(ascii: "u")
-        else { throw error("half of a surrogate pair") }
+        else { throw error("incomplete surrogate pair") }
         index += 2
         let second = try hexadecimal()
         guard (0xDC00...0xDFFF).contains(second),
             let scalar = Unicode.Scalar(0x10000 + (UInt32(first) - 0xD800) << 10 + UInt32(second) - 0xDC00)
-        else { throw error("half of a surrogate pair") }
+        else { throw error("incomplete surrogate pair") }
         return Character(scalar)
     }
 
@@ -257,7 +257,7 @@ public struct JSONParser {
             let text = String(validating: bytes[index..<index + 4], as: UTF8.self),
             text.utf8.allSatisfy({ $0 != UInt8(ascii: "+") && $0 != UInt8(ascii: "-") }),
             let value = UInt16(text, radix: 16)
-        else { throw error("four hexadecimal digits belong here") }
+        else { throw error("expected four hexadecimal digits") }
         index += 4
         return value
     }

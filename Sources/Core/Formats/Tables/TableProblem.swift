@@ -12,12 +12,12 @@ public enum TableProblem: Error, Hashable, Sendable, CustomStringConvertible {
     public var description: String {
         switch self {
         case .empty: "it is empty"
-        case .notText: "it is no text; a workbook has to be saved as CSV"
+        case .notText: "it is not a text file; save the workbook as CSV"
         case .noHeading(let line, let text):
-            "no line at its beginning names a column that is known here; line \(line) is '\(text)'"
+            "no header row with a known column was found at the start; line \(line) is '\(text)'"
         case .lineTooLong(let line): "line \(line) is longer than \(CSVReader.maximumRecordLength) bytes"
         case .tooManyColumns(let count, let line):
-            "line \(line) has \(count) columns; at most \(TableReader.maximumColumns) are read"
+            "line \(line) has \(count) columns; at most \(TableReader.maximumColumns) are supported"
         }
     }
 }

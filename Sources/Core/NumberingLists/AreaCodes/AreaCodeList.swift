@@ -52,7 +52,7 @@ public struct AreaCodeList: NumberingList {
     public init(_ header: CSVHeader) throws(FieldError) {
         var places = ColumnPlaces(header)
         guard let code = try places.take(Self.codeNames) else {
-            throw FieldError(field: "npa", value: "", rule: "is missing: the heading must name it")
+            throw FieldError(field: "npa", value: "", rule: "is missing: the header row must include this column")
         }
         self.code = code
         service = try places.take(Self.serviceNames)
@@ -78,7 +78,7 @@ public struct AreaCodeList: NumberingList {
             }
         }
         guard let areaCode = AreaCode(places.word(code, record)) else {
-            throw places.problem(code, record, "must be an area code, as 212 or 44-20")
+            throw places.problem(code, record, "must be an area code, such as 212 or 44-20")
         }
         let kind = try self.kind(record)
         let name = text(self.name, record)
@@ -125,7 +125,7 @@ public struct AreaCodeList: NumberingList {
         let east = try degrees(longitude, record, limit: 180)
         guard let north, let east else {
             guard north == nil, east == nil else {
-                throw places.problem(latitude, record, "must come together with the longitude")
+                throw places.problem(latitude, record, "must be given together with the longitude")
             }
             return nil
         }
@@ -137,7 +137,7 @@ public struct AreaCodeList: NumberingList {
         let text = places.word(place, record)
         guard !text.isEmpty else { return nil }
         guard let degrees = Double(text), abs(degrees) <= limit else {
-            throw places.problem(place, record, "must be degrees with a decimal point")
+            throw places.problem(place, record, "must be in decimal degrees")
         }
         return Int32((degrees * 1e6).rounded())
     }

@@ -86,7 +86,7 @@ public struct BlockList: NumberingList {
         code = try places.take(Self.codeNames)
         block = try places.take(Self.blockNames)
         guard let ocn = try places.take(Self.ocnNames) else {
-            throw FieldError(field: "ocn", value: "", rule: "is missing: the heading must name it")
+            throw FieldError(field: "ocn", value: "", rule: "is missing: the header row must include this column")
         }
         self.ocn = ocn
         companyType = try places.take(Self.companyTypeNames)
@@ -96,7 +96,7 @@ public struct BlockList: NumberingList {
             throw FieldError(
                 field: missing,
                 value: "",
-                rule: "is missing: the heading must have npa and nxx, or npa-nxx"
+                rule: "is missing: the header row must include npa and nxx, or npa-nxx"
             )
         }
         if block == nil { try Self.checkForBlocks(places.unused) }
@@ -121,7 +121,7 @@ public struct BlockList: NumberingList {
             throw FieldError(
                 field: column,
                 value: "",
-                rule: "may be the thousands-block: call it x, or take the column out"
+                rule: "might be the thousands-block: rename the column to x, or remove it"
             )
         }
     }
@@ -133,8 +133,9 @@ public struct BlockList: NumberingList {
             switch BlockStatus(places.word(status, record)) {
             case .held: break
             case .notHeld: return nil
-            case .announced: throw places.problem(status, record, "announces a change that is yet to come")
-            case nil: throw places.problem(status, record, "must say whether the block is held, as AS or AV")
+            case .announced: throw places.problem(status, record, "describes a change that has not taken effect yet")
+            case nil:
+                throw places.problem(status, record, "must be a block status, such as AS (assigned) or AV (available)")
             }
         }
         guard let holder = OCN(written: holder) else {
@@ -145,7 +146,7 @@ public struct BlockList: NumberingList {
         let type = places.word(companyType, record)
         let companyType = CompanyType(listed: type)
         if !type.isEmpty, companyType == nil, let place = self.companyType {
-            throw places.problem(place, record, "must be one of NANPA's types, as CLEC")
+            throw places.problem(place, record, "must be a NANPA company type, such as CLEC")
         }
         return Entry(
             prefix: try prefix(record),
@@ -167,7 +168,11 @@ public struct BlockList: NumberingList {
         }
         if let code {
             guard let text = BlockText(places.text(code, record)) else {
-                throw places.problem(code, record, "must be an office code or a block, as 201-200 or 201-200-3")
+                throw places.problem(
+                    code,
+                    record,
+                    "must be a CO code or a thousands-block, such as 201-200 or 201-200-3"
+                )
             }
             try add(text.code, text.part, &found, code, record)
         }
@@ -178,13 +183,13 @@ public struct BlockList: NumberingList {
             } else if let text = BlockText(word) {
                 try add(text.code, text.part, &found, block, record)
             } else if !word.isEmpty || found == nil {
-                throw places.problem(block, record, "must be a digit, or empty or A for the whole code")
+                throw places.problem(block, record, "must be a digit, or empty or A for the entire CO code")
             }
         }
         var digit: UInt8?
         if case .thousand(let value) = found?.part { digit = value }
         guard let found, let prefix = BlockPrefix(code: 1_000_000 + found.code, thousandsDigit: digit) else {
-            preconditionFailure("one of the columns says the code, in six digits")
+            preconditionFailure("one of the columns must contain the six-digit code")
         }
         return prefix
     }
@@ -208,7 +213,7 @@ public struct BlockList: NumberingList {
             return
         }
         guard before.code == code, before.part == nil || part == nil || before.part == part else {
-            throw places.problem(place, record, "names another block than the columns before it")
+            throw places.problem(place, record, "does not match the block in the preceding columns")
         }
         found = (code, before.part ?? part)
     }

@@ -37,10 +37,10 @@ public struct CarrierList: NumberingList {
     public init(_ header: CSVHeader) throws(FieldError) {
         var places = ColumnPlaces(header)
         guard let ocn = try places.take(Self.ocnNames) else {
-            throw FieldError(field: "ocn", value: "", rule: "is missing: the heading must name it")
+            throw FieldError(field: "ocn", value: "", rule: "is missing: the header row must include this column")
         }
         guard let company = try places.take(Self.companyNames) else {
-            throw FieldError(field: "company", value: "", rule: "is missing: the heading must name it")
+            throw FieldError(field: "company", value: "", rule: "is missing: the header row must include this column")
         }
         // In a list of CO codes, the state, status and LRN describe the code rather than its holder.
         let isOfCodes = places.unused.contains { ["npa", "nxx", "npanxx"].contains(ColumnPlaces.plainName($0)) }
@@ -62,12 +62,12 @@ public struct CarrierList: NumberingList {
         }
         guard ocn.isAllocatable else { return nil }
         let company = places.text(self.company, record)
-        guard !company.isEmpty else { throw places.problem(self.company, record, "must name the company") }
+        guard !company.isEmpty else { throw places.problem(self.company, record, "must contain the company name") }
         let state = places.word(self.state, record).uppercased()
         let type = places.word(self.type, record)
         let companyType = CompanyType(listed: type)
         if !type.isEmpty, companyType == nil, let place = self.type {
-            throw places.problem(place, record, "must be one of NANPA's types, as CLEC")
+            throw places.problem(place, record, "must be a NANPA company type, such as CLEC")
         }
         return Entry(
             ocn: ocn,

@@ -114,7 +114,7 @@ public struct InventoryList: NumberingList {
     public init(_ header: CSVHeader) throws(FieldError) {
         var places = ColumnPlaces(header)
         guard let number = try places.take(NumberList.names(.number)) else {
-            throw FieldError(field: "number", value: "", rule: "is missing: the heading must name it")
+            throw FieldError(field: "number", value: "", rule: "is missing: the header row must include this column")
         }
         self.number = number
         var ocn: Int?

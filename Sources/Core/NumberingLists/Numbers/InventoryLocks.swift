@@ -2,7 +2,8 @@ import Numbering
 
 /// Parses an inventory's lock column, which contains either lock names or a yes/no value for a port-out lock.
 enum InventoryLocks {
-    static let rule = "must be yes, no or locks, as " + NumberLocks.named.map(\.name).joined(separator: ", ")
+    static let rule =
+        "must be yes, no or a list of locks, such as " + NumberLocks.named.map(\.name).joined(separator: ", ")
 
     static func read(_ text: String) -> NumberLocks? {
         if let isLocked = YesOrNo.read(text) { return isLocked ? .carrierPort : [] }

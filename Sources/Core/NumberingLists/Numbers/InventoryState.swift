@@ -8,7 +8,8 @@ enum InventoryState {
     case notHeld
 
     static let rule =
-        "must say how the number stands, as assigned, suspended, reserved, aging, intermediate, administrative, available, ported in or ported out"
+        "must be a number state, such as assigned, suspended, reserved, aging, intermediate, "
+        + "administrative, available, ported in or ported out"
 
     /// Parses a status, or returns `nil` if it is not recognized.
     init?(_ text: String) {

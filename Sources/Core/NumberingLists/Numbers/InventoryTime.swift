@@ -6,7 +6,7 @@ import Numbering
 /// A time without a zone is treated as UTC, because a few hours do not matter for how long a number has been held.
 struct InventoryTime {
     static let rule =
-        "must be a day or a time from 1970 on, as 2024-01-31 or 2024-01-31 12:00:05: give the spreadsheet's column that format"
+        "must be a date or time in 1970 or later, such as 2024-01-31 or 2024-01-31 12:00:05; reformat the column"
 
     /// The order of month and day, or `nil` if the sample dates were inconclusive or contradictory.
     private var order: WrittenDay.Order?

@@ -47,7 +47,7 @@ public struct NumberList: NumberingList {
             if field.access == .secret { secrets.append(places.name(column)) } else { found.append((field, column)) }
         }
         guard found.contains(where: { $0.field == .number }) else {
-            throw FieldError(field: "number", value: "", rule: "must be among the fields of the first line")
+            throw FieldError(field: "number", value: "", rule: "must be one of the columns in the header row")
         }
         found.sort { $0.column < $1.column }
         fields = found.map(\.field)

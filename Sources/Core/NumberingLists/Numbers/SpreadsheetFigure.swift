@@ -3,7 +3,7 @@
 ///
 /// Such a value may have lost digits, and the remainder can look like a different number.
 enum SpreadsheetFigure {
-    static let rule = "is an amount of a spreadsheet: make the column text there and save it again"
+    static let rule = "was saved as a numeric value by a spreadsheet: format the column as text and save again"
 
     /// Whether the text has an exponent, or a decimal point or comma followed by at most three zeros. `201555.0123` is
     /// treated as a telephone number with a period in it.
