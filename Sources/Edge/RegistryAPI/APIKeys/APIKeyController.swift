@@ -4,7 +4,7 @@ import Hummingbird
 import Numbering
 import Registry
 
-/// `/v1/api-keys`: keys for programs.
+/// `/v1/api-keys`: manages API keys.
 struct APIKeyController: Sendable {
     let records: Records
     let apiKeys: APIKeys
@@ -23,7 +23,7 @@ struct APIKeyController: Sendable {
                 .post,
                 "/v1/api-keys",
                 .apiKey,
-                "Make an API key; its token is shown this once",
+                "Create an API key (the token is returned only once)",
                 APIOperation(
                     body: .json("APIKeyDraft"),
                     answers: [.json("APIKey", .created)],
@@ -46,7 +46,7 @@ struct APIKeyController: Sendable {
                 .patch,
                 "/v1/api-keys/{id}",
                 .apiKey,
-                "Change an API key's name, scopes or expiry",
+                "Update an API key's name, scopes or expiration",
                 APIOperation(
                     body: .json("APIKeyChange", isRequired: false),
                     answers: [.json("APIKey")],
@@ -73,7 +73,7 @@ struct APIKeyController: Sendable {
                 .get,
                 "/v1/api-keys/{id}/history",
                 .apiKey,
-                "Show every version of an API key's record",
+                "List an API key's history",
                 APIOperation(query: .historyPage, answers: [.json("History")]),
                 handle: history
             ),
@@ -134,7 +134,7 @@ struct APIKeyController: Sendable {
             if made.token == nil {
                 writer.member(
                     "note",
-                    "an earlier attempt of this request showed the token; make another key if it is lost"
+                    "The token was returned to an earlier attempt of this request. If it was lost, create a new key."
                 )
             }
             writer.endObject()
@@ -164,19 +164,23 @@ struct APIKeyController: Sendable {
         for text in texts {
             guard let scope = Numbering.Operation(rawValue: text) else {
                 let names = Numbering.Operation.allCases.map(\.rawValue).joined(separator: ", ")
-                throw .field("scopes", "must be among " + names, value: text)
+                throw .field("scopes", "must contain only these values: " + names, value: text)
             }
             scopes.append(scope)
         }
         return scopes
     }
 
-    /// The outer `nil` is "not there", the inner "never".
+    /// Returns `nil` if the field is absent, and `.some(nil)` if the key should never expire.
     private func expiry(_ body: inout BodyObject) throws(Problem) -> Timestamp?? {
         guard let value = try body.clearableText("expiresAt") else { return nil }
         guard let text = value else { return .some(nil) }
         guard let time = Timestamp(typed: text, day: .end) else {
-            throw .field("expiresAt", Timestamp.typedRule + ", or a day as 2026-01-31 for its end", value: text)
+            throw .field(
+                "expiresAt",
+                Timestamp.typedRule + ", or a date such as 2026-01-31 (the end of that day)",
+                value: text
+            )
         }
         return time
     }
@@ -196,7 +200,7 @@ struct APIKeyController: Sendable {
 }
 
 extension JSONWriter {
-    /// The members of an API key: never its salt or hash.
+    /// Writes an API key's fields, except its salt and hash.
     mutating func apiKey(_ entry: Versioned<APIKeyRecord>) {
         let record = entry.record
         member("id", record.id)

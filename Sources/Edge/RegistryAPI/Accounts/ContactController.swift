@@ -4,7 +4,7 @@ import Hummingbird
 import Numbering
 import Registry
 
-/// `/v1/numbers/{number}/contact`: where the subscriber is reached besides by the number.
+/// `/v1/numbers/{number}/contact`: manages a subscriber's alternate email address and phone number.
 struct ContactController: Sendable {
     let accounts: Accounts
     let configuration: APIConfiguration
@@ -17,7 +17,7 @@ struct ContactController: Sendable {
                 .get,
                 Self.root,
                 .apiKey,
-                "Show where a number's subscriber is reached",
+                "Show a subscriber's contact information",
                 APIOperation(
                     answers: [.json("Contacts")],
                     problems: [.number, .rule, .notAssigned, .notHolder],
@@ -29,13 +29,13 @@ struct ContactController: Sendable {
                 .post,
                 Self.root,
                 .apiKey,
-                "Say where a subscriber is reached; a code goes there",
+                "Add a subscriber contact and send it a verification code",
                 APIOperation(
                     body: .json("ContactDraft"),
                     answers: [.json("ContactClaim", .accepted)],
                     problems: ProblemSets.contact,
                     takesVersion: true,
-                    // A message goes out: there is no trying without.
+                    // This sends a message, so it cannot be a dry run.
                     answersSecret: true
                 ),
                 handle: set
@@ -44,7 +44,7 @@ struct ContactController: Sendable {
                 .post,
                 Self.root + "/verify",
                 .apiKey,
-                "Take a contact over, with its code",
+                "Verify a subscriber contact with its code",
                 APIOperation(
                     body: .json("ContactCode"),
                     answers: [.json("Contacts")],
@@ -57,7 +57,7 @@ struct ContactController: Sendable {
                 .delete,
                 Self.root + "/{kind}",
                 .apiKey,
-                "Take a contact away: mail or telephone",
+                "Remove a subscriber's email address or phone number",
                 APIOperation(
                     answers: [.json("Contacts")],
                     problems: ProblemSets.contact,
@@ -98,7 +98,9 @@ struct ContactController: Sendable {
 
     private func remove(_ call: APIRequest) async throws(Problem) -> Response {
         let (number, command) = (try call.number(), try call.command())
-        guard let kind = ContactKind(rawValue: try call.parameter("kind")) else { throw Problem(.noSuchResource) }
+        guard let kind = ContactKind(rawValue: try call.parameter("kind")) else {
+            throw Problem(.noSuchResource, "The contact kind must be mail or telephone.")
+        }
         try await call.bodyObject().finish()
         return try response(await accounts.removeContact(kind, of: number, command), command.id)
     }
@@ -118,7 +120,7 @@ extension BodyObject {
         case voice
     }
 
-    /// Somewhere to reach somebody: `mail`, or `telephone` with its `channel`.
+    /// Reads a contact address: either `mail`, or `telephone` with an optional `channel`.
     mutating func contactAddress(_ configuration: APIConfiguration) throws(Problem) -> ContactAddress {
         try refuseNull("mail", "telephone", "channel")
         let mail = try text("mail")
@@ -126,19 +128,19 @@ extension BodyObject {
         let channel: TelephoneChannel? = try choice("channel")
         switch (mail, telephone) {
         case (let mail?, nil):
-            guard channel == nil else { throw .field("channel", "is for a telephone only") }
+            guard channel == nil else { throw .field("channel", "is only allowed with telephone") }
             return .mail(try AccountController.mail(mail))
         case (nil, let telephone?):
             let number = try configuration.number(telephone)
             return channel == .voice ? .voice(number) : .sms(number)
         default:
-            throw .field("mail", "is required, or else telephone")
+            throw .field("mail", "is required unless telephone is given")
         }
     }
 }
 
 extension JSONWriter {
-    /// Contacts, for somebody who may see them.
+    /// Writes a subscriber's contacts. The caller must already be authorized to see them.
     fileprivate mutating func contacts(_ contacts: SubscriberContacts) {
         beginObject()
         name("mail")

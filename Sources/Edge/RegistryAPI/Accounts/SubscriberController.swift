@@ -4,7 +4,7 @@ import Hummingbird
 import Numbering
 import Registry
 
-/// The password of a number's subscriber: `/v1/numbers/{number}/invite` and `/reset`.
+/// `/v1/numbers/{number}/invite` and `/reset`: sets or resets the password of a number's subscriber.
 struct SubscriberController: Sendable {
     let accounts: Accounts
 
@@ -14,7 +14,7 @@ struct SubscriberController: Sendable {
                 .post,
                 "/v1/numbers/{number}/invite",
                 .apiKey,
-                "Send the number's subscriber a code to set a password with",
+                "Send the subscriber a code for setting a password",
                 APIOperation(
                     body: .json("Nothing", isRequired: false),
                     answers: [.json("IssuedCode", .created)],
@@ -26,7 +26,7 @@ struct SubscriberController: Sendable {
                 .post,
                 "/v1/numbers/{number}/reset",
                 .unchecked,
-                "Ask for a code in place of a subscriber's forgotten password, or set a password with the code",
+                "Request a subscriber's password reset code, or use it to set a new password",
                 APIOperation(
                     body: .json("SubscriberReset", isRequired: false),
                     answers: [.json("Told"), .json("Told", .accepted)],

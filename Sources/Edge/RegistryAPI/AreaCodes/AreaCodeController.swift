@@ -4,7 +4,7 @@ import Hummingbird
 import Numbering
 import Registry
 
-/// `/v1/area-codes`: which area codes are in service, where they are, and how their numbers age.
+/// `/v1/area-codes`: manages area codes, including their status, location and aging periods.
 struct AreaCodeController: Sendable {
     let records: Records
     let areaCodes: AreaCodes
@@ -48,7 +48,7 @@ struct AreaCodeController: Sendable {
                 .patch,
                 "/v1/area-codes/{areaCode}",
                 .apiKey,
-                "Change an area code",
+                "Update an area code",
                 APIOperation(
                     body: .json("AreaCodeChange", isRequired: false),
                     answers: [.json("AreaCode")],
@@ -62,7 +62,7 @@ struct AreaCodeController: Sendable {
                 .get,
                 "/v1/area-codes/{areaCode}/history",
                 .apiKey,
-                "Show every version of an area code's record",
+                "List an area code's history",
                 APIOperation(query: .historyPage, answers: [.json("History")]),
                 handle: history
             ),
@@ -85,7 +85,7 @@ struct AreaCodeController: Sendable {
     private func show(_ call: APIRequest) async throws(Problem) -> Response {
         _ = try call.query([])
         guard let entry = await records.areaCode(try key(try call.parameter("areaCode"))) else {
-            throw Problem(.noSuchResource, "the area code has no record")
+            throw Problem(.noSuchResource, "The registry has no record of this area code.")
         }
         return .json(version: entry.version) { $0.areaCode(entry, voters: records.voters) }
     }
@@ -116,7 +116,7 @@ struct AreaCodeController: Sendable {
 
     private func key(_ text: String) throws(Problem) -> AreaCode {
         guard let areaCode = AreaCode(text) else {
-            throw .field("areaCode", "must be an area code, as 212 or 44-20", value: text)
+            throw .field("areaCode", "must be an area code, such as 212 or 44-20", value: text)
         }
         return areaCode
     }
@@ -138,7 +138,7 @@ struct AreaCodeController: Sendable {
             draft.position = .some(HoldingsController.position(latitude: latitude, longitude: longitude))
         }
         if var aging = try body.object("aging") {
-            // What is not said stays as it is.
+            // Omitted values keep their current setting.
             let standard = records.tables.areaCode(areaCode)?.record.agingPolicy ?? .standard
             let residential = try aging.integer("residentialDays", in: 45...90) ?? standard.residentialDays
             let business = try aging.integer("businessDays", in: 45...365) ?? standard.businessDays

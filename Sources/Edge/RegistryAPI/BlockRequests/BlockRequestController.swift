@@ -4,7 +4,7 @@ import Hummingbird
 import Numbering
 import Registry
 
-/// `/v1/block-requests`: blocks that carriers ask for, and what the registry answers.
+/// `/v1/block-requests`: carriers request blocks, and administrators grant or deny the requests.
 struct BlockRequestController: Sendable {
     let records: Records
     let blockRequests: BlockRequests
@@ -13,7 +13,7 @@ struct BlockRequestController: Sendable {
 
     private static let root = "/v1/block-requests"
 
-    /// Free blocks that an administrator can pick from.
+    /// The number of free blocks suggested to an administrator.
     private static let suggestions = 10
 
     var routes: [Route] {
@@ -22,11 +22,15 @@ struct BlockRequestController: Sendable {
                 .get,
                 Self.root,
                 .apiKey,
-                "List requests for blocks",
+                "List block requests",
                 APIOperation(
                     query: [
                         .ocn,
-                        .query("open", #"{"type": "boolean", "default": false}"#, "Those that wait for an answer."),
+                        .query(
+                            "open",
+                            #"{"type": "boolean", "default": false}"#,
+                            "Return only requests that await a decision."
+                        ),
                         .cursor, .limit(1_000),
                     ],
                     answers: [.json("BlockRequestPage")]
@@ -37,7 +41,7 @@ struct BlockRequestController: Sendable {
                 .post,
                 Self.root,
                 .apiKey,
-                "Ask for a block",
+                "Request a block",
                 APIOperation(
                     body: .json("BlockRequestDraft"),
                     answers: [.json("BlockRequest", .created)],
@@ -51,7 +55,7 @@ struct BlockRequestController: Sendable {
                 .get,
                 Self.root + "/{id}",
                 .apiKey,
-                "Show a request, how its carrier uses its numbers, and what could be granted",
+                "Show a block request, the carrier's utilization and the blocks that could be granted",
                 APIOperation(answers: [.json("BlockRequestDetails")], hasVersion: true),
                 handle: show
             ),
@@ -59,7 +63,7 @@ struct BlockRequestController: Sendable {
                 .post,
                 Self.root + "/{id}/grant",
                 .apiKey,
-                "Grant a block that was asked for",
+                "Grant a block request",
                 APIOperation(
                     body: .json("BlockRequestGrant"),
                     answers: [.json("BlockRequest")],
@@ -73,7 +77,11 @@ struct BlockRequestController: Sendable {
                 let text = try body.requiredText("block")
                 try body.finish()
                 guard let block = BlockPrefix(text) else {
-                    throw .field("block", "must be a block, as 1212555 or 1212555-1", value: text)
+                    throw .field(
+                        "block",
+                        "must be a CO code or thousands-block, such as 1212555 or 1212555-1",
+                        value: text
+                    )
                 }
                 return try response(await blockRequests.grant(id, block, command), .ok, command)
             },
@@ -81,7 +89,7 @@ struct BlockRequestController: Sendable {
                 .post,
                 Self.root + "/{id}/refuse",
                 .apiKey,
-                "Refuse a block that was asked for",
+                "Deny a block request",
                 APIOperation(
                     body: .json("BlockRequestRefusal"),
                     answers: [.json("BlockRequest")],
@@ -100,7 +108,7 @@ struct BlockRequestController: Sendable {
                 .post,
                 Self.root + "/{id}/withdraw",
                 .apiKey,
-                "Withdraw your request for a block",
+                "Withdraw a block request",
                 APIOperation(
                     body: .json("Nothing", isRequired: false),
                     answers: [.json("BlockRequest")],
@@ -118,7 +126,7 @@ struct BlockRequestController: Sendable {
 
     private static func id(_ call: APIRequest) throws(Problem) -> BlockRequestID {
         guard let id = BlockRequestID(try call.parameter("id")) else {
-            throw Problem(.noSuchResource, "no request has this id")
+            throw Problem(.noSuchResource, "No block request has this ID.")
         }
         return id
     }
@@ -128,7 +136,7 @@ struct BlockRequestController: Sendable {
         let page = try await blockRequests.list(
             of: try query.ocn(),
             isOpen: try query.flag("open"),
-            after: try query.value("cursor", "must be the `next` of an earlier page") { BlockRequestID($0) },
+            after: try query.value("cursor", "must be the `next` value of a previous page") { BlockRequestID($0) },
             limit: try query.limit(maximum: records.limits.pageSize),
             caller: try call.identifiedCaller()
         ).get()
@@ -180,7 +188,7 @@ struct BlockRequestController: Sendable {
         var body = try await call.bodyObject()
         let text = try body.requiredText("areaCode")
         guard let areaCode = AreaCode(text)?.nanp, areaCode >= 200 else {
-            throw .field("areaCode", "must be an area code under +1, as 212", value: text)
+            throw .field("areaCode", "must be a +1 area code, such as 212", value: text)
         }
         var draft = BlockRequestDraft(areaCode: areaCode, purpose: try body.requiredText("purpose"))
         draft.place = try body.clearableText("place") ?? nil
@@ -205,7 +213,7 @@ struct BlockRequestController: Sendable {
 }
 
 extension JSONWriter {
-    /// The members of a request for a block.
+    /// Writes a block request's fields into the open object.
     mutating func blockRequest(_ entry: Versioned<BlockRequestRecord>, _ tables: ReferenceData) {
         let record = entry.record
         member("id", record.id.text)

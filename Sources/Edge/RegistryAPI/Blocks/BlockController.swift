@@ -3,7 +3,7 @@ import Hummingbird
 import Numbering
 import Registry
 
-/// `/v1/blocks`: who holds which block.
+/// `/v1/blocks`: manages which carrier holds each CO code and thousands-block.
 struct BlockController: Sendable {
     let records: Records
     let blocks: Blocks
@@ -47,7 +47,7 @@ struct BlockController: Sendable {
                 .patch,
                 "/v1/blocks/{block}",
                 .apiKey,
-                "Correct a block's holder, or say where its calls go",
+                "Correct a block's holder or set its LRN",
                 APIOperation(
                     body: .json("BlockChange"),
                     answers: [.json("Block")],
@@ -61,7 +61,7 @@ struct BlockController: Sendable {
                 .post,
                 "/v1/blocks/{block}/transfer",
                 .apiKey,
-                "Give a block to another carrier",
+                "Transfer a block to another carrier",
                 Self.move("BlockTransfer", isRequired: true),
                 handle: transfer
             ),
@@ -69,7 +69,7 @@ struct BlockController: Sendable {
                 .post,
                 "/v1/blocks/{block}/donate",
                 .apiKey,
-                "Give a block to the open pool",
+                "Donate a block to the open pool",
                 Self.move("Nothing", isRequired: false),
                 handle: donate
             ),
@@ -77,7 +77,7 @@ struct BlockController: Sendable {
                 .post,
                 "/v1/blocks/{block}/reclaim",
                 .apiKey,
-                "Take a block for the open pool",
+                "Reclaim a block for the open pool",
                 Self.move("Nothing", isRequired: false),
                 handle: reclaim
             ),
@@ -85,7 +85,7 @@ struct BlockController: Sendable {
                 .get,
                 "/v1/blocks/{block}/history",
                 .apiKey,
-                "Show every version of a block's record",
+                "List a block's history",
                 APIOperation(query: .historyPage, answers: [.json("History")]),
                 handle: history
             ),
@@ -107,7 +107,7 @@ struct BlockController: Sendable {
         var wanted = BlockQuery(limit: try query.limit(maximum: records.limits.pageSize))
         wanted.ocn = try query.ocn()
         wanted.areaCode = try query.areaCode()?.nanp
-        wanted.after = try query.value("cursor", "must be the `next` of an earlier page") { BlockPrefix($0) }
+        wanted.after = try query.value("cursor", "must be the `next` value of a previous page") { BlockPrefix($0) }
         let page = await blocks.list(wanted)
         return .json { writer in
             writer.page(page, cursor: \.description) { writer, entry in
@@ -121,7 +121,7 @@ struct BlockController: Sendable {
     private func show(_ call: APIRequest) async throws(Problem) -> Response {
         _ = try call.query([])
         guard let entry = blocks.show(try prefix(try call.parameter("block"))) else {
-            throw Problem(.noSuchResource, "the block has no record")
+            throw Problem(.noSuchResource, "The registry has no record of this block.")
         }
         return .json(version: entry.version) { writer in
             writer.beginObject()
@@ -151,13 +151,18 @@ struct BlockController: Sendable {
         let prefix = try prefix(try call.parameter("block"))
         var body = try await call.bodyObject()
         if let routingNumber = try body.routingNumber("routingNumber") {
-            // Two changes, of which different people may make one each.
-            guard body.take("ocn") == nil else { throw .field("routingNumber", "must be changed without ocn") }
+            // Changing the holder and changing the LRN need different permissions, so they are separate requests.
+            guard body.take("ocn") == nil else {
+                throw .field("routingNumber", "cannot be changed in the same request as ocn")
+            }
             try body.finish()
             return try response(await blocks.setRouting(of: prefix, to: routingNumber, command), command)
         }
         guard let value = try body.clearableText("ocn") else {
-            throw .field("ocn", "is required: the new holder, or null for the open pool; or name a routingNumber")
+            throw .field(
+                "ocn",
+                "is required unless routingNumber is given; use the new holder's OCN, or null for the open pool"
+            )
         }
         try body.finish()
         var holder: OCN?
@@ -197,7 +202,7 @@ struct BlockController: Sendable {
 
     private func prefix(_ text: String) throws(Problem) -> BlockPrefix {
         guard let prefix = BlockPrefix(text) else {
-            throw .field("block", "must be a block, as 1212555 or 1212555-1", value: text)
+            throw .field("block", "must be a CO code or thousands-block, such as 1212555 or 1212555-1", value: text)
         }
         return prefix
     }
@@ -231,7 +236,7 @@ struct BlockController: Sendable {
 }
 
 extension JSONWriter {
-    /// The members of a block.
+    /// Writes a block's fields into the open object.
     mutating func block(_ entry: Versioned<BlockRecord>, voters: [UInt16]) {
         let record = entry.record
         member("block", record.prefix.description)

@@ -5,9 +5,9 @@ import NIOCore
 import Numbering
 import Registry
 
-/// What verifiers of signed calls fetch, without a log-in: the certificates of numbers, and the list of revoked ones.
+/// Serves the public files that verifiers of signed calls fetch: number certificates and the revocation list.
 ///
-/// Those of carriers are beside their other forms, in `OCNCertificateController`.
+/// `OCNCertificateController` serves carrier certificates.
 struct CertificateFileController: Sendable {
     let certificates: Certificates
     let callRoutes: Routes
@@ -15,10 +15,11 @@ struct CertificateFileController: Sendable {
     /// Source: RFC 8555, section 9.1.
     static let type = "application/pem-certificate-chain"
     static let ending = ".pem"
-    /// How long a file may be used without asking again, in seconds: a port ends a certificate from one moment to the next.
+    /// How long a certificate may be cached, in seconds. It is short because a port can revoke the certificate at any
+    /// time.
     private static let age = 3_600
 
-    /// Of all of them, which look at no token.
+    /// The problems common to these routes, none of which checks a token.
     private static let problems: [ProblemCode] = [.field, .unknownField, .notReady]
 
     var routes: [Route] {
@@ -27,7 +28,7 @@ struct CertificateFileController: Sendable {
                 .get,
                 "/v1/numbers/{number}/certificates/{certificate}",
                 .unchecked,
-                "Get a number's certificate as the file for verifiers",
+                "Download a number's certificate in PEM format",
                 APIOperation(answers: [.text(Self.type)], problems: Self.problems + [.number, .noSuchResource]),
                 handle: show
             ),
@@ -35,7 +36,7 @@ struct CertificateFileController: Sendable {
                 .get,
                 "/v1/certificates/revoked.crl",
                 .unchecked,
-                "List revoked certificates (RFC 5280), in DER",
+                "Download the certificate revocation list (RFC 5280) in DER format",
                 APIOperation(answers: [.text("application/pkix-crl")], problems: Self.problems)
             ) {
                 (call) throws(Problem) in
@@ -45,7 +46,7 @@ struct CertificateFileController: Sendable {
                 .get,
                 "/v1/certificates/revoked.pem",
                 .unchecked,
-                "The same list in PEM",
+                "Download the certificate revocation list in PEM format",
                 APIOperation(answers: [.text("application/x-pem-file")], problems: Self.problems)
             ) {
                 (call) throws(Problem) in
@@ -58,10 +59,12 @@ struct CertificateFileController: Sendable {
         _ = try call.query([])
         let name = try call.parameter("certificate")
         let number = try call.number()
-        guard callRoutes.isReady else { throw Problem(.notReady, "another node may answer") }
+        guard callRoutes.isReady else {
+            throw Problem(.notReady, "This node is still catching up. Retry on another node.")
+        }
         guard name.hasSuffix(Self.ending),
             let file = certificates.file(String(name.dropLast(Self.ending.count)), of: number)
-        else { throw Problem(.noSuchResource, "the number has no such certificate, or has it no more") }
+        else { throw Problem(.noSuchResource, "The number does not have this certificate, or no longer has it.") }
         return Self.response(file)
     }
 
@@ -79,9 +82,11 @@ struct CertificateFileController: Sendable {
         _ body: ([UInt8]) -> ByteBuffer
     ) async throws(Problem) -> Response {
         _ = try call.query([])
-        guard callRoutes.isReady else { throw Problem(.notReady, "another node may answer") }
+        guard callRoutes.isReady else {
+            throw Problem(.notReady, "This node is still catching up. Retry on another node.")
+        }
         guard let signed = await certificates.revocationList() else {
-            throw Problem(.notReady, "this node can't sign the list; another one may")
+            throw Problem(.notReady, "This node cannot sign the revocation list. Retry on another node.")
         }
         let now = call.records.now.millisecondsSinceEpoch
         let end = signed.list.replacedAt.millisecondsSinceEpoch

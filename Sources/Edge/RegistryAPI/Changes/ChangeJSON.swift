@@ -2,12 +2,12 @@ import Formats
 import Numbering
 import Registry
 
-/// Writes changes with their records, as far as whoever follows them may see these.
+/// Writes change feed entries with their records, limited to the fields that the caller may see.
 struct ChangeWriter: Sendable {
     let records: Records
     let numbers: Numbers
 
-    /// A page of changes. `next` is never null: there is always a place to go on from.
+    /// Writes a page of changes. `next` is never null, because the feed can always be resumed.
     func write(_ page: ChangePage, to writer: inout JSONWriter, caller: Caller) {
         writer.beginObject()
         writer.name("items")
@@ -21,7 +21,7 @@ struct ChangeWriter: Sendable {
         writer.endObject()
     }
 
-    /// One change: whose, which version, when, how, and the record as far as the caller may see it.
+    /// Writes one change: its key, version, time and operation, and the visible fields of the record.
     func write(_ change: RegistryChange, to writer: inout JSONWriter, caller: Caller, now: Timestamp) {
         let provenance = change.provenance
         writer.beginObject()

@@ -1,16 +1,16 @@
 import Numbering
 import Registry
 
-/// A ported number as a line of NPAC's subscription download file, which carriers' tools read.
+/// A ported number as one line of the NPAC subscription download file, a format that carriers' tools already read.
 ///
 /// Source: North American Numbering Council, NPAC SMS functional requirements, appendix E.
 struct NPACRecord {
     let text: String
 
-    /// `nil` for numbers that are not ported, or not under +1.
+    /// Returns `nil` for a number that is not ported or is outside +1.
     init?(_ entry: Versioned<NumberRecord>, _ route: NumberRoute) {
         guard route.isPorted, let ocn = route.ocn, route.number.hasCountryCodeOne else { return nil }
-        // Signalling points of services, which nobody tells us.
+        // The registry does not store the SS7 point codes of services, so those fields are empty.
         let none = Array(repeating: "", count: 8)
         let fields =
             [

@@ -1,24 +1,24 @@
 import Numbering
 import Registry
 
-/// How long a certificate of the node is good, and what to do before it ends.
+/// A certificate's validity period, and the warning to show before it expires.
 public struct CertificateTerm: Hashable, Sendable {
     public enum Use: String, Hashable, Sendable {
-        /// What the node proves itself with to the others, and mostly to clients.
+        /// The certificate that identifies the node to its peers, and usually to clients too.
         case node
-        /// Of the cluster's own authority.
+        /// The certificate of the cluster's own CA.
         case authority
-        /// What clients see, where it is another one than the others'.
+        /// The certificate presented to clients, if it differs from the one presented to peers.
         case api
-        /// By which a carrier signs calls.
+        /// The certificate that a carrier uses to sign calls.
         case carrier
     }
 
-    /// From so many days before its end on, people are told; earlier ones are news to nobody.
+    /// Warnings start this many days before expiration.
     private static let warningDays = 60
 
     public let use: Use
-    /// Of a carrier's: its OCN.
+    /// The certificate's file name or, for a carrier certificate, the OCN.
     public let file: String
     public let start: Timestamp
     public let end: Timestamp
@@ -30,15 +30,16 @@ public struct CertificateTerm: Hashable, Sendable {
         self.end = end
     }
 
-    /// Whole days until its end, rounded down; negative when it has ended.
+    /// Returns the whole days until expiration, rounded down. The result is negative after expiration.
     public func daysLeft(now: Timestamp) -> Int {
         let left = Int64(end.millisecondsSinceEpoch) - Int64(now.millisecondsSinceEpoch)
         return Int((Double(left) / 86_400_000).rounded(.down))
     }
 
-    /// A sentence for the operator, with the command that mends it; `nil` while it has time.
+    /// Returns a warning for the operator that says how to renew, or `nil` if expiration is not near.
     ///
-    /// Certificates that others issue for some weeks are renewed by a program, late in their life: a quarter of it is enough.
+    /// Short-lived certificates from other CAs are renewed automatically late in their lifetime, so the warning covers
+    /// at most the last quarter of the lifetime.
     public func warning(now: Timestamp) -> String? {
         let days = daysLeft(now: now)
         let life = Int((end.millisecondsSinceEpoch - min(start, end).millisecondsSinceEpoch) / 86_400_000)
@@ -46,9 +47,9 @@ public struct CertificateTerm: Hashable, Sendable {
         let date = "\(end)".prefix(10)
         let when =
             switch days {
-            case ..<0: "has ended on \(date)"
-            case 0: "ends today"
-            default: "ends in \(days) days, on \(date)"
+            case ..<0: "expired on \(date)"
+            case 0: "expires today"
+            default: "expires in \(days) \(days == 1 ? "day" : "days"), on \(date)"
             }
         return "\(subject) \(when)\(days < 0 ? consequence : ""). \(remedy)"
     }
@@ -56,33 +57,33 @@ public struct CertificateTerm: Hashable, Sendable {
     private var subject: String {
         switch use {
         case .node: "This node's certificate"
-        case .authority: "The certificate of the cluster's authority"
-        case .api: "The certificate that clients see"
-        case .carrier: "The last certificate for the calls of \(file)"
+        case .authority: "The cluster's CA certificate"
+        case .api: "The API certificate"
+        case .carrier: "The last call-signing certificate of \(file)"
         }
     }
 
     private var consequence: String {
         switch use {
-        case .node: ": other nodes refuse it"
-        case .authority: ": no node trusts another"
-        case .api: ": clients refuse it"
-        case .carrier: ": nobody can verify them"
+        case .node: ", so other nodes reject it"
+        case .authority: ", so the nodes no longer trust each other"
+        case .api: ", so clients reject it"
+        case .carrier: ", so its calls cannot be verified"
         }
     }
 
     private var remedy: String {
         switch use {
-        case .node: "Renew \(file) where ca.key is: e164 cluster certificate renew DIRECTORY"
-        case .authority: "Renew it where ca.key is: e164 cluster certificate renew DIRECTORY --authority"
-        case .api: "Renew \(file) where it comes from"
+        case .node: "Renew \(file) on the machine that has ca.key: e164 cluster certificate renew DIRECTORY"
+        case .authority: "Renew it on the machine that has ca.key: e164 cluster certificate renew DIRECTORY --authority"
+        case .api: "Renew \(file) with its issuer"
         case .carrier: "Add a new one: e164 ocn certificate add \(file) FILE"
         }
     }
 }
 
 extension CertificateTerm {
-    /// Of the certificate by which a carrier can sign calls the longest; `nil` for a carrier that uses none.
+    /// Creates the term of the carrier's call-signing certificate that expires last, or `nil` if it has none.
     public init?(callsOf ocn: OCN, _ tables: ReferenceData) {
         guard let certificate = tables.lastCertificate(of: ocn) else { return nil }
         self.init(
@@ -93,14 +94,14 @@ extension CertificateTerm {
         )
     }
 
-    /// Of carriers that have to see to a new certificate, in Prometheus text format.
+    /// Returns Prometheus metrics for the carriers that need a new certificate.
     static func carrierMetrics(_ tables: ReferenceData, now: Timestamp) -> String {
         let terms = tables.ocns.compactMap { CertificateTerm(callsOf: $0.record.ocn, tables) }
         let lines = terms.filter { $0.warning(now: now) != nil }.map { term in
             "e164_carrier_certificate_remaining_days{ocn=\"\(term.file)\"} \(term.daysLeft(now: now))\n"
         }
         return """
-            # HELP e164_carrier_certificate_remaining_days Days until a carrier can sign no calls, from 60 days before on.
+            # HELP e164_carrier_certificate_remaining_days Days left on a carrier's last certificate, once under 61.
             # TYPE e164_carrier_certificate_remaining_days gauge
 
             """ + lines.joined()
@@ -116,14 +117,14 @@ extension CertificateTerm {
         writer.endObject()
     }
 
-    /// In Prometheus text format.
+    /// Returns the days left on each certificate in Prometheus text format.
     static func metrics(_ terms: [CertificateTerm], now: Timestamp) -> String {
         guard !terms.isEmpty else { return "" }
         let lines = terms.map { term in
             "e164_certificate_remaining_days{certificate=\"\(term.use.rawValue)\"} \(term.daysLeft(now: now))\n"
         }
         return """
-            # HELP e164_certificate_remaining_days Whole days until a certificate of the node ends.
+            # HELP e164_certificate_remaining_days Whole days until a certificate of the node expires.
             # TYPE e164_certificate_remaining_days gauge
 
             """ + lines.joined()

@@ -4,9 +4,10 @@ import Paxos
 import Registry
 import Replication
 
-/// `/v1/cluster/backup`: writes what was decided into a file on this node, and shows how far that is.
+/// `/v1/cluster/backup`: writes the committed records to a file on this node and reports progress.
 ///
-/// The file is not handed out here: it holds the hashes of all secrets, so who wants it must be let onto the machine.
+/// The API does not serve the file. It contains the hashes of all secrets, so reading it requires access to the
+/// machine.
 extension OperationsController {
     func startBackup(_ call: APIRequest) async throws(Problem) -> Response {
         _ = try call.query([])

@@ -4,7 +4,7 @@ import Paxos
 import Registry
 import Replication
 
-/// `POST /v1/cluster/membership`: a node comes, gets a vote, or leaves.
+/// `POST /v1/cluster/membership`: adds, promotes or removes a node.
 extension OperationsController {
     func changeMembership(_ call: APIRequest) async throws(Problem) -> Response {
         _ = try call.query([])
@@ -50,7 +50,7 @@ extension MembershipChange {
 }
 
 extension String {
-    /// Whether it ends with a colon and the number of a TCP port.
+    /// Whether the string ends with a colon and a TCP port number.
     fileprivate var hasPort: Bool {
         guard let colon = lastIndex(of: ":"), colon != startIndex, let port = Int(self[index(after: colon)...]) else {
             return false
@@ -68,7 +68,7 @@ extension BodyObject {
     fileprivate mutating func optionalNode(_ name: String) throws(Problem) -> NodeID? {
         guard let text = try text(name) else { return nil }
         guard let number = UInt64(text), let node = NodeID(checking: number) else {
-            throw .field(name, "must be a node's number, 1 to 63, as a text")
+            throw .field(name, "must be a node ID from 1 to 63, as a string")
         }
         return node
     }
@@ -99,9 +99,17 @@ extension Problem {
         switch failure {
         case .denied(let refusal): self.init(refused: refusal)
         case .notPossible(let error): self.init(.membership, "\(error)")
-        case .overtaken(let epoch): self.init(.membership, "somebody else made epoch \(epoch); look and decide again")
+        case .overtaken(let epoch):
+            self.init(
+                .membership,
+                "Another membership change created epoch \(epoch) first. Review the members before you retry."
+            )
         case .unavailable: self.init(.noQuorum)
-        case .unknown: self.init(.unknownOutcome, "look at /v1/cluster")
+        case .unknown:
+            self.init(
+                .unknownOutcome,
+                "The change may have taken effect. Check the cluster's members before you retry."
+            )
         }
     }
 }

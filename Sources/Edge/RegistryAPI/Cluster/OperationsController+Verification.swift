@@ -5,7 +5,7 @@ import Paxos
 import Registry
 import Replication
 
-/// `/v1/cluster/verification`: compares what the nodes hold, and shows how far that is.
+/// `/v1/cluster/verification`: compares the nodes' replicas and reports progress.
 extension OperationsController {
     func startVerification(_ call: APIRequest) async throws(Problem) -> Response {
         _ = try call.query([])
@@ -26,7 +26,7 @@ extension OperationsController {
 }
 
 extension JSONWriter {
-    /// Findings that are named; all are counted.
+    /// The maximum number of findings listed. The counts include all of them.
     private static let namedFindings = 100
 
     fileprivate mutating func audit(_ report: AuditReport?, _ status: ReplicaStatus) {

@@ -6,7 +6,7 @@ import Paxos
 import Registry
 import Replication
 
-/// `/healthz`, `/readyz`, `/metrics` and `/v1/cluster`: how the node and its cluster are doing.
+/// `/healthz`, `/readyz`, `/metrics` and `/v1/cluster`: reports the health of the node and its cluster.
 struct OperationsController: Sendable {
     let records: Records
     let cluster: Cluster
@@ -15,7 +15,7 @@ struct OperationsController: Sendable {
 
     var routes: [Route] {
         [
-            Route(.get, "/healthz", .unchecked, "Whether the process answers", APIOperation(answers: [.text()])) {
+            Route(.get, "/healthz", .unchecked, "Check that the process is alive", APIOperation(answers: [.text()])) {
                 (_) throws(Problem) in
                 .text("ok\n")
             },
@@ -23,13 +23,13 @@ struct OperationsController: Sendable {
                 .get,
                 "/readyz",
                 .unchecked,
-                "Whether the node can decide writes",
+                "Check that the node can commit writes",
                 APIOperation(
                     query: [
                         .query(
                             "for",
                             #"{"enum": ["changes", "reads"], "default": "changes"}"#,
-                            "With `reads`: whether it answers all reads, be it that nothing can be changed."
+                            "Use `reads` to check that the node can serve all reads, even if it cannot commit writes."
                         )
                     ],
                     answers: [.text()],
@@ -41,7 +41,7 @@ struct OperationsController: Sendable {
                 .get,
                 "/metrics",
                 .unchecked,
-                "Metrics in Prometheus text format",
+                "Get metrics in Prometheus text format",
                 APIOperation(answers: [.text()]),
                 handle: scrape
             ),
@@ -49,7 +49,7 @@ struct OperationsController: Sendable {
                 .get,
                 "/v1/cluster",
                 .apiKey,
-                "Show the members and how they are doing",
+                "Show the cluster's members and their status",
                 APIOperation(answers: [.json("Cluster")]),
                 handle: cluster
             ),
@@ -57,7 +57,7 @@ struct OperationsController: Sendable {
                 .get,
                 "/v1/cluster/verification",
                 .apiKey,
-                "Show the comparison of the nodes",
+                "Show the progress and results of replica verification",
                 APIOperation(answers: [.json("Verification")]),
                 handle: verification
             ),
@@ -65,7 +65,7 @@ struct OperationsController: Sendable {
                 .post,
                 "/v1/cluster/verification",
                 .apiKey,
-                "Compare what the nodes hold",
+                "Start verifying that the nodes' replicas match",
                 APIOperation(answers: [.json("Verification")]),
                 handle: startVerification
             ),
@@ -73,7 +73,7 @@ struct OperationsController: Sendable {
                 .get,
                 "/v1/cluster/backup",
                 .apiKey,
-                "Show how far the backup is",
+                "Show the progress of the backup",
                 APIOperation(answers: [.json("Backup")]),
                 handle: backup
             ),
@@ -81,7 +81,7 @@ struct OperationsController: Sendable {
                 .post,
                 "/v1/cluster/backup",
                 .apiKey,
-                "Back up what was decided",
+                "Start a backup on this node",
                 APIOperation(answers: [.json("Backup")]),
                 handle: startBackup
             ),
@@ -103,7 +103,7 @@ struct OperationsController: Sendable {
     private func ready(_ call: APIRequest) async throws(Problem) -> Response {
         let readiness = records.readiness
         let isReady: Bool
-        // Balancers may add to a query what they like.
+        // Unknown parameters are ignored, because load balancers may add their own.
         switch call.request.uri.queryParameters["for"] {
         case nil, "changes": isReady = readiness.changes
         case "reads": isReady = readiness.reads
@@ -172,7 +172,7 @@ struct OperationsController: Sendable {
         }
     }
 
-    /// The members, and this node if it is none any more.
+    /// Returns the members, plus this node if it has been removed from the cluster.
     private func members(_ status: ReplicaStatus) -> [ClusterMember] {
         var members = configuration.members()
         if members.isEmpty {

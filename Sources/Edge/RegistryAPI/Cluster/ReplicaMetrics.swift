@@ -6,36 +6,40 @@ import Replication
 /// The replica's state as gauges in Prometheus text format.
 enum ReplicaMetrics {
     static func write(_ status: ReplicaStatus, _ readiness: Readiness, to text: inout String) {
-        gauge("e164_ready", "1 when the node can have changes decided, as /readyz says.", readiness.changes ? 1 : 0)
-        gauge("e164_replica_quorum_reachable", "1 when enough nodes can be reached.", status.isQuorumReachable ? 1 : 0)
+        gauge("e164_ready", "1 when the node can commit writes, as reported by /readyz.", readiness.changes ? 1 : 0)
+        gauge(
+            "e164_replica_quorum_reachable",
+            "1 when a quorum of nodes is reachable.",
+            status.isQuorumReachable ? 1 : 0
+        )
         gauge(
             "e164_replica_can_store",
-            "0 when the disk is nearly full or does not answer, so that the node votes on no change.",
+            "0 when the disk is nearly full or unresponsive, so the node does not vote on writes.",
             status.storeTrouble == nil ? 1 : 0
         )
-        gauge("e164_replica_storing_voters", "Voters that can be reached and can store changes.", status.storingVoters)
-        gauge("e164_replica_quorum_size", "Voters that a change needs.", status.quorumSize)
+        gauge("e164_replica_storing_voters", "Voters that are reachable and can store writes.", status.storingVoters)
+        gauge("e164_replica_quorum_size", "Voters needed to commit a write.", status.quorumSize)
         gauge(
             "e164_replica_quarantined",
-            "1 when the store has forgotten votes and the node has to be replaced.",
+            "1 when the store has lost votes and the node must be replaced.",
             status.standing == .quarantined ? 1 : 0
         )
         gauge("e164_replica_epoch", "Number of the membership configuration.", status.epoch)
-        gauge("e164_replica_requests", "Requests under way.", status.requests)
-        gauge("e164_replica_unsettled_entries", "Acceptances not known to be chosen.", status.unsettled)
+        gauge("e164_replica_requests", "Requests in progress.", status.requests)
+        gauge("e164_replica_unsettled_entries", "Accepted values not yet known to be chosen.", status.unsettled)
         gauge(
             "e164_replica_settled_through_entries",
-            "Position up to which the feed is settled.",
+            "Position up to which the replication log is settled.",
             status.settledThrough
         )
         gauge("e164_replica_round", "Highest round used or seen.", status.round)
         let peers = status.peers.sorted { $0.key < $1.key }
-        peerGauge("e164_peer_linked", "1 while messages can leave.") { $0.isLinked ? "1" : "0" }
-        peerGauge("e164_peer_lag_entries", "Feed entries of the peer not looked at.") { "\($0.lag)" }
-        peerGauge("e164_peer_round_trip_seconds", "Last measured round trip.") { peer in
+        peerGauge("e164_peer_linked", "1 while messages can be sent to the peer.") { $0.isLinked ? "1" : "0" }
+        peerGauge("e164_peer_lag_entries", "Peer's replication log entries not yet processed.") { "\($0.lag)" }
+        peerGauge("e164_peer_round_trip_seconds", "Last measured round-trip time.") { peer in
             peer.roundTripMicroseconds.map { "\(Double($0) / 1e6)" }
         }
-        let clockHelp = "How far a node's clock is ahead of a majority's, as this one sees it."
+        let clockHelp = "How far a node's clock is ahead of the majority's, as measured by this node."
         text += "# HELP e164_clock_offset_seconds \(clockHelp)\n# TYPE e164_clock_offset_seconds gauge\n"
         for (node, clock) in status.clocks.sorted(by: { $0.key < $1.key }) {
             let seconds = Double(clock.offsetMicroseconds) / 1e6

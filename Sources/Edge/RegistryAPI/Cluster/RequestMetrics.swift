@@ -2,10 +2,10 @@ import HTTPTypes
 import NIOCore
 import Synchronization
 
-/// Counts requests by route pattern and status, and how long they took. Labels never come from a client's path.
+/// Records request counts and latencies by route pattern and status. Labels never contain a client-supplied path.
 public final class RequestMetrics: Sendable {
     private let routes: [Key: RouteCounter]
-    /// Whatever is in no route.
+    /// Counts requests that match no route.
     private let others = RouteCounter()
 
     private struct Key: Hashable {
@@ -13,7 +13,7 @@ public final class RequestMetrics: Sendable {
         let path: String
     }
 
-    /// Upper ends of the histogram's buckets.
+    /// The upper bounds of the histogram buckets.
     static let bucketSeconds = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5]
 
     init(_ routes: [(method: HTTPRequest.Method, path: String)]) {
@@ -26,7 +26,7 @@ public final class RequestMetrics: Sendable {
         (routes[Key(method: method, path: route)] ?? others).count(status: status, duration: duration)
     }
 
-    /// All counters in Prometheus text format.
+    /// Appends all counters in Prometheus text format.
     func write(to text: inout String) {
         text += """
             # HELP e164_http_requests_total Requests answered, by route pattern.
@@ -43,7 +43,7 @@ public final class RequestMetrics: Sendable {
             }
         }
         text += """
-            # HELP e164_http_request_duration_seconds Time until the answer was ready.
+            # HELP e164_http_request_duration_seconds Time until the response was ready.
             # TYPE e164_http_request_duration_seconds histogram
 
             """
@@ -61,7 +61,7 @@ public final class RequestMetrics: Sendable {
     }
 }
 
-/// The counters of one route. A lock of their own, so that routes don't wait for each other.
+/// The counters of one route. Each route has its own lock, so routes do not contend.
 private final class RouteCounter: Sendable {
     struct Values {
         var statuses: [Int: UInt64] = [:]

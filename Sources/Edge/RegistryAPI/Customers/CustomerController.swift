@@ -4,7 +4,7 @@ import Hummingbird
 import Numbering
 import Registry
 
-/// `/v1/customers`: whom a carrier serves.
+/// `/v1/customers`: manages a carrier's customers.
 struct CustomerController: Sendable {
     let records: Records
     let customers: Customers
@@ -16,10 +16,10 @@ struct CustomerController: Sendable {
                 .get,
                 "/v1/customers",
                 .apiKey,
-                "List your customers, by name",
+                "List your customers, sorted by name",
                 APIOperation(
                     query: [
-                        .query("q", APISchemas.text(1...100), "With this text in name or reference."),
+                        .query("q", APISchemas.text(1...100), "Search for this text in names and references."),
                         .cursor, .limit(1_000),
                     ],
                     answers: [.json("CustomerPage")]
@@ -52,7 +52,7 @@ struct CustomerController: Sendable {
                 .patch,
                 "/v1/customers/{id}",
                 .apiKey,
-                "Change a customer",
+                "Update a customer",
                 APIOperation(
                     body: .json("CustomerChange", isRequired: false),
                     answers: [.json("Customer")],
@@ -79,7 +79,7 @@ struct CustomerController: Sendable {
                 .get,
                 "/v1/customers/{id}/history",
                 .apiKey,
-                "Show every version of a customer's record",
+                "List a customer's history",
                 APIOperation(query: .historyPage, answers: [.json("History")]),
                 handle: history
             ),
@@ -88,7 +88,7 @@ struct CustomerController: Sendable {
 
     private func list(_ call: APIRequest) async throws(Problem) -> Response {
         let query = try call.query(["q", "cursor", "limit"])
-        let last = try query.value("cursor", "must be the `next` of an earlier page") { CustomerID($0) }
+        let last = try query.value("cursor", "must be the `next` value of a previous page") { CustomerID($0) }
         let page = try await customers.list(
             containing: query["q"],
             after: last,
@@ -165,11 +165,11 @@ struct CustomerController: Sendable {
 }
 
 extension APIRequest {
-    /// The customer in the path, by id or by the caller's own reference.
+    /// Resolves the customer in the path, given as an ID or as the carrier's own reference.
     func customer(among customers: Customers) async throws(Problem) -> CustomerID {
         let text = try parameter("id")
         guard let id = await customers.find(CustomerName(text), caller: try identifiedCaller()) else {
-            throw Problem(.noSuchResource, "no customer has this id or reference")
+            throw Problem(.noSuchResource, "No customer has this ID or reference.")
         }
         return id
     }

@@ -1,9 +1,9 @@
 import ENUM
 import Numbering
 
-/// What whois and RDAP are asked for: a number as people type it, or its name in the DNS.
+/// Parses a WHOIS or RDAP query, which is either a phone number as typed or its ENUM domain name.
 enum DirectoryQuestion {
-    /// The name of the whole tree of numbers. Source: RFC 6116, section 3.2.
+    /// The root domain of the ENUM tree. Source: RFC 6116, section 3.2.
     private static let tree = "e164.arpa"
 
     static func number(_ text: String, _ configuration: APIConfiguration) throws(Problem) -> TelephoneNumber {
@@ -13,7 +13,7 @@ enum DirectoryQuestion {
         return number
     }
 
-    /// The number's name: its digits from right to left.
+    /// Returns the number's ENUM domain name, which has its digits in reverse order.
     static func name(of number: TelephoneNumber) -> String {
         number.digits.reversed().map { "\($0)." }.joined() + tree
     }

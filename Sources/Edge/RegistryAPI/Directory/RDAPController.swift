@@ -4,9 +4,9 @@ import Hummingbird
 import Numbering
 import Registry
 
-/// `/rdap`: the public directory in the form of RDAP, which reads a number as its domain in the DNS.
+/// `/rdap`: serves the public directory over RDAP, treating each number as its ENUM domain.
 ///
-/// Source: RFC 9082 for the paths, RFC 9083 for the answers, RFC 7480 for the headers.
+/// Source: RFC 9082 for the paths, RFC 9083 for the responses, RFC 7480 for the headers.
 struct RDAPController: Sendable {
     let directory: NumberDirectory
     let configuration: APIConfiguration
@@ -22,7 +22,7 @@ struct RDAPController: Sendable {
                 .get,
                 "/rdap/number/{number}",
                 .anybody,
-                "Say which carrier has a number, as RDAP does",
+                "Look up a number's carrier over RDAP",
                 APIOperation(answers: [Self.answer], problems: [.number, .notAssigned, .rateLimited])
             ) {
                 (call) throws(Problem) in try show(try call.parameter("number"), call)
@@ -31,7 +31,7 @@ struct RDAPController: Sendable {
                 .get,
                 "/rdap/domain/{name}",
                 .anybody,
-                "The same by the number's name in the DNS",
+                "Look up a number's carrier over RDAP by ENUM domain name",
                 APIOperation(answers: [Self.answer], problems: [.number, .notAssigned, .rateLimited])
             ) {
                 (call) throws(Problem) in try show(try call.parameter("name"), call)
@@ -40,7 +40,7 @@ struct RDAPController: Sendable {
                 .get,
                 "/rdap/help",
                 .anybody,
-                "Say what can be asked by RDAP",
+                "List the supported RDAP queries",
                 APIOperation(answers: [Self.answer])
             ) { _ in Self.response { Self.writeHelp(to: &$0) } },
         ]
@@ -49,11 +49,14 @@ struct RDAPController: Sendable {
     private func show(_ text: String, _ call: APIRequest) throws(Problem) -> Response {
         _ = try call.query([])
         let number = try DirectoryQuestion.number(text, configuration)
-        guard directory.isReady else { throw Problem(.notReady, "another node may answer") }
+        guard directory.isReady else {
+            throw Problem(.notReady, "This node is still catching up. Retry on another node.")
+        }
         switch directory.entry(of: number, from: call.origin.address) {
         case .done(let entry, _): return Self.response { Self.write(entry, to: &$0) }
         case .rejected(let refusal): throw Problem(refused: refusal)
-        case .unknown, .unavailable, .unreadable: throw Problem(.notReady, "another node may answer")
+        case .unknown, .unavailable, .unreadable:
+            throw Problem(.notReady, "This node is still catching up. Retry on another node.")
         }
     }
 
@@ -65,7 +68,7 @@ struct RDAPController: Sendable {
             writer.endObject()
         }
         response.headers[.contentType] = "application/rdap+json"
-        // Pages of others may ask, too.
+        // Allow cross-origin requests from any web page.
         response.headers[.accessControlAllowOrigin] = "*"
         return response
     }
@@ -99,10 +102,10 @@ struct RDAPController: Sendable {
         writer.name("notices")
         writer.value([
             [
-                "title": "What can be asked",
+                "title": "Supported queries",
                 "description": [
-                    "/rdap/number/ with a telephone number, as +12125550123.",
-                    "/rdap/domain/ with its name in the DNS, as 3.2.1.0.5.5.5.2.1.2.1.e164.arpa.",
+                    "/rdap/number/ followed by a phone number, such as +12125550123.",
+                    "/rdap/domain/ followed by an ENUM domain name, such as 3.2.1.0.5.5.5.2.1.2.1.e164.arpa.",
                 ],
             ]
         ])

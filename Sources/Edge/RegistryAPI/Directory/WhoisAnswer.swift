@@ -1,7 +1,7 @@
 import Numbering
 import Registry
 
-/// Answers one line of whois: with what the public directory says of a number, a line for each thing, or with a remark.
+/// Answers a WHOIS query with the number's public directory entry, one field per line, or with a `%` comment.
 ///
 /// Source: RFC 3912.
 package struct WhoisAnswer: Sendable {
@@ -13,18 +13,18 @@ package struct WhoisAnswer: Sendable {
         self.configuration = configuration
     }
 
-    /// `address`: who asks, for counting.
+    /// Returns the response to a query. `address` is the client's address, used for rate limiting.
     package func text(_ question: String, from address: String?) -> String {
         lines(question, address).map { $0 + "\r\n" }.joined()
     }
 
     private func lines(_ question: String, _ address: String?) -> [String] {
-        guard directory.isReady else { return ["% This node is not ready. Ask another one."] }
+        guard directory.isReady else { return ["% This node is not ready. Try another node."] }
         let number: TelephoneNumber
         do throws(Problem) {
             number = try DirectoryQuestion.number(question, configuration)
         } catch {
-            return ["% \(error.detail ?? error.code.title)", "% Ask for a telephone number, as +12125550123."]
+            return ["% \(error.detail)", "% Enter a phone number, such as +12125550123."]
         }
         switch directory.entry(of: number, from: address) {
         case .done(let entry, _):
@@ -35,8 +35,8 @@ package struct WhoisAnswer: Sendable {
                 ("changed", entry.changedAt.description),
             ]
             return values.map { name, value in (name + ":").padded(to: 12) + value }
-        case .rejected(.rateLimited(let until)): return ["% Too many questions. The next one is answered at \(until)."]
-        case .rejected, .unknown, .unavailable, .unreadable: return ["% Nobody has \(number)."]
+        case .rejected(.rateLimited(let until)): return ["% Too many queries. Try again at \(until)."]
+        case .rejected, .unknown, .unavailable, .unreadable: return ["% \(number) is not assigned."]
         }
     }
 }

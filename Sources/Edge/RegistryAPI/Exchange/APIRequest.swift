@@ -5,37 +5,37 @@ import NIOCore
 import Numbering
 import Registry
 
-/// One request on its way through a route: who calls, what is asked, and with what body.
+/// An HTTP request as a route's handler sees it: the caller, the parameters and the body.
 struct APIRequest: Sendable {
     let request: Request
     let parameters: Parameters
-    /// `nil` for the public.
+    /// The authenticated caller, or `nil` for an anonymous request.
     let caller: Caller?
-    /// The caller's session; `nil` for the public and for API keys.
+    /// The caller's session, or `nil` for anonymous requests and API keys.
     let session: Identifier?
     let context: APIRequestContext
-    /// Of writes: the client's `Idempotency-Key`, or one made here. `nil` for reads.
+    /// For a write, the client's `Idempotency-Key` or a generated ID. `nil` for a read.
     let requestID: Numbering.RequestID?
-    /// For clock and bounds.
+    /// Provides the clock and the limits.
     let records: Records
     let configuration: APIConfiguration
 
-    // MARK: - Who
+    // MARK: - Caller
 
-    /// Where the request comes from, for counting attempts.
+    /// The request's origin, used for rate limiting.
     var origin: RequestOrigin { context.origin(of: request, through: configuration.proxies) }
 
-    /// The caller, on routes that the public can't use.
+    /// Returns the caller on routes that require authentication.
     func identifiedCaller() throws(Problem) -> Caller {
         guard let caller else {
-            throw Problem(.unauthorised, "send Authorization: Bearer <API key or session token>")
+            throw Problem(.unauthorised, "Send the header Authorization: Bearer <API key or session token>.")
         }
         return caller
     }
 
-    /// The caller and the request id of a write, with the version of `If-Match`.
+    /// Returns a write's request ID, its caller and the version from `If-Match`.
     func command() throws(Problem) -> RegistryRequest {
-        guard let requestID else { preconditionFailure("a route that changes something is a write") }
+        guard let requestID else { preconditionFailure("only write routes have a request ID") }
         return RegistryRequest(id: requestID, caller: try identifiedCaller(), expectedVersion: try expectedVersion())
     }
 
@@ -43,23 +43,23 @@ struct APIRequest: Sendable {
         guard let header = request.headers.value(.ifMatch), header != "*" else { return nil }
         var text = header[...]
         if text.hasPrefix("W/") { text = text.dropFirst(2) }
-        // RFC 9110 section 8.8.3: an entity tag stands in quotes. Signs are no part of a version.
+        // An entity tag is quoted (RFC 9110, section 8.8.3). A version has no sign.
         let digits = text.dropFirst().dropLast()
         guard text.count > 2, text.first == "\"", text.last == "\"", digits.utf8.count <= 18,
             digits.utf8.allSatisfy({ (0x30...0x39).contains($0) }), let version = UInt64(digits)
         else {
             throw Problem(
                 .malformedHeader,
-                "If-Match must be one ETag, as \"3\"",
+                "If-Match must be a single ETag, such as \"3\".",
                 [.init("header", .string("If-Match"))]
             )
         }
         return version
     }
 
-    // MARK: - What
+    // MARK: - Parameters
 
-    /// A piece of the path.
+    /// Returns a percent-decoded path parameter.
     func parameter(_ name: String) throws(Problem) -> String {
         guard let raw = parameters[name[...]], let text = raw.percentDecoded else { throw Problem(.noSuchResource) }
         return text
@@ -77,7 +77,7 @@ struct APIRequest: Sendable {
 
     // MARK: - Body
 
-    /// The body as JSON; `nil` when it is empty.
+    /// Parses the body as JSON. Returns `nil` if it is empty.
     func json(limit: Int) async throws(Problem) -> JSONValue? {
         let body = try await body(limit: limit, types: ["application/json", "application/merge-patch+json"])
         guard body.readableBytes > 0 else { return nil }
@@ -98,7 +98,7 @@ struct APIRequest: Sendable {
         try BodyObject(try await json(limit: limit ?? configuration.bodyLimit))
     }
 
-    /// What programs call a table, plain or packed. Its own first bytes tell what it is.
+    /// The media types that clients use for CSV, plain or compressed. The actual format is detected from the content.
     private static let tableTypes = [
         "text/csv", "text/plain", "text/tab-separated-values", "application/csv", "application/vnd.ms-excel",
         "application/gzip", "application/x-gzip", "application/zip", "application/x-zip-compressed",
@@ -108,19 +108,19 @@ struct APIRequest: Sendable {
     /// The body of an import.
     func csv() async throws(Problem) -> [UInt8] {
         let body = try await body(limit: configuration.bulkBodyLimit, types: Self.tableTypes)
-        guard body.readableBytes > 0 else { throw Problem(.malformedCSV, "the body is empty") }
+        guard body.readableBytes > 0 else { throw Problem(.malformedCSV, "The request body is empty.") }
         return Array(body.readableBytesView)
     }
 
-    /// `types`: media types that the route reads; a body without a type is taken for the first.
+    /// Reads the body if its media type is one of `types`. A body without a type is accepted.
     private func body(limit: Int, types: [String]) async throws(Problem) -> ByteBuffer {
         let headers = request.headers
         let length = headers.value(.contentLength)
-        // Nothing to wait for: the common case of a bare POST.
+        // Fast path for the common case of a POST without a body.
         if length == "0" || (length == nil && headers.value(.transferEncoding) == nil) { return ByteBuffer() }
         try check(headers, types)
         var tooLarge: Problem {
-            Problem(.bodyTooLarge, "at most \(limit) bytes", [.init("limit", .number("\(limit)"))])
+            Problem(.bodyTooLarge, "The body can be at most \(limit) bytes.", [.init("limit", .number("\(limit)"))])
         }
         if let length, let length = Int(length), length > limit { throw tooLarge }
         do {
@@ -134,12 +134,12 @@ struct APIRequest: Sendable {
 
     private func check(_ headers: HTTPFields, _ types: [String]) throws(Problem) {
         if let coding = headers.value(.contentEncoding), coding != "identity" {
-            throw Problem(.unsupportedMediaType, "send the body without Content-Encoding")
+            throw Problem(.unsupportedMediaType, "Send the body without Content-Encoding.")
         }
         guard let type = headers.value(.contentType), type != types[0] else { return }
         let essence = type.prefix { $0 != ";" && $0 != " " }.lowercased()
         guard types.contains(essence) else {
-            throw Problem(.unsupportedMediaType, "send " + types[0])
+            throw Problem(.unsupportedMediaType, "Send the body as \(types[0]).")
         }
     }
 }

@@ -4,10 +4,10 @@ import Logging
 import NIOCore
 import Registry
 
-/// What Hummingbird carries along with a request, and the connection that it came by: a route's handler gets a `APIRequest`.
+/// Hummingbird's per-request context, with the request's connection. Route handlers get an `APIRequest` instead.
 public struct APIRequestContext: RequestContext {
     public var coreContext: CoreRequestContextStorage
-    /// What the answer says as its `Request-Id`, and the log beside what it has about the request.
+    /// The ID returned in the `Request-Id` header and included in log lines about the request.
     public let id: String = Hummingbird.RequestID().description
     private let channel: any Channel
 
@@ -16,12 +16,13 @@ public struct APIRequestContext: RequestContext {
         channel = source.channel
     }
 
-    /// For the log's lines about this request. Few requests have any, so its logger does not carry the id along.
+    /// Adds the request ID to log metadata. Few requests log anything, so the ID is not attached to the logger up
+    /// front.
     public func metadata(_ more: Logger.Metadata) -> Logger.Metadata {
         more.merging(["hb.request.id": .string(id)]) { given, _ in given }
     }
 
-    /// Where a request comes from. Behind a proxy that nobody named, that is the proxy.
+    /// Returns the request's origin. Behind a proxy that is not trusted, that is the proxy's address.
     package func origin(of request: Request, through proxies: TrustedProxies) -> RequestOrigin {
         RequestOrigin(
             address: ClientAddress.text(proxies.client(of: request, from: channel.remoteAddress)),
@@ -29,7 +30,7 @@ public struct APIRequestContext: RequestContext {
         )
     }
 
-    /// Whether a client came by HTTPS to a proxy that speaks plain HTTP with the node.
+    /// Whether the client used HTTPS to reach a trusted proxy that forwards plain HTTP to the node.
     package func isSecure(_ request: Request, through proxies: TrustedProxies) -> Bool {
         proxies.isSecure(request, from: channel.remoteAddress)
     }

@@ -1,6 +1,6 @@
 import NIOCore
 
-/// IP addresses, one by one or by their networks, as a configuration names them.
+/// A set of IP addresses and CIDR networks from the configuration.
 public struct AddressNetworks: Sendable {
     private struct Network: Sendable {
         let address: [UInt8]
@@ -20,7 +20,7 @@ public struct AddressNetworks: Sendable {
         self.networks = networks
     }
 
-    /// `nil` unless each text is an IP address, or a network as `10.0.0.0/8`.
+    /// Returns `nil` unless each string is an IP address or a network such as `10.0.0.0/8`.
     public init?(_ texts: [String]) {
         var networks: [Network] = []
         for text in texts {
@@ -36,6 +36,6 @@ public struct AddressNetworks: Sendable {
 
     public var isEmpty: Bool { networks.isEmpty }
 
-    /// `address`: 4 or 16 bytes.
+    /// Whether the set contains an address, given as 4 or 16 bytes.
     public func contains(_ address: [UInt8]) -> Bool { networks.contains { $0.contains(address) } }
 }

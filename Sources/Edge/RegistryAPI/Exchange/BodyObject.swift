@@ -1,63 +1,63 @@
 import Formats
 import Numbering
 
-/// The members of an object in a request's body, taken out one by one; what is left over at the end is unknown.
+/// A JSON object from a request body. Handlers consume its members one by one, and any left over are unknown fields.
 struct BodyObject {
     private var members: [JSONValue.Member]
-    /// What was asked for, for whoever misspelt it.
+    /// The names that the handler asked for, used to suggest a correction for a misspelled field.
     private var names: [String] = []
-    /// Where the object is within the body, as `range.`; empty for the body itself.
+    /// The object's path within the body, such as `range.`. Empty for the body itself.
     private let path: String
 
-    /// `value`: `nil` for an empty body, which counts as an empty object.
+    /// Wraps a JSON object. A `nil` value (an empty body) is treated as an empty object.
     init(_ value: JSONValue?, path: String = "") throws(Problem) {
         switch value {
         case nil: members = []
         case .object(let members): self.members = members
         case .some(let other):
             guard path.isEmpty else { throw .field(String(path.dropLast()), "must be an object, not \(other.kind)") }
-            throw Problem(.malformedJSON, "the body must be an object, not \(other.kind)")
+            throw Problem(.malformedJSON, "The body must be a JSON object, not \(other.kind).")
         }
         self.path = path
     }
 
-    /// A member's value; `nil` when it is not there. Null counts as a value.
+    /// Consumes a member and returns its value, or `nil` if it is absent. JSON null counts as a value.
     mutating func take(_ name: String) -> JSONValue? {
         names.append(path + name)
         guard let index = members.firstIndex(where: { $0.name == name }) else { return nil }
         return members.remove(at: index).value
     }
 
-    /// Refuses null where it would pass for something that is not there.
+    /// Rejects null in members where it would be mistaken for an omitted value.
     func refuseNull(_ names: String...) throws(Problem) {
         for member in members where member.value == .null && names.contains(member.name) {
-            throw .field(path + member.name, "must not be null; leave it out")
+            throw .field(path + member.name, "must not be null; omit it instead")
         }
     }
 
-    /// How long a list is that nobody has taken yet; `nil` for anything else.
+    /// Returns the length of an unconsumed array member, or `nil` if there is no such array.
     func count(of name: String) -> Int? { members.first { $0.name == name }?.value.elements?.count }
 
-    /// What nobody has taken.
+    /// Consumes and returns all remaining members.
     mutating func takeRest() -> [JSONValue.Member] {
         defer { members = [] }
         return members
     }
 
-    /// Refuses members that nobody has taken.
+    /// Rejects any member that has not been consumed.
     func finish() throws(Problem) {
         guard let member = members.first else { return }
-        throw .unknownField(path + member.name, "is not a field here", among: names)
+        throw .unknownField(path + member.name, "is not a known field", among: names)
     }
 
-    // MARK: - Kinds of values
+    // MARK: - Typed values
 
-    /// A text; `nil` when it is not there or null.
+    /// Returns a string member, or `nil` if it is absent or null.
     mutating func text(_ name: String) throws(Problem) -> String? {
         switch take(name) {
         case nil, .null: return nil
         case .string(let text): return text
-        case .some(let other): throw .field(path + name, "must be a text, not \(other.kind)")
+        case .some(let other): throw .field(path + name, "must be a string, not \(other.kind)")
         }
     }
 
@@ -66,13 +66,13 @@ struct BodyObject {
         return text
     }
 
-    /// A text that clears the field when it is null or empty; the outer `nil` is "not there".
+    /// Returns `nil` if the member is absent, and `.some(nil)` if it is null or empty, which clears the field.
     mutating func clearableText(_ name: String) throws(Problem) -> String?? {
         guard let value = take(name) else { return nil }
         switch value {
         case .null: return .some(nil)
         case .string(let text): return .some(text.isEmpty ? nil : text)
-        default: throw .field(path + name, "must be a text or null, not \(value.kind)")
+        default: throw .field(path + name, "must be a string or null, not \(value.kind)")
         }
     }
 
@@ -107,7 +107,7 @@ struct BodyObject {
     }
 
     mutating func texts(_ name: String, limit: Int) throws(Problem) -> [String]? {
-        let rule = "must be a list of at most \(limit) texts"
+        let rule = "must be a list of at most \(limit) strings"
         switch take(name) {
         case nil, .null: return nil
         case .array(let values):
@@ -135,36 +135,40 @@ struct BodyObject {
         return choice
     }
 
-    /// `day`: what a day without a time of day stands for; `nil` where one will not do.
+    /// Returns a timestamp member. `day` says how to interpret a date without a time; `nil` rejects such dates.
     mutating func time(_ name: String, day: Timestamp.DayEdge? = nil) throws(Problem) -> Timestamp? {
         guard let text = try text(name) else { return nil }
         guard let time = Timestamp(typed: text, day: day) else {
-            throw .field(path + name, Timestamp.typedRule + (day == nil ? "" : ", or a day as 2026-01-31"), value: text)
+            throw .field(
+                path + name,
+                Timestamp.typedRule + (day == nil ? "" : ", or a date such as 2026-01-31"),
+                value: text
+            )
         }
         return time
     }
 
-    /// The locks that are named; `nil` when none are.
+    /// Returns the locks listed in `locks`, or `nil` if the member is absent.
     mutating func locks() throws(Problem) -> NumberLocks? {
         guard let names = try texts("locks", limit: NumberLocks.named.count) else { return nil }
         var locks = NumberLocks()
         for name in names {
             guard let lock = NumberLocks.named.first(where: { $0.name == name })?.lock else {
                 let known = NumberLocks.named.map(\.name).joined(separator: ", ")
-                throw .field(path + "locks", "must be of " + known, value: name)
+                throw .field(path + "locks", "must contain only these values: " + known, value: name)
             }
             locks.insert(lock)
         }
         return locks
     }
 
-    /// A routing number; `.some(nil)` when it is null or empty.
+    /// Returns an LRN member, or `.some(nil)` if it is null or empty.
     mutating func routingNumber(_ name: String) throws(Problem) -> TelephoneNumber?? {
         guard let value = take(name) else { return nil }
         return .some(try Self.routingNumber(value, path + name))
     }
 
-    /// `nil` for null and for an empty text.
+    /// Parses an LRN. Returns `nil` for null or an empty string.
     static func routingNumber(_ value: JSONValue, _ name: String) throws(Problem) -> TelephoneNumber? {
         switch value {
         case .null, .string(""): return nil
@@ -173,7 +177,7 @@ struct BodyObject {
                 throw .field(name, TelephoneNumber.routingRule, value: text)
             }
             return number
-        default: throw .field(name, "must be a text or null, not \(value.kind)")
+        default: throw .field(name, "must be a string or null, not \(value.kind)")
         }
     }
 

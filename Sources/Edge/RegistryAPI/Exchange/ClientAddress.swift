@@ -1,9 +1,9 @@
 import NIOCore
 
-/// A client's address as far as attempts from it are counted together.
+/// Normalizes client addresses for rate limiting.
 package enum ClientAddress {
-    /// An IPv4 address as it is; of an IPv6 address its network of 64 bits, which is the least that anybody gets.
-    /// `nil` where there is no IP address.
+    /// Returns an IPv4 address unchanged, or an IPv6 address's /64 network, which is the smallest allocation that a
+    /// client gets. Returns `nil` if there is no IP address.
     package static func text(_ address: SocketAddress?) -> String? {
         guard let bytes = bytes(address) else { return nil }
         guard bytes.count == 16 else { return bytes.map(String.init).joined(separator: ".") }
@@ -13,10 +13,10 @@ package enum ClientAddress {
         return groups.joined(separator: ":") + "::/64"
     }
 
-    /// Four bytes, also of a client of IPv4 at a socket of IPv6; else sixteen. `nil` where there is no IP address.
+    /// Returns 4 bytes for an IPv4 or IPv4-mapped address, 16 bytes for IPv6, or `nil` if there is no IP address.
     static func bytes(_ address: SocketAddress?) -> [UInt8]? {
         guard let address else { return nil }
-        // Family and port stand before the address in a `sockaddr_in`, and a flow label in a `sockaddr_in6`, too.
+        // The address follows the family and port in `sockaddr_in`, and also a flow label in `sockaddr_in6`.
         let place: Range<Int>
         switch address {
         case .v4: place = 4..<8

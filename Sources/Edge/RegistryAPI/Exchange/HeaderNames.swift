@@ -1,7 +1,8 @@
 import HTTPTypes
 
 extension HTTPFields {
-    /// As the subscript, which joins values even where there is one: on every request's way that took longer than its decision.
+    /// A faster equivalent of the subscript, which joins values even when there is only one. On the request path, that
+    /// join took longer than deciding the request.
     func value(_ name: HTTPField.Name) -> String? {
         let wanted = name.canonicalName
         var found: String?
@@ -16,9 +17,9 @@ extension HTTPFields {
 
 extension HTTPField.Name {
     static let idempotencyKey = known("Idempotency-Key")
-    /// Set where a request took effect at an earlier attempt.
+    /// Set when an earlier attempt of the request already took effect.
     static let idempotencyReplayed = known("Idempotency-Replayed")
-    /// Set where nothing was written because that was asked.
+    /// Set when the request was a dry run and nothing was written.
     static let dryRun = known("Dry-Run")
     static let requestID = known("Request-Id")
 

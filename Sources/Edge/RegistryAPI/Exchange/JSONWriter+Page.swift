@@ -2,7 +2,7 @@ import Numbering
 import Registry
 
 extension JSONWriter {
-    /// A page of a list: its items, the cursor of the next page, and when it was read.
+    /// Writes a page of a list: its items, the next page's cursor and the time of the read.
     mutating func page<Item, Cursor>(
         _ page: Page<Item, Cursor>,
         cursor: (Cursor) -> String,
@@ -20,7 +20,7 @@ extension JSONWriter {
 }
 
 extension Page where Item: Sendable {
-    /// A page of a list that is in memory as a whole, ascending by key.
+    /// Returns one page of an in-memory list that is sorted by ascending key.
     static func page(
         of all: [Item],
         after cursor: String?,

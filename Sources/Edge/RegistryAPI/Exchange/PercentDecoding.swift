@@ -1,9 +1,9 @@
 import Formats
 
 extension StringProtocol {
-    /// The text with `%41` turned into `A`; `nil` where that gives no UTF-8 or a `%` stands for nothing.
+    /// The text with percent escapes decoded, or `nil` if an escape is malformed or the result is not UTF-8.
     ///
-    /// A plus sign stays one: numbers begin with it.
+    /// A plus sign is preserved, because phone numbers begin with one.
     package var percentDecoded: String? {
         guard utf8.contains(UInt8(ascii: "%")) else { return String(self) }
         var bytes: [UInt8] = []
@@ -23,7 +23,7 @@ extension StringProtocol {
 }
 
 extension StringProtocol {
-    /// The text as a value of a form: as `percentDecoded`, and `+` stands for a blank.
+    /// The text decoded as a form value: like `percentDecoded`, but `+` means a space.
     ///
     /// Source: WHATWG URL, section 5.1.
     package var formDecoded: String? {
@@ -31,8 +31,8 @@ extension StringProtocol {
         return String(decoding: utf8.map { $0 == UInt8(ascii: "+") ? 0x20 : $0 }, as: UTF8.self).percentDecoded
     }
 
-    /// The text as a value in the query of an address: as `formDecoded`, but a `+` with which a telephone number begins
-    /// stays one. People and programs write such addresses without thinking of forms.
+    /// The text decoded as a URL query value: like `formDecoded`, but the leading `+` of a phone number is preserved,
+    /// because clients often do not escape it.
     package var queryDecoded: String? {
         guard first == "+", let next = utf8.dropFirst().first, (0x30...0x39).contains(next) || next == 0x28,
             utf8.count(where: { (0x30...0x39).contains($0) }) >= 7
@@ -42,7 +42,7 @@ extension StringProtocol {
 }
 
 extension String {
-    /// The text as a piece of an address.
+    /// The text percent-encoded for use as a URL component.
     package var percentEncoded: String { PercentEncoding.encode(self) }
 }
 

@@ -1,15 +1,15 @@
 import Formats
 import Numbering
 
-/// The query of a request: known names only, each at most once.
+/// A request's query parameters. Each name must be known and may appear only once.
 struct Query {
     private let values: [(name: String, value: String)]
-    /// Where the values are in a body, as `where.`; empty for an address.
+    /// The values' path within a body, such as `where.`. Empty for a URL query.
     private let path: String
 
     static let maximumCount = 32
 
-    /// `names`: What the route understands; other names are refused, so that no filter is overlooked.
+    /// Parses a query string. Parameters not in `names` are rejected, so a misspelled filter is never silently ignored.
     init(_ text: String?, names: Set<String>) throws(Problem) {
         var values: [(name: String, value: String)] = []
         for part in (text ?? "").split(separator: "&") {
@@ -19,25 +19,25 @@ struct Query {
                 throw .field(String(sides[0]), "must be percent-encoded UTF-8")
             }
             guard names.contains(name) else {
-                throw .unknownField(name, "is not a parameter here", among: names.sorted())
+                throw .unknownField(name, "is not a known parameter", among: names.sorted())
             }
             guard !values.contains(where: { $0.name == name }), values.count < Self.maximumCount else {
-                throw .field(name, "must be given once")
+                throw .field(name, "must be given only once")
             }
-            // Whether everything or nothing is meant, nobody knows.
-            guard !value.isEmpty else { throw .field(name, "must not be empty; leave it out") }
+            // An empty value is ambiguous: it could match everything or nothing.
+            guard !value.isEmpty else { throw .field(name, "must not be empty; omit it instead") }
             values.append((name, value))
         }
         self.values = values
         path = ""
     }
 
-    /// The same names and values as an object in a body.
+    /// Reads the same parameters from an object in a request body.
     init(_ body: inout BodyObject, path: String, names: Set<String>) throws(Problem) {
         var values: [(name: String, value: String)] = []
         for name in names.sorted() {
             guard let value = try body.text(name) else { continue }
-            guard !value.isEmpty else { throw .field(path + name, "must not be empty; leave it out") }
+            guard !value.isEmpty else { throw .field(path + name, "must not be empty; omit it instead") }
             values.append((name, value))
         }
         try body.finish()
@@ -45,12 +45,12 @@ struct Query {
         self.path = path
     }
 
-    /// A parameter's text; `nil` when it is not there.
+    /// A parameter's value, or `nil` if it is absent.
     subscript(name: String) -> String? {
         values.first { $0.name == name }?.value
     }
 
-    /// A parameter's value as `read` makes it of the text; `nil` when it is not there.
+    /// Parses a parameter with `read`. Returns `nil` if it is absent.
     func value<Value>(_ name: String, _ rule: String, _ read: (String) -> Value?) throws(Problem) -> Value? {
         guard let text = self[name] else { return nil }
         guard let value = read(text) else { throw .field(path + name, rule, value: text) }
@@ -59,7 +59,7 @@ struct Query {
 
     func integer(_ name: String, in range: ClosedRange<Int>) throws(Problem) -> Int? {
         try value(name, "must be a number from \(range.lowerBound) to \(range.upperBound)") {
-            // A sign is no part of a count.
+            // A count has no sign.
             guard $0.utf8.allSatisfy({ (0x30...0x39).contains($0) }), let value = Int($0) else { return nil }
             return range.contains(value) ? value : nil
         }
@@ -79,30 +79,30 @@ struct Query {
         return try value(name, rule) { Choice(rawValue: $0) }
     }
 
-    /// An instant, or the end of a day.
+    /// Parses a timestamp. A date alone means the end of that day.
     func time(_ name: String) throws(Problem) -> Timestamp? {
-        try value(name, Timestamp.typedRule + ", or a day as 2026-01-31 for its end") {
+        try value(name, Timestamp.typedRule + ", or a date such as 2026-01-31 (the end of that day)") {
             Timestamp(typed: $0, day: .end)
         }
     }
 
-    /// An instant, or the beginning of a day.
+    /// Parses a timestamp. A date alone means the start of that day.
     func day(_ name: String) throws(Problem) -> Timestamp? {
-        try value(name, Timestamp.typedRule + ", or a day as 2026-01-31 for its beginning") {
+        try value(name, Timestamp.typedRule + ", or a date such as 2026-01-31 (the start of that day)") {
             Timestamp(typed: $0, day: .beginning)
         }
     }
 
-    /// An area code under +1, as `212` or `1-212`.
+    /// Parses a +1 area code, such as `212` or `1-212`.
     func areaCode() throws(Problem) -> AreaCode? {
-        try value("areaCode", "must be an area code, as 212") { AreaCode($0) }
+        try value("areaCode", "must be an area code, such as 212") { AreaCode($0) }
     }
 
     func block() throws(Problem) -> BlockPrefix? {
-        try value("block", "must be a block, as 1212555 or 1212555-1") { BlockPrefix($0) }
+        try value("block", "must be a CO code or thousands-block, such as 1212555 or 1212555-1") { BlockPrefix($0) }
     }
 
-    /// How many entries of a list are wanted.
+    /// Returns the requested page size.
     func limit(default standard: Int = 100, maximum: Int) throws(Problem) -> Int {
         try integer("limit", in: 1...maximum) ?? min(standard, maximum)
     }

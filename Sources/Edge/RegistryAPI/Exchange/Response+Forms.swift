@@ -3,7 +3,7 @@ import Hummingbird
 import NIOCore
 
 extension Response {
-    /// Whatever is shown may have changed a moment later.
+    /// Responses are not cacheable, because records can change at any time.
     private static let jsonHeaders: HTTPFields = [.contentType: "application/json", .cacheControl: "no-store"]
 
     static func json(
@@ -15,7 +15,7 @@ extension Response {
         var writer = JSONWriter()
         write(&writer)
         var headers = jsonHeaders
-        // For those that follow on its way out too.
+        // Leave room for the headers that middleware adds.
         headers.reserveCapacity(8)
         if let version { headers[.eTag] = "\"" + String(version) + "\"" }
         if isRepetition { headers[.idempotencyReplayed] = "true" }

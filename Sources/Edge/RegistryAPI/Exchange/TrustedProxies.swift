@@ -2,12 +2,12 @@ import HTTPTypes
 import Hummingbird
 import NIOCore
 
-/// The reverse proxies whose word on their clients counts: by `X-Forwarded-For` and `X-Forwarded-Proto`. Anybody can send
-/// these headers, so others are not heard.
+/// The reverse proxies whose `X-Forwarded-For` and `X-Forwarded-Proto` headers are trusted. Any client can send these
+/// headers, so they are ignored from other addresses.
 public struct TrustedProxies: Sendable {
     private let networks: AddressNetworks
 
-    /// `nil` unless each text is an IP address, or a network as `10.0.0.0/8`.
+    /// Returns `nil` unless each string is an IP address or a network such as `10.0.0.0/8`.
     public init?(_ texts: [String]) {
         guard let networks = AddressNetworks(texts) else { return nil }
         self.networks = networks
@@ -24,7 +24,7 @@ public struct TrustedProxies: Sendable {
         return networks.contains(bytes)
     }
 
-    /// Who asks: the last address before the trusted proxies. What stands further left, the client may have made up.
+    /// Returns the client's address: the last one before the trusted proxies. Earlier entries could be forged.
     package func client(of request: Request, from peer: SocketAddress?) -> SocketAddress? {
         guard contains(peer) else { return peer }
         let list = request.headers[values: Self.forwardedFor].joined(separator: ",").split(separator: ",")
@@ -38,7 +38,7 @@ public struct TrustedProxies: Sendable {
         return client
     }
 
-    /// Whether the client came to the proxy by HTTPS.
+    /// Whether the client connected to the proxy over HTTPS.
     package func isSecure(_ request: Request, from peer: SocketAddress?) -> Bool {
         contains(peer) && request.headers[Self.forwardedProto]?.lowercased() == "https"
     }

@@ -3,7 +3,7 @@ import Hummingbird
 import Numbering
 import Registry
 
-/// `/v1/places`: where postal codes are.
+/// `/v1/places`: looks up postal codes and cities.
 struct PlaceController: Sendable {
     let places: any PlaceDirectory
 
@@ -15,12 +15,12 @@ struct PlaceController: Sendable {
                 .get,
                 "/v1/places",
                 .anybody,
-                "Find the place of a postal code, or places by name or nearness",
+                "Find places by postal code, name or coordinates",
                 APIOperation(
                     query: [
-                        .query("zip", APISchemas.text(1...10), "This postal code. One of zip, near and q."),
-                        .query("near", APISchemas.text(3...60), "Near this point, as 40.71,-74.01."),
-                        .query("q", APISchemas.text(2...100), "Towns whose names begin with this."),
+                        .query("zip", APISchemas.text(1...10), "A postal code. Give exactly one of zip, near and q."),
+                        .query("near", APISchemas.text(3...60), "Search near this point, such as 40.71,-74.01."),
+                        .query("q", APISchemas.text(2...100), "Search for cities whose names start with this text."),
                         .limit(100, standard: 10),
                     ],
                     answers: [.json("PlaceList")],
@@ -38,11 +38,11 @@ struct PlaceController: Sendable {
         let name = try query.value("q", "must be 2 to 100 characters") { (2...100).contains($0.count) ? $0 : nil }
         let zip = query["zip"]
         guard [zip != nil, near != nil, name != nil].count(where: { $0 }) == 1 else {
-            throw .field("zip", "must be given, or near or q; one of them")
+            throw .field("zip", "or near or q is required, and only one of them is allowed")
         }
         if let zip {
             guard let place = places.place(postalCode: zip) else {
-                throw Problem(.noSuchResource, "the postal code is not known here")
+                throw Problem(.noSuchResource, "This node has no data for that postal code.")
             }
             return Self.response([(place, nil)])
         }

@@ -4,7 +4,7 @@ import Hummingbird
 import Numbering
 import Registry
 
-/// `/v1/hooks`: addresses that are told of what happens to numbers.
+/// `/v1/hooks`: manages webhooks, which deliver number events to a URL.
 struct HookController: Sendable {
     let records: Records
     let hooks: Hooks
@@ -23,7 +23,7 @@ struct HookController: Sendable {
                 .post,
                 "/v1/hooks",
                 .apiKey,
-                "Make a webhook; its secret is shown this once",
+                "Create a webhook (the signing secret is returned only once)",
                 APIOperation(
                     body: .json("HookDraft"),
                     answers: [.json("Hook", .created)],
@@ -44,7 +44,7 @@ struct HookController: Sendable {
                 .patch,
                 "/v1/hooks/{id}",
                 .apiKey,
-                "Change a webhook's address or events, pause it or switch it on",
+                "Update a webhook's URL or events, or pause or resume it",
                 APIOperation(
                     body: .json("HookChange", isRequired: false),
                     answers: [.json("Hook")],
@@ -65,7 +65,7 @@ struct HookController: Sendable {
                 .post,
                 "/v1/hooks/{id}/secret",
                 .apiKey,
-                "Make a new secret, shown this once; the present one signs along for a day",
+                "Rotate the signing secret (returned only once; the old one stays valid for 24 hours)",
                 APIOperation(answers: [.json("Hook")], takesVersion: true, answersSecret: true, hasVersion: true),
                 handle: renewSecret
             ),
@@ -78,7 +78,7 @@ struct HookController: Sendable {
                 .get,
                 "/v1/hooks/{id}/deliveries",
                 .apiKey,
-                "List the last events of a webhook and what became of them",
+                "List a webhook's recent deliveries",
                 APIOperation(query: [.limit(1_000)], answers: [.json("HookDeliveries")]),
                 handle: deliveries
             ),
@@ -86,7 +86,7 @@ struct HookController: Sendable {
                 .post,
                 "/v1/hooks/{id}/test",
                 .apiKey,
-                "Send an event that says nothing, and tell what became of it",
+                "Send a test event and return the result",
                 APIOperation(answers: [.json("HookDelivery")]),
                 handle: test
             ),
@@ -94,7 +94,7 @@ struct HookController: Sendable {
                 .post,
                 "/v1/hooks/{id}/deliveries/{delivery}/resend",
                 .apiKey,
-                "Send an event again, and tell what became of it",
+                "Resend an event and return the result",
                 APIOperation(answers: [.json("HookDelivery")]),
                 handle: resend
             ),
@@ -190,7 +190,7 @@ struct HookController: Sendable {
         return .json { $0.delivery(sent) }
     }
 
-    // MARK: - Parts
+    // MARK: - Helpers
 
     private static func address(_ text: String) throws(Problem) -> WebAddress {
         guard let address = WebAddress(text) else { throw .field("url", WebAddress.rule, value: text) }
@@ -203,7 +203,7 @@ struct HookController: Sendable {
         for text in texts {
             guard let kind = NumberEvent.Kind(rawValue: text) else {
                 let names = NumberEvent.Kind.allCases.map(\.rawValue).joined(separator: ", ")
-                throw .field("kinds", "must be among " + names, value: text)
+                throw .field("kinds", "must contain only these values: " + names, value: text)
             }
             kinds.append(kind)
         }
@@ -231,7 +231,7 @@ struct HookController: Sendable {
             if made.secret == nil {
                 writer.member(
                     "note",
-                    "an earlier attempt of this request showed the secret; make a new one if it is lost"
+                    "The secret was returned to an earlier attempt of this request. If it was lost, rotate the secret."
                 )
             }
             writer.endObject()
@@ -246,7 +246,7 @@ extension JSONWriter {
         endObject()
     }
 
-    /// Never a secret.
+    /// Writes a webhook's fields, except its secrets.
     fileprivate mutating func members(of entry: Versioned<HookRecord>) {
         let record = entry.record
         member("id", record.id)

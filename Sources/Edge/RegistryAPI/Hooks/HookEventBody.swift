@@ -2,12 +2,13 @@ import NIOCore
 import Numbering
 import Registry
 
-/// What a webhook's receiver is told, as JSON: small, the same at every node, and nothing that the API would not show it.
+/// The JSON payload of a webhook event. It is small, identical on every node, and contains nothing that the receiver
+/// could not read through the API.
 public enum HookEventBody {
-    /// As `number.port`.
+    /// Returns the event type, such as `number.port`.
     public static func type(of event: NumberEvent) -> String { "number." + event.kind.rawValue }
 
-    /// Depends on its arguments only.
+    /// Returns the payload, which depends only on the arguments.
     public static func text(_ event: NumberEvent, _ version: NumberVersion) -> String {
         let record = version.record
         return text(type(of: event), at: record.provenance.time) { writer in
@@ -29,7 +30,7 @@ public enum HookEventBody {
         }
     }
 
-    /// An event that says nothing, for a test.
+    /// Returns the payload of a test event, which has no data.
     public static func test(at time: Timestamp) -> String { text("test", at: time) { _ in } }
 
     /// Source: Standard Webhooks, "Payload structure".

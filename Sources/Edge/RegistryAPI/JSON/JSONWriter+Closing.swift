@@ -2,7 +2,8 @@ import Formats
 import Numbering
 
 extension JSONWriter {
-    /// `waitingFor`: the nodes that a closing still waits for. Nothing when nothing is being closed.
+    /// Writes `waitingFor`, the nodes that have not yet acknowledged a two-phase deactivation. Writes nothing if none
+    /// is in progress.
     mutating func waitingFor(_ closing: Closing?, voters: [UInt16]) {
         guard let closing else { return }
         let first = closing.waitingFor(.confirm, voters: voters)

@@ -2,21 +2,21 @@ import Formats
 import NIOCore
 import Numbering
 
-/// Writes JSON as bytes.
+/// Writes JSON directly to bytes.
 ///
-/// The caller keeps to the grammar: each member's name is followed by one value. Commas come by themselves.
+/// The caller must follow the grammar: each member name is followed by one value. Commas are inserted automatically.
 public struct JSONWriter {
-    /// With room behind `count`, which is made once for a name or a value, not for each of its parts.
+    /// The output, with spare capacity after `count`. Capacity is checked once per name or value, not per byte.
     private var bytes: [UInt8]
     private var count = 0
-    /// Something stands before, in the array or object that is open.
+    /// Whether the open array or object already has an element.
     private var needsComma = false
 
     public init(capacity: Int = 1_024) {
         bytes = [UInt8](repeating: 0, count: capacity)
     }
 
-    /// What was written until now.
+    /// The output so far.
     public var buffer: ByteBuffer { ByteBuffer(bytes: bytes[..<count]) }
 
     // MARK: - Structure
@@ -37,13 +37,13 @@ public struct JSONWriter {
         close("]")
     }
 
-    /// A member's name; plain ASCII.
+    /// Writes a member name without escaping it. The name must be plain ASCII.
     public mutating func name(_ name: StaticString) {
         put("\"", Self.bytes(of: name), "\":")
         needsComma = false
     }
 
-    /// A member's name that is not known beforehand.
+    /// Writes a member name that is only known at run time, escaping it as needed.
     public mutating func name(_ name: String) {
         quote(name, end: "\":")
         needsComma = false
@@ -74,7 +74,7 @@ public struct JSONWriter {
 
     // MARK: - Members
 
-    /// A member with a text, or null.
+    /// Writes a string member, or null.
     public mutating func member(_ name: StaticString, _ text: String?) {
         self.name(name)
         if let text { string(text) } else { null() }
@@ -103,7 +103,7 @@ public struct JSONWriter {
 
     // MARK: - Bytes
 
-    /// A line's end between values of newline-delimited JSON.
+    /// Ends a line of newline-delimited JSON.
     public mutating func endLine() {
         close("\n")
         needsComma = false
@@ -131,7 +131,7 @@ public struct JSONWriter {
         }
     }
 
-    /// Writes the three, behind a comma if one is due.
+    /// Writes the three parts, preceded by a comma if needed.
     private mutating func put(
         _ start: StaticString,
         _ middle: UnsafeBufferPointer<UInt8> = UnsafeBufferPointer(start: nil, count: 0),

@@ -3,8 +3,8 @@ import Hummingbird
 import Numbering
 import Registry
 
-/// `/v1/messages`: what became of messages to people, and how those do that bring them. `/v1/outbox`: what a trial's node would
-/// have sent.
+/// `/v1/messages` reports the delivery status of email, SMS and voice messages and the health of their providers.
+/// `/v1/outbox` lists the messages that a trial node stored instead of sending.
 struct OutboxController: Sendable {
     let records: Records
     let messages: Messages
@@ -16,7 +16,7 @@ struct OutboxController: Sendable {
                 .get,
                 "/v1/outbox",
                 .apiKey,
-                "List the messages that this node kept instead of sending",
+                "List the messages that this node stored instead of sending",
                 APIOperation(query: [.limit(1_000)], answers: [.json("Outbox")]),
                 handle: list
             ),
@@ -24,7 +24,7 @@ struct OutboxController: Sendable {
                 .get,
                 "/v1/messages",
                 .apiKey,
-                "List messages with their delivery states",
+                "List messages and their delivery status",
                 APIOperation(
                     query: [.limit(1_000)],
                     answers: [.json("MessageList")],
@@ -36,7 +36,7 @@ struct OutboxController: Sendable {
                 .get,
                 "/v1/messages/services",
                 .apiKey,
-                "Show how this node's providers of messages do",
+                "Show the status of this node's message providers",
                 APIOperation(answers: [.json("MessageServices")], problems: [.noSuchResource]),
                 handle: services
             ),
@@ -44,7 +44,7 @@ struct OutboxController: Sendable {
                 .post,
                 "/v1/messages/test",
                 .apiKey,
-                "Send a test message, and tell what became of it",
+                "Send a test message and return the result",
                 APIOperation(
                     body: .json("ContactDraft"),
                     answers: [.json("Message")],
@@ -57,7 +57,10 @@ struct OutboxController: Sendable {
 
     private static func found<Value>(_ answer: Answer<Value>) throws(Problem) -> Value {
         if case .rejected(.notFound) = answer {
-            throw Problem(.noSuchResource, "this node sends no messages: its node.yaml has no 'messages'")
+            throw Problem(
+                .noSuchResource,
+                "This node does not send messages, because its node.yaml has no 'messages' section."
+            )
         }
         return try answer.get()
     }
@@ -164,7 +167,7 @@ extension JSONWriter {
         endObject()
     }
 
-    /// The words are this route's own.
+    /// Writes an event, using the event names that are specific to this route.
     private mutating func event(_ event: NotificationEvent) {
         switch event {
         case .invitation(_, let inviter, _, _):

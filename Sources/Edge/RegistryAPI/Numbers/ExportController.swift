@@ -4,7 +4,7 @@ import NIOCore
 import Numbering
 import Registry
 
-/// `/v1/numbers/export`: all numbers of a carrier as a stream, page by page.
+/// `/v1/numbers/export`: streams all of a carrier's numbers, one page at a time.
 struct ExportController: Sendable {
     let records: Records
     let numbers: Numbers
@@ -18,7 +18,7 @@ struct ExportController: Sendable {
                 "Export numbers as CSV or NDJSON",
                 APIOperation(
                     query: .holdings + [
-                        .query("format", #"{"type": "string", "enum": ["csv", "ndjson"]}"#, "CSV if nothing is said.")
+                        .query("format", #"{"type": "string", "enum": ["csv", "ndjson"]}"#, "Defaults to csv.")
                     ],
                     answers: [.init(status: .ok, contents: [("text/csv", nil), ("application/x-ndjson", nil)])]
                 ),
@@ -29,7 +29,7 @@ struct ExportController: Sendable {
 
     private enum Format: String, CaseIterable {
         case csv
-        /// One JSON object a line.
+        /// One JSON object per line.
         case ndjson
     }
 
@@ -40,7 +40,7 @@ struct ExportController: Sendable {
         let named: Format? = try query.choice("format")
         let wantsLines = call.request.headers[.accept]?.contains("application/x-ndjson") ?? false
         let format = named ?? (wantsLines ? .ndjson : .csv)
-        // The first page decides whether there is an answer at all; after it, the status has been sent.
+        // Fetch the first page before streaming, while an error can still set the HTTP status.
         let first = try await numbers.list(holdings, caller: caller).get()
         let start = holdings
         let body = ResponseBody { writer in
@@ -60,7 +60,7 @@ struct ExportController: Sendable {
         return Response(status: .ok, headers: [.contentType: type, .cacheControl: "no-store"], body: body)
     }
 
-    /// The columns of CSV: every field but the secrets.
+    /// The CSV columns: every field except secrets.
     private static let fields = NumberField.allCases.filter { $0.access != .secret }
 
     private static func header() -> ByteBuffer {

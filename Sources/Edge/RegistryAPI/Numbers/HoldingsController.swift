@@ -4,7 +4,7 @@ import NIOCore
 import Numbering
 import Registry
 
-/// `/v1/numbers` and `/v1/available`: lists of numbers that somebody has, and that nobody has.
+/// `/v1/numbers` lists the numbers that a carrier holds, and `/v1/available` searches for available numbers.
 package struct HoldingsController: Sendable {
     let records: Records
     let numbers: Numbers
@@ -17,7 +17,7 @@ package struct HoldingsController: Sendable {
                 .get,
                 "/v1/numbers",
                 .apiKey,
-                "List numbers that a carrier has",
+                "List a carrier's numbers",
                 APIOperation(
                     query: .holdings + [.cursor, .limit(1_000)],
                     answers: [.json("NumberPage")]
@@ -28,21 +28,25 @@ package struct HoldingsController: Sendable {
                 .get,
                 "/v1/available",
                 .anybody,
-                "Find numbers that can be taken",
+                "Search for available numbers",
                 APIOperation(
                     query: [
                         .areaCode, .block,
-                        .query("near", APISchemas.text(3...60), "Near this point, as 40.71,-74.01."),
-                        .query("zip", APISchemas.text(1...10), "Near this postal code."),
-                        .query("place", APISchemas.text(1...100), "In this state, as NY, or near this town."),
+                        .query("near", APISchemas.text(3...60), "Search near this point, such as 40.71,-74.01."),
+                        .query("zip", APISchemas.text(1...10), "Search near this postal code."),
+                        .query("place", APISchemas.text(1...100), "A state, such as NY, or a city to search near."),
                         .query(
                             "rateCentre",
                             APISchemas.text(1...60),
-                            "In this rate centre, as BELLEVUE, or BELLEVUE, WA."
+                            "Search in this rate center, such as BELLEVUE or BELLEVUE, WA."
                         ),
-                        .query("startsWith", APISchemas.text(1...32), "What follows the area code; letters are keys."),
-                        .query("endsWith", APISchemas.text(1...32), "What the number ends with."),
-                        .query("contains", APISchemas.text(1...32), "What stands somewhere after the area code."),
+                        .query(
+                            "startsWith",
+                            APISchemas.text(1...32),
+                            "The first digits after the area code. Letters map to keypad digits."
+                        ),
+                        .query("endsWith", APISchemas.text(1...32), "The last digits of the number."),
+                        .query("contains", APISchemas.text(1...32), "Digits that appear anywhere after the area code."),
                         .ocn, .cursor, .limit(1_000, standard: 20),
                     ],
                     answers: [.json("FreeNumberPage")]
@@ -56,7 +60,7 @@ package struct HoldingsController: Sendable {
         let caller = try call.identifiedCaller()
         let query = try call.query(Self.filters.union(["cursor", "limit"]))
         var holdings = try Self.holdings(query, limit: try query.limit(maximum: records.limits.pageSize))
-        holdings.after = try query.value("cursor", "must be the `next` of an earlier page") { HoldingsCursor($0) }
+        holdings.after = try query.value("cursor", "must be the `next` value of a previous page") { HoldingsCursor($0) }
         let page = try await numbers.list(holdings, caller: caller).get()
         return .json { writer in
             writer.page(page, cursor: \.description) { writer, entry in
@@ -72,7 +76,7 @@ package struct HoldingsController: Sendable {
         }
     }
 
-    /// The parameters by which held numbers are picked.
+    /// The parameters that filter a carrier's numbers.
     static let filters: Set<String> = [
         "ocn", "areaCode", "block", "state", "type", "q", "reference", "customer", "asOf",
     ]
@@ -85,7 +89,7 @@ package struct HoldingsController: Sendable {
         holdings.state = try query.choice("state")
         holdings.type = try query.choice("type")
         holdings.asOf = try query.time("asOf")
-        holdings.text = try query.value("q", "must be at most 100 characters, with a letter or digit") {
+        holdings.text = try query.value("q", "must be at most 100 characters and include a letter or digit") {
             SearchText($0)
         }
         holdings.reference = query["reference"]
@@ -108,7 +112,7 @@ package struct HoldingsController: Sendable {
             ocn: try query.ocn(),
             limit: try query.limit(default: 20, maximum: records.limits.searchSize)
         )
-        search.cursor = try query.value("cursor", "must be the `next` of an earlier page") { AvailableCursor($0) }
+        search.cursor = try query.value("cursor", "must be the `next` value of a previous page") { AvailableCursor($0) }
         let page = try await freeNumbers.find(search, caller: call.caller).get()
         return .json { writer in
             writer.page(page, cursor: \.description) { writer, number in
@@ -148,7 +152,7 @@ package struct HoldingsController: Sendable {
 
     @Sendable
     package static func position(_ text: String) -> GeographicPosition? {
-        // Neither "0x1p3" nor "1e1": `Double` reads more than people write.
+        // `Double` also parses forms such as "0x1p3" and "1e1", so restrict the characters first.
         guard text.utf8.count <= 60, text.utf8.allSatisfy({ (0x2C...0x39).contains($0) && $0 != 0x2F }) else {
             return nil
         }

@@ -3,32 +3,38 @@ import Hummingbird
 import Numbering
 import Registry
 
-/// `/v1/numbers/{number}/...`: the moves of a number's life besides allocation and release.
+/// `/v1/numbers/{number}/...`: life cycle operations other than allocation and release.
 struct LifeCycleController: Sendable {
     let records: Records
     let numbers: Numbers
 
     var routes: [Route] {
         [
-            route("reserve", "Hold an available number for a carrier", body: "Reservation", answer: .created, reserve),
-            route("reclaim", "Take a released number back while it rests", body: "ForCarrier", reclaim),
-            route("suspend", "Take a number out of service", body: "Nothing", suspend),
-            route("resume", "Put a number back into its holder's service", body: "Nothing", resume),
+            route(
+                "reserve",
+                "Reserve an available number for a carrier",
+                body: "Reservation",
+                answer: .created,
+                reserve
+            ),
+            route("reclaim", "Reclaim a released number while it is aging", body: "ForCarrier", reclaim),
+            route("suspend", "Suspend service on a number", body: "Nothing", suspend),
+            route("resume", "Return a number to service with its holder", body: "Nothing", resume),
             route("lock", "Set locks on a number", body: "Locks", lock),
-            route("unlock", "Lift locks of a number", body: "Locks", unlock),
+            route("unlock", "Remove locks from a number", body: "Locks", unlock),
             route(
                 "intermediate",
-                "Note that a number was passed on to another carrier",
+                "Mark a number as intermediate (provided to another carrier)",
                 body: "Delegation",
                 intermediate
             ),
             route(
                 "administrative",
-                "Take an available number into administrative use",
+                "Allocate an available number for administrative use",
                 body: "ForCarrier",
                 administrative
             ),
-            route("quarantine", "Hold a number back", body: "Nothing", quarantine),
+            route("quarantine", "Quarantine a number so that it cannot be allocated", body: "Nothing", quarantine),
         ]
     }
 
@@ -115,7 +121,7 @@ struct LifeCycleController: Sendable {
         return try controller.response(await numbers.quarantine(number, command), .ok, command)
     }
 
-    /// The locks that the body names; `nil` when it names none.
+    /// Returns the locks listed in the body, or `nil` if it lists none.
     private func locks(_ call: APIRequest) async throws(Problem) -> NumberLocks? {
         var body = try await call.bodyObject()
         let locks = try body.locks()

@@ -1,16 +1,16 @@
 import Numbering
 import Registry
 
-/// Texts that somebody looks up as telephone numbers, each with what is known of it or why it is none.
+/// Looks up a list of strings as phone numbers. Each yields a result, or the reason it is not a valid number.
 package enum LookUp {
     package struct Row: Sendable {
         package let text: String
         package let result: Result<NumberFinding, Problem>
     }
 
-    /// A row for each text, in their order.
+    /// Returns one row per string, in order.
     ///
-    /// `since`: an instant; say of each number whether it was given back after it.
+    /// If `since` is set, each row also says whether the number was disconnected after that time.
     package static func rows(
         _ texts: [String],
         since: Timestamp?,

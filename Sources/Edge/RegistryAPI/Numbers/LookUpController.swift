@@ -3,7 +3,7 @@ import Hummingbird
 import Numbering
 import Registry
 
-/// `/v1/numbers/lookup`: what is known of many numbers.
+/// `/v1/numbers/lookup`: looks up numbers in bulk.
 struct LookUpController: Sendable {
     let records: Records
     let numbers: Numbers
@@ -15,7 +15,7 @@ struct LookUpController: Sendable {
                 .post,
                 "/v1/numbers/lookup",
                 .apiKey,
-                "Look many numbers up",
+                "Look up numbers in bulk",
                 APIOperation(body: .json("LookUp"), answers: [.json("LookUpReport")]),
                 handle: lookUp
             )
@@ -27,7 +27,7 @@ struct LookUpController: Sendable {
         var body = try await call.bodyObject(limit: configuration.bulkBodyLimit)
         let limit = records.limits.lookUpSize
         guard let texts = try body.texts("numbers", limit: limit) else { throw .field("numbers", "is required") }
-        guard texts.count <= limit else { throw .field("numbers", "must be a list of at most \(limit) texts") }
+        guard texts.count <= limit else { throw .field("numbers", "must be a list of at most \(limit) strings") }
         let since = try body.time("since", day: .end)
         try body.finish()
         let asOf = records.now

@@ -4,7 +4,7 @@ import Hummingbird
 import Numbering
 import Registry
 
-/// `/v1/numbers/{number}`: one number, its fields and its life.
+/// `/v1/numbers/{number}`: reads, allocates, updates and releases a single number.
 struct NumberController: Sendable {
     let records: Records
     let numbers: Numbers
@@ -18,12 +18,12 @@ struct NumberController: Sendable {
                 "Show a number",
                 APIOperation(
                     query: [
-                        .choice("consistency", Consistency.self, "Whether a quorum is asked, or this node alone."),
+                        .choice("consistency", Consistency.self, "Whether to read from a quorum or only this node."),
                         .asOf,
                         .query(
                             "version",
                             #"{"type": "integer", "minimum": 1}"#,
-                            "As it was in this version; not together with asOf or consistency."
+                            "Return this version of the record. Cannot be combined with asOf or consistency."
                         ),
                     ],
                     answers: [.json("Number")],
@@ -36,7 +36,7 @@ struct NumberController: Sendable {
                 .patch,
                 "/v1/numbers/{number}",
                 .apiKey,
-                "Update fields of a number",
+                "Update a number's fields",
                 APIOperation(
                     body: .json("NumberUpdate"),
                     answers: [.json("Number")],
@@ -50,7 +50,7 @@ struct NumberController: Sendable {
                 .post,
                 "/v1/numbers/{number}/allocate",
                 .apiKey,
-                "Take an available number",
+                "Allocate an available number",
                 APIOperation(
                     body: .json("Allocation", isRequired: false),
                     answers: [.json("Number", .created)],
@@ -68,7 +68,7 @@ struct NumberController: Sendable {
                 .post,
                 "/v1/numbers/{number}/release",
                 .apiKey,
-                "Give a number back",
+                "Release a number",
                 APIOperation(
                     body: .json("Nothing", isRequired: false),
                     answers: [.json("Number")],
@@ -82,7 +82,7 @@ struct NumberController: Sendable {
                 .get,
                 "/v1/numbers/{number}/history",
                 .apiKey,
-                "Show every version of a number",
+                "List a number's history",
                 APIOperation(
                     query: .historyPage,
                     answers: [.json("History")],
@@ -96,21 +96,26 @@ struct NumberController: Sendable {
                 .anybody,
                 "Show one field as plain text",
                 APIOperation(
-                    query: [.choice("consistency", Consistency.self, "Whether a quorum is asked, or this node alone.")],
+                    query: [
+                        .choice("consistency", Consistency.self, "Whether to read from a quorum or only this node.")
+                    ],
                     answers: [.text()],
                     problems: [.number, .rule, .notAssigned, .rateLimited],
                     hasVersion: true
                 ),
                 handle: field
             ),
-            // A field whose name is a verb's too: the router looks at names before it looks at braces.
+            // `lock` is both a field and an action. The router prefers literal segments to `{field}`, so it needs a
+            // route.
             Route(
                 .get,
                 "/v1/numbers/{number}/lock",
                 .anybody,
                 "Show the locks as plain text",
                 APIOperation(
-                    query: [.choice("consistency", Consistency.self, "Whether a quorum is asked, or this node alone.")],
+                    query: [
+                        .choice("consistency", Consistency.self, "Whether to read from a quorum or only this node.")
+                    ],
                     answers: [.text()],
                     problems: [.number, .rule, .notAssigned, .rateLimited],
                     hasVersion: true
@@ -134,14 +139,14 @@ struct NumberController: Sendable {
         }
     }
 
-    /// The record as it was at a version or an instant.
+    /// Returns the record as of a past version or time.
     private func showPast(_ call: APIRequest, _ query: Query) async throws(Problem) -> Response {
         let number = try call.number()
         let caller = try call.identifiedCaller()
         let version = try query.integer("version", in: 1...Int.max)
         let time = try query.time("asOf")
         guard query["consistency"] == nil, version == nil || time == nil else {
-            throw .field("version", "must be given without asOf and consistency")
+            throw .field("version", "cannot be combined with asOf or consistency")
         }
         let past: PastVersion = version.map { .number(UInt64($0)) } ?? .asOf(time ?? records.now)
         let entry = try await numbers.show(number, past, caller: caller).get()
@@ -156,20 +161,24 @@ struct NumberController: Sendable {
 
     private func field(_ call: APIRequest) async throws(Problem) -> Response {
         let name = try call.parameter("field")
-        guard let field = NumberField(rawValue: name) else { throw Problem(.noSuchResource, "no such field") }
+        guard let field = NumberField(rawValue: name) else {
+            throw Problem(.noSuchResource, "Numbers have no field with this name.")
+        }
         return try await show(field, call)
     }
 
     func show(_ field: NumberField, _ call: APIRequest) async throws(Problem) -> Response {
-        guard field.access != .secret else { throw Problem(.forbidden, "\(field.name) is never shown") }
+        guard field.access != .secret else {
+            throw Problem(.forbidden, "The \(field.name) field is secret and is never returned.")
+        }
         switch try await status(call, try call.query(["consistency"])) {
         case .held(let entry):
             guard field.isVisible(to: call.caller, in: entry.record) else {
-                // A former subscriber's caller name reads as empty, as it does in the record.
+                // A former subscriber's caller name is returned as empty, as it is in the full record.
                 if field.access == .public { return .text("", version: entry.version) }
                 throw call.caller == nil
-                    ? Problem(.unauthorised, "\(field.name) is not public")
-                    : Problem(.forbidden, "\(field.name) is not open to this caller")
+                    ? Problem(.unauthorised, "The \(field.name) field is not public.")
+                    : Problem(.forbidden, "You do not have permission to read the \(field.name) field.")
             }
             return .text(text(of: field, entry), version: entry.version)
         case .available(let available):
@@ -214,13 +223,13 @@ struct NumberController: Sendable {
         let number = try call.number()
         let command = try call.command()
         var body = try await call.bodyObject()
-        // Null clears the field like any other.
+        // Null clears the certificate, as it does any other field.
         let certificate = try body.clearableText("certificate")
         var members = body.takeRest()
         if case .some(nil) = certificate { members.append(.init("certificate", .null)) }
         let changes = try NumberFieldValues.changes(members)
         guard !changes.edits.isEmpty || certificate != nil else {
-            throw Problem(.field, "name at least one field to change")
+            throw Problem(.field, "Include at least one field to update.")
         }
         let answer = await numbers.update(number, changes: changes, certificate: certificate ?? nil, command)
         return try response(answer, .ok, command)
@@ -233,7 +242,7 @@ struct NumberController: Sendable {
         return try response(await numbers.release(number, command), .ok, command)
     }
 
-    /// The answer to a command.
+    /// Builds the response to a write.
     func response(
         _ answer: Answer<Versioned<NumberRecord>>,
         _ status: HTTPResponse.Status,

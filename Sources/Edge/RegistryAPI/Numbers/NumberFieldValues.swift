@@ -1,9 +1,10 @@
 import Formats
 import Numbering
 
-/// The fields of a number in a request's body, as the texts that `NumberChanges` validates.
+/// Converts a number's fields in a request body to the strings that `NumberChanges` validates.
 enum NumberFieldValues {
-    /// Texts, null (clears the field), lists of texts for `tags`, and lists of objects for `reachability`.
+    /// Accepts strings, null (which clears the field), a list of strings for `tags` and a list of objects for
+    /// `reachability`.
     static func changes(_ members: [JSONValue.Member]) throws(Problem) -> NumberChanges {
         guard !members.isEmpty else { return .none }
         var values: [String: String] = [:]
@@ -25,7 +26,7 @@ enum NumberFieldValues {
         case .array(let values) where member.name == NumberField.tags.name:
             let tags = values.compactMap(\.string)
             guard tags.count == values.count, !tags.contains(where: { $0.contains(",") }) else {
-                throw .field(member.name, "must be a list of texts")
+                throw .field(member.name, "must be a list of strings without commas")
             }
             return tags.joined(separator: ",")
         case .array(let values) where member.name == NumberField.reachability.name:
@@ -33,9 +34,9 @@ enum NumberFieldValues {
             for value in values { entries.append(try reachability(value)) }
             return entries.joined(separator: " | ")
         default:
-            // An unknown name is the greater mistake.
+            // If the name is unknown too, let `NumberChanges` report that instead.
             guard NumberField(rawValue: member.name) != nil else { return "" }
-            throw .field(member.name, "must be a text or null, not \(member.value.kind)")
+            throw .field(member.name, "must be a string or null, not \(member.value.kind)")
         }
     }
 

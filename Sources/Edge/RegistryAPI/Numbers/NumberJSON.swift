@@ -2,14 +2,18 @@ import Numbering
 import Registry
 
 extension JSONWriter {
-    /// A number's record as far as the caller may see it. Fields that the caller may not see are left out; fields
-    /// without a value are null. Secrets are never written.
+    /// Writes a number's record. Fields that the caller may not see are omitted, and fields without a value are null.
+    /// Secrets are never written.
     ///
-    /// `assignee`: the company that the OCN belongs to.
-    /// `position`: where the postal code is.
-    /// `certificateAddress`: where verifiers find the certificate; `nil` to leave it out.
-    /// `caller`: `nil` for the public.
-    /// `isForPortDesk`: with what a losing carrier compares. Nothing that people copy or follow has it: it is about a subscriber.
+    /// - Parameters:
+    ///   - entry: The record and its version.
+    ///   - assignee: The name of the company that the OCN belongs to.
+    ///   - position: The coordinates of the number's postal code.
+    ///   - certificateAddress: The URL where verifiers fetch the certificate, or `nil` to omit it.
+    ///   - caller: The caller, or `nil` for an anonymous request.
+    ///   - now: The time at which to evaluate the number's state.
+    ///   - isForPortDesk: Whether to include the customer service record (CSR) details of a port. They identify a
+    ///     subscriber, so exports and the change feed never include them.
     mutating func number(
         _ entry: Versioned<NumberRecord>,
         assignee: String?,
@@ -31,7 +35,7 @@ extension JSONWriter {
         member("alt_spid", record.altSPID?.description)
         member("lock", record.locks.names)
         member("routingNumber", record.routingNumber?.description)
-        // One question for each access class: all fields of a class have the same answer.
+        // One check per access class is enough, because all fields in a class have the same visibility.
         if NumberField.location.isVisible(to: caller, in: record) { location(record, position) }
         if NumberField.gusi.isVisible(to: caller, in: record) { semiRestricted(record, caller) }
         if NumberField.notes.isVisible(to: caller, in: record) {
@@ -59,7 +63,7 @@ extension JSONWriter {
     private mutating func location(_ record: NumberRecord, _ position: GeographicPosition?) {
         member("location_zip", record.locationZIP)
         member("location", record.location)
-        // Of a code whose place nobody knew.
+        // True if the postal code could not be resolved to a place.
         member("location_unresolved", record.locationZIP != nil && record.location == nil)
         degrees("latitude", position?.latitudeMicrodegrees)
         degrees("longitude", position?.longitudeMicrodegrees)
@@ -103,7 +107,7 @@ extension JSONWriter {
         endObject()
     }
 
-    /// A number that can be taken.
+    /// Writes an available number.
     mutating func available(_ available: AvailableNumber) {
         beginObject()
         member("number", available.number.description)

@@ -3,7 +3,7 @@ import Hummingbird
 import Numbering
 import Registry
 
-/// `/v1/ocns/{ocn}/identity-provider`: where a carrier's people log in with their company's account.
+/// `/v1/ocns/{ocn}/identity-provider`: configures single sign-on for a carrier's staff.
 struct IdentityProviderController: Sendable {
     let records: Records
     let identityProviders: IdentityProviders
@@ -23,7 +23,7 @@ struct IdentityProviderController: Sendable {
                 .patch,
                 "/v1/ocns/{ocn}/identity-provider",
                 .apiKey,
-                "Set a carrier's identity provider, or something about it",
+                "Set or update a carrier's identity provider",
                 APIOperation(
                     body: .json("IdentityProviderChange", isRequired: false),
                     answers: [.json("IdentityProvider")],
@@ -37,7 +37,7 @@ struct IdentityProviderController: Sendable {
                 .delete,
                 "/v1/ocns/{ocn}/identity-provider",
                 .apiKey,
-                "Remove a carrier's identity provider, and end the sessions that it opened",
+                "Remove a carrier's identity provider and end the sessions created through it",
                 APIOperation(answers: [.json("IdentityProvider")], takesVersion: true, hasVersion: true),
                 handle: remove
             ),
@@ -45,7 +45,7 @@ struct IdentityProviderController: Sendable {
                 .post,
                 "/v1/ocns/{ocn}/identity-provider/test",
                 .apiKey,
-                "Ask a carrier's identity provider whether people could log in",
+                "Test the configuration of a carrier's identity provider",
                 APIOperation(body: .json("Nothing", isRequired: false), answers: [.json("IdentityProviderTest")]),
                 handle: test
             ),
@@ -53,7 +53,7 @@ struct IdentityProviderController: Sendable {
                 .get,
                 "/v1/ocns/{ocn}/identity-provider/history",
                 .apiKey,
-                "Show every version of the record of a carrier's identity provider",
+                "List the history of a carrier's identity provider",
                 APIOperation(query: .historyPage, answers: [.json("History")]),
                 handle: history
             ),
@@ -123,7 +123,7 @@ struct IdentityProviderController: Sendable {
         return .json(version: entry.version, isRepetition: answer.isRepetition) { write(entry, to: &$0) }
     }
 
-    /// Never the secret.
+    /// Writes the provider's settings, except the client secret.
     private func write(_ entry: Versioned<IdentityProviderRecord>, to writer: inout JSONWriter) {
         let record = entry.record
         writer.beginObject()
@@ -141,7 +141,7 @@ struct IdentityProviderController: Sendable {
 }
 
 extension APIConfiguration {
-    /// What a carrier tells its provider: where each node's pages expect its answers.
+    /// The redirect URIs, one per node, that a carrier configures at its identity provider.
     package var providerReturnAddresses: [String] {
         members().compactMap(\.api).map { ($0.hasSuffix("/") ? String($0.dropLast()) : $0) + ProviderVisit.returnPath }
     }

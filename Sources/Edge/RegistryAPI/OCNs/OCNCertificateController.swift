@@ -3,7 +3,7 @@ import Hummingbird
 import Numbering
 import Registry
 
-/// `/v1/ocns/{ocn}/certificates`: by which a carrier signs calls from all of its numbers.
+/// `/v1/ocns/{ocn}/certificates`: manages the certificates that a carrier uses to sign calls from any of its numbers.
 struct OCNCertificateController: Sendable {
     let records: Records
     let certificates: Certificates
@@ -22,7 +22,7 @@ struct OCNCertificateController: Sendable {
                 .post,
                 "/v1/ocns/{ocn}/certificates",
                 .apiKey,
-                "Add a certificate of a carrier",
+                "Add a carrier certificate",
                 APIOperation(
                     body: .json("CarrierCertificateAddition"),
                     answers: [.json("CarrierCertificate", .created)],
@@ -36,7 +36,7 @@ struct OCNCertificateController: Sendable {
                 .get,
                 "/v1/ocns/{ocn}/certificates/{certificate}",
                 .anybody,
-                "Show a certificate of a carrier; with .pem behind its fingerprint, as the file for verifiers",
+                "Show a carrier certificate (append .pem to the fingerprint to download the file)",
                 APIOperation(
                     answers: [
                         .init(
@@ -53,7 +53,7 @@ struct OCNCertificateController: Sendable {
                 .delete,
                 "/v1/ocns/{ocn}/certificates/{certificate}",
                 .apiKey,
-                "End the use of a carrier's certificate",
+                "Remove a carrier certificate",
                 APIOperation(
                     answers: [.json("CarrierCertificate")],
                     problems: [.revoked],
@@ -66,7 +66,7 @@ struct OCNCertificateController: Sendable {
                 .get,
                 "/v1/ocns/{ocn}/certificates/{certificate}/history",
                 .apiKey,
-                "Show every version of the record of a carrier's certificate",
+                "List a carrier certificate's history",
                 APIOperation(query: .historyPage, answers: [.json("History")]),
                 handle: history
             ),
@@ -94,7 +94,9 @@ struct OCNCertificateController: Sendable {
         let name = try call.parameter("certificate")
         let isFile = name.hasSuffix(CertificateFileController.ending)
         let fingerprint = isFile ? String(name.dropLast(CertificateFileController.ending.count)) : name
-        guard let entry = certificates.show(fingerprint, of: try ocn(call)) else { throw Problem(.noSuchResource) }
+        guard let entry = certificates.show(fingerprint, of: try ocn(call)) else {
+            throw Problem(.noSuchResource, "The carrier has no certificate with this fingerprint.")
+        }
         return isFile
             ? CertificateFileController.response(Certificates.file(entry.record.certificate))
             : .json(version: entry.version) { write(entry, records.now, to: &$0) }

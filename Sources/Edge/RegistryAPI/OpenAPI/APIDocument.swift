@@ -2,7 +2,7 @@ import Formats
 import HTTPTypes
 import Hummingbird
 
-/// The description of the API in OpenAPI 3.1, made from the table of routes.
+/// Generates the OpenAPI 3.1 document from the route table.
 enum APIDocument {
     static func make(_ routes: [Route]) -> JSONValue {
         var paths: [JSONValue.Member] = []
@@ -34,7 +34,8 @@ enum APIDocument {
         {
             "title": "e164.space",
             "version": "1",
-            "description": "A registry of telephone numbers. Problems are RFC 9457; every write takes an Idempotency-Key and can be repeated at any node.",
+            "description": "A decentralized telephone number registry. Errors are RFC 9457 problem details. Every \
+        write accepts an Idempotency-Key header and can be retried on any node.",
             "license": {"name": "MIT", "identifier": "MIT"}
         }
         """
@@ -60,13 +61,13 @@ enum APIDocument {
         return .object(members)
     }
 
-    /// As `get-v1-numbers-number-history`.
+    /// Returns an ID such as `get-v1-numbers-number-history`.
     private static func operationID(_ route: Route) -> String {
         let words = route.path.split { !$0.isLetter && !$0.isNumber }
         return ([route.method.rawValue.lowercased()] + words.map(String.init)).joined(separator: "-")
     }
 
-    /// What follows the version in the path.
+    /// Returns the path segment after the API version.
     private static func tag(_ path: String) -> String {
         let parts = path.split(separator: "/")
         return parts.count > 1 ? String(parts[1]) : "operations"
@@ -80,7 +81,7 @@ enum APIDocument {
                     name: "Idempotency-Key",
                     place: .header,
                     schema: #"{"type": "string", "pattern": "^[!-~]{1,64}$"}"#,
-                    description: "Names the request: sent again, here or at another node, it takes effect once."
+                    description: "Identifies the request, so that it takes effect only once when retried on any node."
                 )
             )
         }
@@ -90,7 +91,8 @@ enum APIDocument {
                     name: "If-Match",
                     place: .header,
                     schema: #"{"type": "string", "pattern": "^([*]|(W/)?\"[0-9]{1,18}\")$"}"#,
-                    description: "The version that the caller saw; another one is left as it is."
+                    description:
+                        "The version that you last read. The write fails if the record has a different version."
                 )
             )
         }
@@ -127,14 +129,14 @@ enum APIDocument {
         ])
     }
 
-    /// `isText`: whether it is a text that can't be empty.
+    /// Describes one media type. `isText` marks a text body that must not be empty.
     private static func content(_ type: String, _ schema: String?, isText: Bool = false) -> JSONValue.Member {
         let text = isText ? #"{"type": "string", "minLength": 1}"# : #"{"type": "string"}"#
         let value = schema.map(APISchemas.reference) ?? APISchemas.read(text)
         return .init(type, .object([.init("schema", value)]))
     }
 
-    // MARK: - Answers
+    // MARK: - Responses
 
     private static func responses(_ route: Route, _ operation: APIOperation) -> [JSONValue.Member] {
         var responses = operation.answers.map { answer in
@@ -155,7 +157,7 @@ enum APIDocument {
         return responses
     }
 
-    /// What can be wrong with any request of a route's kind, whatever it is about.
+    /// Returns the problems that any route of this kind can produce.
     private static func standardProblems(_ route: Route, _ operation: APIOperation) -> [ProblemCode] {
         var codes: [ProblemCode] = [.internal]
         guard route.access != .unchecked || route.isWrite else { return codes }
@@ -191,6 +193,6 @@ enum APIDocument {
 }
 
 extension Route {
-    /// As `GET /v1/numbers`.
+    /// The method and path, such as `GET /v1/numbers`.
     var name: String { "\(method.rawValue) \(path)" }
 }

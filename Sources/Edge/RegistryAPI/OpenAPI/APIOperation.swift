@@ -3,9 +3,9 @@ import Registry
 import Formats
 import HTTPTypes
 
-/// What the document says of one route beyond its method, path and summary.
+/// A route's OpenAPI description, apart from its method, path and summary.
 struct APIOperation: Sendable {
-    /// A value beside the body.
+    /// A query or header parameter.
     struct Parameter: Sendable {
         enum Place: String, Sendable {
             case query
@@ -20,9 +20,9 @@ struct APIOperation: Sendable {
         var isRequired = false
     }
 
-    /// What is sent with a request.
+    /// A request body.
     struct Body: Sendable {
-        /// Name of a schema; text where `nil`.
+        /// The name of a schema, or `nil` for text.
         let schema: String?
         let type: String
         let isRequired: Bool
@@ -34,10 +34,10 @@ struct APIOperation: Sendable {
         static let csv = Body(schema: nil, type: "text/csv", isRequired: true)
     }
 
-    /// An answer that is no problem.
+    /// A successful response.
     struct DocumentedResponse: Sendable {
         let status: HTTPResponse.Status
-        /// By media type: the name of a schema; text where `nil`.
+        /// The schema name for each media type, or `nil` for text.
         let contents: [(type: String, schema: String?)]
 
         static func json(_ schema: String, _ status: HTTPResponse.Status = .ok) -> DocumentedResponse {
@@ -52,15 +52,15 @@ struct APIOperation: Sendable {
     var query: [Parameter] = []
     var body: Body?
     var answers: [DocumentedResponse]
-    /// Beyond those that every route of its kind can have.
+    /// Problems in addition to the standard ones for this kind of route.
     var problems: [ProblemCode] = []
-    /// Whether it honours `If-Match`.
+    /// Whether the route honors `If-Match`.
     var takesVersion = false
-    /// Whether the answer has a secret that was made for it, or tells about one.
+    /// Whether the response contains a newly generated secret or reveals something about a secret.
     var answersSecret = false
-    /// Whether it can be tried without writing: a change of one record, whose answer is that record.
+    /// Whether the route supports a dry run, which requires that it change one record and return that record.
     var takesDryRun: Bool { takesVersion && !answersSecret }
-    /// Whether the answer carries the record's version as `ETag`.
+    /// Whether the response carries the record's version as `ETag`.
     var hasVersion = false
 }
 
@@ -69,14 +69,14 @@ extension APIOperation.Parameter {
         Self(name: name, place: .query, schema: schema, description: description)
     }
 
-    /// The same, for one that can't be left out.
+    /// A copy of the parameter that is marked as required.
     var required: Self {
         var parameter = self
         parameter.isRequired = true
         return parameter
     }
 
-    /// One of a type's values.
+    /// Returns a parameter whose value is one of an enum's cases.
     static func choice<Choice>(_ name: String, _ type: Choice.Type, _ description: String) -> Self
     where Choice: RawRepresentable<String> & CaseIterable {
         query(name, APISchemas.choice(type), description)
@@ -85,78 +85,78 @@ extension APIOperation.Parameter {
     static let cursor = query(
         "cursor",
         #"{"type": "string", "minLength": 1}"#,
-        "`next` of the page before."
+        "The `next` value of the previous page."
     )
 
     static func limit(_ maximum: Int, standard: Int = 100) -> Self {
         query(
             "limit",
             #"{"type": "integer", "minimum": 1, "maximum": \#(maximum), "default": \#(standard)}"#,
-            "The most entries of the page."
+            "The maximum number of items per page."
         )
     }
 
     static let dryRun = query(
         "dryRun",
         #"{"type": "boolean", "default": false}"#,
-        "Answer as if, and write nothing. The answer has a header `Dry-Run: true` and no ETag."
+        "Return the result without writing anything. The response has a `Dry-Run: true` header and no ETag."
     )
 
     static let firstLine = query(
         "firstLine",
         #"{"type": "integer", "minimum": 1, "maximum": 1000000000, "default": 1}"#,
-        "The chunk's first line in the whole file, for the answer's line numbers."
+        "The line number of the chunk's first line in the full file, used for line numbers in the response."
     )
     static let format = query(
         "format",
         #"{"type": "string", "enum": ["json", "csv"], "default": "json"}"#,
-        "A page of JSON, or all of it as CSV."
+        "json returns one page. csv returns all rows."
     )
-    static let ocn = query("ocn", APISchemas.ocnText, "Of this carrier.")
-    static let areaCode = query("areaCode", APISchemas.text(1...20), "In this area code, as 212.")
-    static let block = query("block", APISchemas.blockText, "In this block, as 1212555 or 1212555-1.")
+    static let ocn = query("ocn", APISchemas.ocnText, "Filter by carrier.")
+    static let areaCode = query("areaCode", APISchemas.text(1...20), "Filter by area code, such as 212.")
+    static let block = query("block", APISchemas.blockText, "Filter by block, such as 1212555 or 1212555-1.")
     static let verify = query(
         "verify",
         #"{"type": "boolean", "default": false}"#,
-        "Recompute the chain of hashes and say whether it holds."
+        "Recompute the hash chain and report whether it is intact."
     )
     static let asOf = query(
         "asOf",
         APISchemas.text(10...30),
-        "As it was at this time, as 2026-01-31T12:00:00Z, or at the end of a day, as 2026-01-31."
+        "Return the data as of a time, such as 2026-01-31T12:00:00Z, or the end of a day, such as 2026-01-31."
     )
 }
 
 extension [APIOperation.Parameter] {
-    /// Of every history.
+    /// The parameters of every history route.
     static let historyPage: Self = [
         .verify,
         .query(
             "cursor",
             #"{"type": "string", "pattern": "^[0-9]{1,18}$"}"#,
-            "`next` of the page before: the version after which this page begins."
+            "The `next` value of the previous page. This page starts after that version."
         ),
         .limit(1_000, standard: 1_000),
     ]
 
-    /// Which of the numbers that somebody has.
+    /// The filters for a carrier's numbers.
     static let holdings: Self = [
         .ocn, .areaCode, .block,
-        .choice("state", NumberState.self, "In this state."),
-        .choice("type", LineType.self, "Of this type."),
+        .choice("state", NumberState.self, "Filter by number state."),
+        .choice("type", LineType.self, "Filter by line type."),
         .query(
             "q",
             APISchemas.text(1...100),
-            "Digits that the number contains, or words that caller name, location or tags have words beginning with."
+            "Search for digits in the number, or for word prefixes in the caller name, location or tags."
         ),
-        .query("reference", APISchemas.text(1...64), "With this reference of the carrier's own."),
-        .query("customer", APISchemas.text(1...64), "Of this customer of the carrier, by id or reference."),
+        .query("reference", APISchemas.text(1...64), "Filter by the carrier's own reference."),
+        .query("customer", APISchemas.text(1...64), "Filter by customer ID or reference."),
         .asOf,
     ]
 
-    /// Of reports on use.
+    /// The parameters of the utilization and exhaust reports.
     static let report: Self = [
-        .choice("by", ReportGrouping.self, "What a row stands for."),
+        .choice("by", ReportGrouping.self, "How to group the rows."),
         .ocn, .areaCode, .cursor, .limit(100, standard: 20), .format,
     ]
 }

@@ -50,7 +50,7 @@ extension APISchemas {
                 "password": ["code"]}, "dependentSchemas": {"to": {"not": {"required": ["code"]}}}, "properties": {
                 "code": {"type": "string"}, "password": {"type": "string"},
                 "to": {"type": "string", "enum": ["number", "mail", "telephone"], "description":
-                    "Where the code is to go: the number itself if nothing is said, or a verified contact."}}}
+                    "Where to send the code: the number itself (the default) or a verified contact."}}}
             """
         ),
         (
@@ -155,7 +155,7 @@ extension APISchemas {
                 "attempts": \(count), "queuedAt": \(time), "time": \(time), "problem": \(optionalText)}}
         """
 
-    /// A contact, or none. `time`: the member that says since when, or until when.
+    /// Returns the schema of a nullable contact. `time` is its verification or expiration member.
     private static func contact(_ time: String) -> String {
         """
         {"type": ["object", "null"], "required": ["address", "channel"], "properties": {

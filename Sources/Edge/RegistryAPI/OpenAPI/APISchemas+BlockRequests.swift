@@ -14,11 +14,12 @@ extension APISchemas {
             """
             {"type": "object", "required": ["id", "state", "ocn", "areaCode", "purpose", "use", "free", "version"],
             "properties": {\(blockRequest),
-                "use": {"type": "object", "description": "The carrier's numbers in the area code.", "properties": {
+                "use": {"type": "object", "description": "The carrier's utilization in the area code.", "properties": {
                     "assigned": \(count), "available": \(count), "capacity": \(count), "percent": {"type": "number"},
-                    "justifiesGrowth": {"type": "boolean", "description": "75 % used, and six months or less to go."}}},
+                    "justifiesGrowth": {"type": "boolean",
+                        "description": "At least 75% used, and exhaust within six months."}}},
                 "free": {"type": "array", "items": \(blockText), "description":
-                    "Blocks that could be granted, for system administrators."}}}
+                    "Blocks that could be granted. Only system administrators see them."}}}
             """
         ),
         ("BlockRequestPage", page("BlockRequest")),

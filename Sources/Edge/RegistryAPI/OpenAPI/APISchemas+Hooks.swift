@@ -31,9 +31,10 @@ extension APISchemas {
         (
             "HookDelivery",
             """
-            {"type": "object", "required": ["id", "event", "type", "node", "state", "attempts", "queuedAt", "time", "answer"],
+            {"type": "object",
+                "required": ["id", "event", "type", "node", "state", "attempts", "queuedAt", "time", "answer"],
             "properties": {
-                "id": {"type": "string"}, "event": {"type": "string", "description": "The header webhook-id."},
+                "id": {"type": "string"}, "event": {"type": "string", "description": "The webhook-id header."},
                 "type": {"type": "string"}, "node": {"type": "integer"},
                 "state": {"enum": ["waiting", "sending", "sent", "failed"]}, "attempts": \(count),
                 "queuedAt": \(time), "time": \(time), "answer": \(optionalText)}}

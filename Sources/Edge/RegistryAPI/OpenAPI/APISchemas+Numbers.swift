@@ -44,7 +44,7 @@ extension APISchemas {
         (
             "Problem",
             """
-            {"type": "object", "required": ["type", "title", "status", "code"], "properties": {
+            {"type": "object", "required": ["type", "title", "status", "code", "detail"], "properties": {
                 "type": {"type": "string", "format": "uri"}, "title": {"type": "string"},
                 "status": {"type": "integer", "minimum": 400, "maximum": 599}, "code": {"type": "string"},
                 "detail": {"type": "string"}}}
@@ -55,7 +55,7 @@ extension APISchemas {
     private static let carrier = #""ocn": {"type": ["string", "null"], "pattern": "^[0-9A-Za-z]{4}$"}"#
     private static let lockNames = NumberLocks.named.map { "\"\($0.name)\"" }.joined(separator: ", ")
 
-    /// The fields that an allocation or an update can set, with null for none. The values' rules are the registry's.
+    /// The fields that an allocation or update can set. Null clears a field. The registry validates the values.
     private static let editableFields = NumberField.allCases.filter { $0.editors != .registry }.map { field in
         switch field {
         case .tags:
@@ -73,7 +73,7 @@ extension APISchemas {
         }
     }.joined(separator: ", ")
 
-    /// A held number as far as the caller may see it, or an available one.
+    /// The schema of an available number, or of a held number with the fields that the caller may see.
     private static let number = """
         {"type": "object", "required": ["number", "state", "ocn", "version"], "properties": {
             "number": \(numberText), "state": \(choice(NumberState.self)), "state_until": \(optionalTime),

@@ -9,10 +9,11 @@ extension APISchemas {
                 \(gainingOCN), \(orderedNumbers), "dueAt": \(time), \(portDetails), \(remarks),
                 "reference": {"type": ["string", "null"], "maxLength": 64},
                 "pin": {"type": ["string", "null"], "maxLength": \(PINText.maximumBytes),
-                    "description": "The one PIN of all the numbers, which need no answer then; of a customer's, if no numbers are named."},
-                "dryRun": {"type": ["boolean", "null"], "description": "Say what is in the way, and order nothing."},
+                    "description": "A PIN that covers all the numbers, so that no approval is needed. Without \
+            numbers, a customer's PIN ports all of that customer's numbers."},
+                "dryRun": {"type": ["boolean", "null"], "description": "Check portability without placing the order."},
                 "leaveOut": {"type": ["boolean", "null"],
-                    "description": "Order the others when numbers can't be ported, instead of none."}}}
+                    "description": "Omit numbers that are not portable instead of failing the whole order."}}}
             """
         ),
         (
@@ -43,7 +44,7 @@ extension APISchemas {
 
     private static let orderedNumbers = """
         "numbers": {"type": ["array", "null"], "minItems": 1, "maxItems": \(PortOrderRecord.maximumCount),
-        "items": {"type": "string"}, "description": "Needed without a PIN."}
+        "items": {"type": "string"}, "description": "Required unless a PIN is given."}
         """
     private static let remarks = #""remarks": {"type": ["string", "null"], "maxLength": 500}"#
 
@@ -61,7 +62,7 @@ extension APISchemas {
         let required = name.map { #""required": ["\#($0)"], "# } ?? ""
         return """
             {"type": "object", "additionalProperties": false, \(required)"properties": {\(member)\(remarks),
-                "numbers": {"type": ["array", "null"], "description": "Only these; all if nothing is said.",
+                "numbers": {"type": ["array", "null"], "description": "The numbers to act on. Defaults to all.",
                     "maxItems": \(PortOrderRecord.maximumCount), "items": {"type": "string"}}}}
             """
     }

@@ -5,17 +5,17 @@ extension APISchemas {
         (
             "Port",
             """
-            {"type": "object", "description": "Shown to the carriers it is between, the subscriber and administrators.",
+            {"type": "object", "description": "Visible to the two carriers, the subscriber and administrators.",
             "required": ["state", "gaining", "requestedAt", "dueAt"], "properties": {
                 "state": \(choice(PortState.self)), "gaining": \(ocnText),
                 "losing": {"type": ["string", "null"], "pattern": "^[0-9A-Za-z]{4}$"}, "hasPIN": {"type": "boolean"},
                 "requestedAt": \(time), "respondBy": \(optionalTime), "dueAt": \(time),
                 "conflictUntil": \(optionalTime), "silence": \(choice(PortSilence.self)),
                 "approvedAt": \(optionalTime), "cause": \(optionalChoice(PortCause.self)), "changedAt": \(time),
-                "order": {"type": ["string", "null"], "description": "The port order that decides about it."},
+                "order": {"type": ["string", "null"], "description": "The port order that the port belongs to."},
                 "formerCause": \(optionalChoice(PortCause.self)), \(shownDetails),
                 "changedBy": \(optionalChoice(PortParty.self)), "routingNumber": {"type": ["string", "null"],
-                    "description": "Where calls went for the gaining carrier when the port was asked for."}}}
+                    "description": "The gaining carrier's LRN at the time of the port request."}}}
             """
         ),
         (
@@ -66,7 +66,7 @@ extension APISchemas {
             "PortApproval",
             """
             {"type": "object", "additionalProperties": false, "properties": {"dueAt": {"type": ["string", "null"],
-                "format": "date-time", "description": "When it moves: not after the present due time."}}}
+                "format": "date-time", "description": "The new due date. It cannot be later than the current one."}}}
             """
         ),
         (
@@ -97,7 +97,7 @@ extension APISchemas {
             "PIN",
             """
             {"type": "object", "required": ["pin", "kind", "expires_at"], "properties": {
-                "pin": {"type": ["string", "null"], "description": "Shown this once."},
+                "pin": {"type": ["string", "null"], "description": "Returned only once."},
                 "kind": \(choice(PortingPIN.Kind.self)), "expires_at": \(time), "warning": \(optionalText),
                 "coolingHours": \(count)}}
             """
@@ -113,7 +113,7 @@ extension APISchemas {
         ),
     ]
 
-    /// What the losing carrier compares, as it is sent and as its two carriers see it.
+    /// The customer service record (CSR) fields and the LOA date, which the losing carrier validates.
     static let portDetails = """
         "name": {"type": ["string", "null"], "maxLength": 100},
         "accountNumber": {"type": ["string", "null"], "maxLength": 40},
@@ -121,7 +121,8 @@ extension APISchemas {
         "authorisedOn": {"type": ["string", "null"], "format": "date"}
         """
     static let localTime = """
-        {"type": ["string", "null"], "description": "By the clocks where the number is, as 2026-12-26 22:00 America/New_York."}
+        {"type": ["string", "null"],
+            "description": "In the number's local time, such as 2026-12-26 22:00 America/New_York."}
         """
     static let shownDetails = """
         "name": \(optionalText), "accountNumber": \(optionalText), "postalCode": \(optionalText),

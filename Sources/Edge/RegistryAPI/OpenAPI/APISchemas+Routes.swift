@@ -5,9 +5,10 @@ extension APISchemas {
             """
             {"type": "object", "required": ["number", "ocn", "isPorted", "routingNumber"], "properties": {
                 "number": \(numberText),
-                "ocn": {"type": ["string", "null"], "description": "The carrier that takes the call; null: nobody has the number."},
-                "isPorted": {"type": "boolean", "description": "Whether the number's block is another carrier's."},
-                "routingNumber": {"type": ["string", "null"], "description": "The switch that it goes to, if the carrier says so."}}}
+                "ocn": {"type": ["string", "null"],
+                    "description": "The terminating carrier, or null if no carrier has the number."},
+                "isPorted": {"type": "boolean", "description": "Whether another carrier holds the number's block."},
+                "routingNumber": {"type": ["string", "null"], "description": "The LRN, if the carrier has set one."}}}
             """
         ),
         (
@@ -21,15 +22,18 @@ extension APISchemas {
             "NumberRoutes",
             """
             {"type": "object", "required": ["items", "asOf"], "properties": {"asOf": \(time), "items": {"type": "array",
-                "description": "In the order of the numbers.", "items": {"$ref": "#/components/schemas/NumberRoute"}}}}
+                "description": "In the same order as the request.",
+                "items": {"$ref": "#/components/schemas/NumberRoute"}}}}
             """
         ),
         (
             "LocationRoutingNumber",
             """
             {"type": "object", "required": ["LRN", "SPID", "OCN"], "properties": {
-                "LRN": {"type": "string", "description": "Digits; the number's own where its carrier names no switch."},
-                "SPID": {"type": "string"}, "OCN": {"type": "string"}, "LATA": {"type": "string"}, "CITY": {"type": "string"},
+                "LRN": {"type": "string",
+                    "description": "Digits only. The number itself if its carrier has set no LRN."},
+                "SPID": {"type": "string"}, "OCN": {"type": "string"}, "LATA": {"type": "string"},
+                "CITY": {"type": "string"},
                 "STATE": {"type": "string"}, "JURISDICTION": {"type": "string"}, "LEC": {"type": "string"},
                 "LINETYPE": {"type": "string"}}}
             """
@@ -37,7 +41,7 @@ extension APISchemas {
         (
             "DirectoryObject",
             """
-            {"type": "object", "required": ["rdapConformance"], "description": "As RFC 9083 has it.", "properties": {
+            {"type": "object", "required": ["rdapConformance"], "description": "See RFC 9083.", "properties": {
                 "rdapConformance": {"type": "array", "items": {"type": "string"}},
                 "objectClassName": {"type": "string"}, "handle": {"type": "string"}, "ldhName": {"type": "string"},
                 "status": {"type": "array", "items": {"type": "string"}},

@@ -74,10 +74,11 @@ extension APISchemas {
             """
             {"type": "object", "required": ["ocn", "fingerprint", "status", "notBefore", "notAfter", "pem", "version"],
             "properties": {
-                "ocn": \(ocnText), "fingerprint": {"type": "string", "description": "SHA-256 of the first certificate."},
+                "ocn": \(ocnText),
+                "fingerprint": {"type": "string", "description": "SHA-256 of the first certificate."},
                 "status": {"enum": ["valid", "not-yet-valid", "expired", "removed"]}, "notBefore": \(time),
                 "notAfter": \(time), "serial": {"type": "string"}, "url": {"type": ["string", "null"], "description":
-                    "Where verifiers find it: the x5u of signed calls."}, "removedAt": \(optionalTime),
+                    "The public URL, used as the x5u of signed calls."}, "removedAt": \(optionalTime),
                 "pem": {"type": "string"}, "version": \(version), "updatedAt": \(time)}}
             """
         ),
@@ -86,7 +87,7 @@ extension APISchemas {
             "CarrierCertificateAddition",
             """
             {"type": "object", "additionalProperties": false, "required": ["certificate"], "properties": {
-                "certificate": {"type": "string", "description": "The chain in PEM."}}}
+                "certificate": {"type": "string", "description": "The certificate chain in PEM format."}}}
             """
         ),
         (
@@ -118,7 +119,8 @@ extension APISchemas {
                 "name": {"type": "string"}, "mail": \(optionalText), "telephone": \(optionalText)}}},
         "routingNumber": \(optionalText),
         "routingNumbers": {"type": ["object", "null"], "description":
-            "By area code, as 212; null removes one. Others stay as they are.", "additionalProperties": \(optionalText)}
+            "LRNs by area code, such as 212. Null removes one. Omitted area codes are unchanged.",
+            "additionalProperties": \(optionalText)}
         """
 
     static let administrationSchemas: [(name: String, schema: String)] = [
@@ -206,8 +208,9 @@ extension APISchemas {
             "Membership",
             """
             {"type": "object", "required": ["epoch", "members"], "properties": {
-                "epoch": {"type": "integer", "description": "Decided, and in effect as soon as most of its voters show it in \
-            /v1/cluster. Stop no node before."}, "members": {"type": "array", "items": {"type": "object"}}}}
+                "epoch": {"type": "integer", "description": "The committed epoch. It takes effect once most of its \
+            voters show it in /v1/cluster. Do not stop any node before then."},
+                "members": {"type": "array", "items": {"type": "object"}}}}
             """
         ),
         ("Document", #"{"type": "object", "required": ["openapi", "paths"]}"#),

@@ -2,12 +2,12 @@ import Formats
 import Hummingbird
 import NIOCore
 
-/// `/v1/openapi.json`: what the API is, for programs that make clients and tests of it.
+/// `/v1/openapi.json`: serves the OpenAPI document, for generating clients and tests.
 enum OpenAPIController {
-    /// The route, which describes itself too.
+    /// Returns the route that serves the document. The document includes that route.
     static func routes(describing others: [Route]) -> [Route] {
         let path = "/v1/openapi.json"
-        let summary = "Describe the API in OpenAPI 3.1"
+        let summary = "Get the OpenAPI 3.1 document"
         let operation = APIOperation(answers: [.json("Document")])
         let itself = Route(.get, path, .unchecked, summary, operation) { (_) throws(Problem) in .text("") }
         let document = APIDocument.make(others + [itself])

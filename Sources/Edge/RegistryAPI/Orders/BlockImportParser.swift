@@ -3,11 +3,11 @@ import Numbering
 import NumberingLists
 import Registry
 
-/// Turns the rows of a list of blocks into what the registry grants.
+/// Converts the rows of a block list into block grants.
 struct BlockImportParser {
     private(set) var rows: [BlockImportRow] = []
     private(set) var problems: [ImportReport.RowFailure] = []
-    /// Rows of blocks that nobody holds. They say nothing to import.
+    /// The number of rows for blocks without a holder, which are skipped.
     private(set) var noHolder = 0
 
     init(_ table: ListTable<BlockList>) {

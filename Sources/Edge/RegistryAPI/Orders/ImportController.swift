@@ -4,7 +4,7 @@ import Numbering
 import NumberingLists
 import Registry
 
-/// `/v1/blocks/import` and `/v1/numbers/import`: chunks of CSV, decided row by row.
+/// `/v1/blocks/import` and `/v1/numbers/import`: imports CSV in chunks. Each row succeeds or fails independently.
 struct ImportController: Sendable {
     let records: Records
     let blocks: Blocks
@@ -17,14 +17,14 @@ struct ImportController: Sendable {
                 .post,
                 "/v1/blocks/import",
                 .apiKey,
-                "Grant the blocks of a CSV chunk",
+                "Import block grants from a CSV chunk",
                 APIOperation(
                     query: [
                         .firstLine,
                         .query(
                             "unknownOCNs",
                             #"{"type": "string", "enum": ["add", "reject"], "default": "add"}"#,
-                            "What becomes of rows whose OCN is not in the table."
+                            "How to handle rows whose OCN is not in the registry."
                         ),
                     ],
                     body: .csv,
@@ -37,14 +37,14 @@ struct ImportController: Sendable {
                 .post,
                 "/v1/numbers/import",
                 .apiKey,
-                "Take or update the numbers of a CSV chunk",
+                "Allocate or update numbers from a CSV chunk",
                 APIOperation(
                     query: [
                         .firstLine,
                         .query(
                             "unknownColumns",
                             #"{"type": "string", "enum": ["reject", "ignore"], "default": "reject"}"#,
-                            "What becomes of a table with columns that are no fields of a number."
+                            "How to handle columns that are not number fields."
                         ),
                     ],
                     body: .csv,
@@ -73,9 +73,9 @@ struct ImportController: Sendable {
         )
     }
 
-    /// What becomes of rows whose OCN is not in the table.
+    /// How to handle rows whose OCN is not in the registry.
     private enum UnknownOCNs: String, CaseIterable {
-        /// The OCN is added, named after itself.
+        /// Add the OCN, using its code as the company name.
         case add
         case reject
     }
@@ -102,7 +102,7 @@ struct ImportController: Sendable {
         )
     }
 
-    /// What becomes of a table with columns that are no fields of a number.
+    /// How to handle columns that are not number fields.
     private enum UnknownColumns: String, CaseIterable {
         case reject
         case ignore

@@ -4,10 +4,10 @@ import Numbering
 import Registry
 
 extension Response {
-    /// What became of the rows of a table.
+    /// Builds the response to an import.
     ///
-    /// `malformed`: rows that never came to the registry; `rows`: how many did.
-    /// `standing`: of an inventory, how its numbers stand now.
+    /// `malformed` lists the rows that failed parsing, and `rows` counts those that reached the registry. For an
+    /// inventory migration, `standing` counts the numbers by their resulting state.
     static func importReport(
         _ report: ImportReport,
         _ malformed: [ImportReport.RowFailure],
@@ -25,9 +25,9 @@ extension Response {
             case .malformed, .duplicate, .rejected: break
             }
         }
-        // A node that could try nothing at all answers like any other command, so that clients go to the next one.
+        // If no row could be attempted, fail the whole request, so that clients retry on another node.
         guard rows == 0 || unavailable < rows else {
-            throw Problem(.noQuorum, "nothing was written; another node may answer")
+            throw Problem(.noQuorum, "Nothing was written. Retry on another node.")
         }
         let problems = (report.problems + malformed).sorted { $0.line < $1.line }
         return .json { writer in
@@ -65,7 +65,7 @@ extension JSONWriter {
         endArray()
     }
 
-    /// A row that did not take effect: its line, a code and a sentence.
+    /// Writes a failed row: its line number, problem code and detail.
     fileprivate mutating func importProblem(_ problem: ImportReport.RowFailure) {
         beginObject()
         member("line", problem.line)
@@ -75,18 +75,18 @@ extension JSONWriter {
             member("detail", detail)
         case .duplicate(let line):
             member("code", "duplicate-row")
-            member("detail", "line \(line) is about the same")
+            member("detail", "This row duplicates line \(line).")
         case .rejected(let refusal):
             let reason = Problem(refused: refusal)
             member("code", reason.code.rawValue)
-            member("detail", reason.detail ?? reason.code.title)
+            member("detail", reason.detail)
             reason.writeMembers(to: &self)
         case .unknown:
             member("code", ProblemCode.unknownOutcome.rawValue)
-            member("detail", "import the row again")
+            member("detail", "Import the row again.")
         case .unavailable:
             member("code", ProblemCode.noQuorum.rawValue)
-            member("detail", "import the row again")
+            member("detail", "Import the row again.")
         }
         endObject()
     }

@@ -3,9 +3,9 @@ import Formats
 import Numbering
 import NumberingLists
 
-/// A list that came in a request's body, as people save it, plain or packed.
+/// Reads a CSV file, plain or compressed, from a request body.
 enum ImportedTable {
-    /// `limit`: the most rows.
+    /// Parses the body, which may have at most `limit` rows.
     static func read<List: NumberingList>(
         _ body: [UInt8],
         firstLine: Int,
@@ -24,11 +24,11 @@ enum ImportedTable {
 }
 
 extension Problem {
-    /// Why a text is not read as a list.
+    /// Creates the problem for a file that cannot be parsed as a list.
     fileprivate init(_ problem: ListProblem) {
         switch problem {
         case .tooManyRows(let limit):
-            self.init(.bodyTooLarge, "at most \(limit) rows in one chunk", [.init("limit", .number("\(limit)"))])
+            self.init(.bodyTooLarge, "A chunk can have at most \(limit) rows.", [.init("limit", .number("\(limit)"))])
         case .heading(let error, _):
             self.init(error)
         case .table:

@@ -3,14 +3,14 @@ import Numbering
 import NumberingLists
 import Registry
 
-/// Turns the rows of an inventory into what the registry takes over.
+/// Converts the rows of an inventory file into rows to migrate.
 package struct InventoryParser {
     package private(set) var rows: [InventoryRow] = []
     package private(set) var problems: [ImportReport.RowFailure] = []
-    /// Rows of numbers that nobody has, or another carrier than the inventory's.
+    /// The number of rows for numbers that are unassigned or belong to another carrier.
     package private(set) var notHeld = 0
 
-    /// `ocn`: the carrier of rows that name none.
+    /// Parses the table. `ocn` is the default carrier for rows without one.
     package init(_ table: ListTable<InventoryList>, ocn: OCN?, configuration: APIConfiguration) {
         for record in table.records {
             switch table.list.read(record) {

@@ -3,10 +3,9 @@ import Numbering
 import NumberingLists
 import Registry
 
-/// Turns the rows of a list of numbers into what the registry takes or updates.
+/// Converts the rows of a number list into allocations and updates.
 ///
-/// Fields that no update can change are looked at as far as they matter and left alone otherwise: an export can be
-/// imported as it is.
+/// Read-only fields are checked where they matter and otherwise ignored, so an export can be imported unchanged.
 package struct NumberImportParser {
     package private(set) var rows: [NumberImportRow] = []
     package private(set) var problems: [ImportReport.RowFailure] = []
@@ -49,7 +48,7 @@ package struct NumberImportParser {
                 }
                 ocn = code
             case .state where !text.isEmpty && text != NumberState.assigned.rawValue:
-                let rule = "must be assigned: numbers in other states cannot be imported"
+                let rule = "must be assigned; numbers in other states cannot be imported"
                 throw FieldError(field: "state", value: text, rule: rule)
             case let field where field.editors != .registry:
                 changes[field.name] = text
@@ -57,19 +56,19 @@ package struct NumberImportParser {
                 break
             }
         }
-        guard let number else { preconditionFailure("a list of numbers has a column of them") }
+        guard let number else { preconditionFailure("a number list always has a number column") }
         return NumberImportRow(line: line, number: number, ocn: ocn, changes: try NumberChanges(changes))
     }
 }
 
 extension APIConfiguration {
-    /// A telephone number in a cell of a table.
+    /// Parses a phone number from a CSV cell.
     func listedNumber(_ text: String) throws(FieldError) -> TelephoneNumber {
         do throws(Problem) {
             return try number(text)
         } catch {
-            // A sentence, of which a rule is the end.
-            var reason = error.detail ?? "this is none."
+            // Turn the problem's sentence into the end of a field rule.
+            var reason = error.detail
             if reason.hasSuffix(".") { reason.removeLast() }
             let rule = "must be a telephone number; " + reason.prefix(1).lowercased() + reason.dropFirst()
             throw FieldError(field: "number", value: text, rule: rule)

@@ -4,7 +4,7 @@ import Hummingbird
 import Numbering
 import Registry
 
-/// `/v1/orders`: many numbers at once.
+/// `/v1/orders`: bulk operations on numbers.
 struct OrderController: Sendable {
     let records: Records
     let freeNumbers: FreeNumbers
@@ -17,7 +17,7 @@ struct OrderController: Sendable {
                 .post,
                 "/v1/orders",
                 .apiKey,
-                "Take, change or give back many numbers",
+                "Allocate, update or release numbers in bulk",
                 APIOperation(
                     body: .json("Order"),
                     answers: [.json("OrderReport"), .json("OrderJob", .accepted)],
@@ -29,13 +29,13 @@ struct OrderController: Sendable {
                 .get,
                 "/v1/orders/{id}",
                 .apiKey,
-                "Show how far a large order is, and its results",
+                "Show a large order's progress and results",
                 APIOperation(
                     query: [
                         .query(
                             "cursor",
                             #"{"type": "integer", "minimum": 0, "maximum": 1000000}"#,
-                            "`next` of a page before."
+                            "The `next` value of the previous page."
                         ),
                         .limit(1_000),
                     ],
@@ -47,7 +47,7 @@ struct OrderController: Sendable {
                 .delete,
                 "/v1/orders/{id}",
                 .apiKey,
-                "Stop a large order",
+                "Cancel a large order",
                 APIOperation(answers: [.json("OrderJob")]),
                 handle: cancel
             ),
@@ -87,19 +87,19 @@ struct OrderController: Sendable {
 
     // MARK: - Jobs
 
-    /// Whether an order is carried out while the client waits, unless it asks for a job.
+    /// Whether the order runs synchronously, unless the client asks for a job.
     private func isAnsweredAtOnce(_ selection: Order.Selection) -> Bool {
         switch selection {
         case .range(_, let count), .matching(_, let count): count <= records.limits.orderSize
         case .numbers, .block: true
-        // How many there are shows only when they are listed.
+        // The count is unknown until the numbers are listed.
         case .holdings: false
         }
     }
 
     private func submit(_ order: Order, _ command: RegistryRequest) async throws(Problem) -> Response {
         if case .numbers = order.selection {
-            throw .field("job", "must be left out for a list of numbers: it is carried out at once")
+            throw .field("job", "must be omitted for a list of numbers, which is always processed immediately")
         }
         do throws(OrderError) {
             let job = try await orders.submit(order, command)
@@ -131,12 +131,12 @@ struct OrderController: Sendable {
 
     private func id(_ call: APIRequest) throws(Problem) -> Numbering.RequestID {
         guard let id = Numbering.RequestID(try call.parameter("id")) else {
-            throw Problem(.noSuchResource, "no order has this id")
+            throw Problem(.noSuchResource, "No order has this ID.")
         }
         return id
     }
 
-    /// An entry of the list that is no telephone number.
+    /// A list entry that is not a valid phone number.
     private struct Unread {
         var text: String
         var problem: Problem
@@ -170,7 +170,7 @@ struct OrderController: Sendable {
         }
         if let text = try body.text("block") {
             guard let block = BlockPrefix(text) else {
-                throw .field("block", "must be a block, as 1212555 or 1212555-1", value: text)
+                throw .field("block", "must be a CO code or thousands-block, such as 1212555 or 1212555-1", value: text)
             }
             selections.append(.block(block))
         }
@@ -181,7 +181,7 @@ struct OrderController: Sendable {
             selections.append(.holdings(try HoldingsController.holdings(query, limit: records.limits.pageSize)))
         }
         guard selections.count == 1 else {
-            throw .field("numbers", "must be given, or range, block, matching or where; one of them")
+            throw .field("numbers", "or range, block, matching or where is required, and only one of them is allowed")
         }
         return selections[0]
     }
@@ -194,7 +194,7 @@ struct OrderController: Sendable {
         let area = try Self.value("matching.areaCode", try body.text("areaCode"), "must be an area code") {
             AreaCode($0)
         }
-        let block = try Self.value("matching.block", try body.text("block"), "must be a block, as 1212555-1") {
+        let block = try Self.value("matching.block", try body.text("block"), "must be a block, such as 1212555-1") {
             BlockPrefix($0)
         }
         let near = try Self.value(
@@ -236,9 +236,9 @@ struct OrderController: Sendable {
         return value
     }
 
-    // MARK: - Answers
+    // MARK: - Responses
 
-    /// A node that could try nothing at all answers like any other command, so that clients go to the next one.
+    /// Fails the whole request if no number could be attempted, so that clients retry on another node.
     private static func check(_ report: OrderReport) throws(OrderError) {
         let isUnavailable = report.results.allSatisfy { result in
             if case .unavailable = result.outcome { true } else { false }
@@ -249,7 +249,7 @@ struct OrderController: Sendable {
     private static func tooLarge(_ count: Int, limit: Int) -> Problem {
         Problem(
             .orderTooLarge,
-            "\(count) numbers; split the order, or name at most \(limit) at a time",
+            "The order has \(count) numbers, and the limit is \(limit). Split it into smaller orders.",
             [.init("limit", .number("\(limit)"))]
         )
     }
@@ -259,7 +259,7 @@ struct OrderController: Sendable {
         case .refused(let refusal): Problem(refused: refusal)
         case .tooLarge(let count, let limit): tooLarge(count, limit: limit)
         case .unknown: .unknownOutcome(command.id)
-        case .unavailable: Problem(.noQuorum, "nothing was written; another node may answer")
+        case .unavailable: Problem(.noQuorum, "Nothing was written. Retry on another node.")
         }
     }
 

@@ -2,7 +2,7 @@ import Formats
 import Numbering
 import Registry
 
-/// How many numbers of an order ended how.
+/// Counts an order's numbers by outcome.
 struct OrderCounts {
     var done = 0
     var possible = 0
@@ -36,7 +36,7 @@ struct OrderCounts {
 }
 
 extension JSONWriter {
-    /// How far a large order is, with some of its results.
+    /// Writes a large order's progress and one page of its results.
     mutating func job(_ job: OrderJob, results: [OrderReport.Result], next: Int?) {
         beginObject()
         member("id", job.requestID.text)
@@ -67,7 +67,7 @@ extension JSONWriter {
         endObject()
     }
 
-    /// What became of one number of an order; a refusal says what its problem would say.
+    /// Writes the outcome for one number of an order. A rejection includes its problem's code and detail.
     mutating func orderResult(_ result: OrderReport.Result, isDryRun: Bool) {
         beginObject()
         member("number", result.number.description)
@@ -86,10 +86,10 @@ extension JSONWriter {
         endObject()
     }
 
-    /// A problem's code, detail and members, without the rest.
+    /// Writes a problem's code, detail and extension members into the open object.
     mutating func reason(_ problem: Problem) {
         member("code", problem.code.rawValue)
-        if let detail = problem.detail { member("detail", detail) }
+        member("detail", problem.detail)
         problem.writeMembers(to: &self)
     }
 }

@@ -5,7 +5,7 @@ import Numbering
 import NumberingLists
 import Registry
 
-/// `/v1/numbers/take-over`: numbers as another system has them, a part of the table at a time.
+/// `/v1/numbers/take-over`: migrates an inventory from another system, one CSV chunk at a time.
 struct TakeOverController: Sendable {
     let orders: Orders
     let configuration: APIConfiguration
@@ -16,15 +16,15 @@ struct TakeOverController: Sendable {
                 .post,
                 "/v1/numbers/take-over",
                 .apiKey,
-                "Enter numbers as another system has them, from a CSV chunk",
+                "Migrate an inventory from a CSV chunk",
                 APIOperation(
                     query: [
                         .firstLine,
-                        .query("ocn", APISchemas.ocnText, "The carrier of rows that name none."),
+                        .query("ocn", APISchemas.ocnText, "The default carrier for rows without one."),
                         .query(
                             "source",
                             #"{"type": "string"}"#,
-                            "What the table is called, as its file's name. Each number's history has the first 100 characters."
+                            "The source's name, such as a file name. Number history keeps 100 characters of it."
                         ),
                         .dryRun,
                     ],

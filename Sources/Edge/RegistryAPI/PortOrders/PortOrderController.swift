@@ -4,7 +4,7 @@ import Hummingbird
 import Numbering
 import Registry
 
-/// Many numbers that move to another carrier at one instant: `/v1/port-orders`.
+/// `/v1/port-orders`: ports many numbers to another carrier with a single due date.
 struct PortOrderController: Sendable {
     let records: Records
     let portOrders: PortOrders
@@ -18,7 +18,7 @@ struct PortOrderController: Sendable {
                 .post,
                 Self.root,
                 .apiKey,
-                "Order many numbers from another carrier for one instant",
+                "Place a port order for numbers with a single due date",
                 APIOperation(
                     body: .json("PortOrderRequest"),
                     answers: [.json("PortOrderStatus"), .json("PortOrderStatus", .created)],
@@ -36,13 +36,13 @@ struct PortOrderController: Sendable {
                         .choice(
                             "side",
                             PortsQuery.Side.self,
-                            "Orders by which the carrier gains numbers, or loses them. Gaining if nothing is said."
+                            "gaining (the default) lists port-ins, and losing lists port-outs."
                         ),
-                        .query("ocn", APISchemas.ocnText, "Of this carrier; a carrier's own if nothing is said."),
+                        .query("ocn", APISchemas.ocnText, "Filter by carrier. Defaults to your own."),
                         .query(
                             "ended",
                             #"{"type": "boolean", "default": false}"#,
-                            "Those that ended, the last first, instead of those under way, the next due one first."
+                            "List ended orders, newest first, instead of open orders by due date."
                         ),
                         .cursor, .limit(PortOrders.pageSize),
                     ],
@@ -58,12 +58,12 @@ struct PortOrderController: Sendable {
                 APIOperation(answers: [.json("PortOrderStatus")], hasVersion: true),
                 handle: show
             ),
-            step("approve", "Let numbers of an order go, as the losing carrier") { (_) throws(Problem) in .approve },
-            step("reject", "Refuse numbers of an order, as the losing carrier") { (body) throws(Problem) in
+            step("approve", "Approve numbers in a port order (losing carrier)") { (_) throws(Problem) in .approve },
+            step("reject", "Reject numbers in a port order (losing carrier)") { (body) throws(Problem) in
                 .reject(try body.portCause())
             },
-            step("cancel", "Take numbers out of an order, as the gaining carrier") { (_) throws(Problem) in .cancel },
-            step("move", "Give an order another time") { (body) throws(Problem) in
+            step("cancel", "Cancel numbers in a port order (gaining carrier)") { (_) throws(Problem) in .cancel },
+            step("move", "Reschedule a port order") { (body) throws(Problem) in
                 guard let dueAt = try body.time("dueAt") else { throw .field("dueAt", "is required") }
                 return .move(to: dueAt)
             },
@@ -104,7 +104,7 @@ struct PortOrderController: Sendable {
         }
     }
 
-    // MARK: - Handling
+    // MARK: - Handlers
 
     private func place(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
@@ -119,7 +119,7 @@ struct PortOrderController: Sendable {
         draft.leavesOut = try body.flag("leaveOut") ?? false
         let isDryRun = try body.flag("dryRun") ?? false
         try body.finish()
-        guard texts != nil || draft.pin != nil else { throw .field("numbers", "is required without a PIN") }
+        guard texts != nil || draft.pin != nil else { throw .field("numbers", "is required unless a PIN is given") }
         var unread: [(text: String, problem: Problem)] = []
         if let texts {
             var numbers: [TelephoneNumber] = []
@@ -133,7 +133,7 @@ struct PortOrderController: Sendable {
             guard !numbers.isEmpty else { throw unread.first?.problem ?? .field("numbers", "is required") }
             draft.numbers = numbers
         }
-        // What can't be read keeps an order from being placed as anything else in the way does.
+        // An invalid number blocks the order, just as a number that is not portable does.
         let isTried = isDryRun || !unread.isEmpty && !draft.leavesOut
         let answer = isTried ? await portOrders.check(draft, command) : await portOrders.place(draft, command)
         let report = try answer.get(command.id)
@@ -154,7 +154,7 @@ struct PortOrderController: Sendable {
         )
         wanted.ocn = try query.ocn()
         wanted.isEnded = try query.flag("ended")
-        wanted.after = try query.value("cursor", "must be the `next` of an earlier page") { PortOrdersCursor($0) }
+        wanted.after = try query.value("cursor", "must be the `next` value of a previous page") { PortOrdersCursor($0) }
         let page = try await portOrders.list(wanted, caller: caller).get()
         return .json { writer in
             writer.page(page, cursor: \.description) { writer, entry in
@@ -179,7 +179,9 @@ struct PortOrderController: Sendable {
     }
 
     private static func id(_ call: APIRequest) throws(Problem) -> Identifier {
-        guard let id = Identifier(uuid: try call.parameter("id")) else { throw Problem(.noSuchResource) }
+        guard let id = Identifier(uuid: try call.parameter("id")) else {
+            throw Problem(.noSuchResource, "No port order has this ID.")
+        }
         return id
     }
 }
@@ -187,7 +189,7 @@ struct PortOrderController: Sendable {
 extension BodyObject {
     fileprivate mutating func remarks() throws(Problem) -> String? { try line("remarks", atMost: 500) }
 
-    /// A text of one line; `nil` when there is none.
+    /// Returns a single-line string member, or `nil` if it is absent.
     fileprivate mutating func line(_ name: String, atMost count: Int) throws(Problem) -> String? {
         let value = try text(name)
         do throws(FieldError) {

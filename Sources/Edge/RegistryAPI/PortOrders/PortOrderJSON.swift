@@ -3,7 +3,7 @@ import Numbering
 import Registry
 
 extension JSONWriter {
-    /// Members of a port order without its numbers.
+    /// Writes a port order's fields, except its numbers.
     mutating func portOrder(_ order: PortOrderRecord, _ zone: CivilZone) {
         member("id", order.id.uuid)
         member("state", order.state.rawValue)
@@ -11,7 +11,7 @@ extension JSONWriter {
         member("losing", order.losing.description)
         member("dueAt", order.dueAt)
         member("dueAtLocal", zone.clock(order.dueAt))
-        // Nobody has to answer for numbers whose PIN was shown.
+        // An order with a PIN needs no response from the losing carrier.
         member("hasPIN", order.pin != nil)
         member("respondBy", order.pin == nil ? order.respondBy : nil)
         member("respondByLocal", order.pin == nil ? zone.clock(order.respondBy) : nil)
@@ -31,7 +31,7 @@ extension JSONWriter {
         endObject()
     }
 
-    /// The member `numbers` of a port order: those that are in it, then those that were taken out, with the reason.
+    /// Writes a port order's `numbers`: first the current ones, then the removed ones with the reason.
     mutating func portOrderNumbers(_ order: PortOrderRecord) {
         name("numbers")
         beginArray()
@@ -47,7 +47,7 @@ extension JSONWriter {
         endArray()
     }
 
-    /// What came of a draft. `unread`: texts that are no numbers.
+    /// Writes the result of checking or placing an order. `unread` lists the entries that are not valid numbers.
     mutating func portOrder(
         _ report: PortOrderReport,
         unread: [(text: String, problem: Problem)],

@@ -13,14 +13,14 @@ struct PINController: Sendable {
 
     var routes: [Route] {
         [
-            // A field whose name is a verb's too, and which is never shown.
+            // `pin` is both an action and a field. The field is never returned.
             Route(
                 .get,
                 Self.root + "/pin",
                 .anybody,
-                "Refuse to show a PIN",
+                "Always refused: a PIN cannot be read",
                 APIOperation(
-                    query: [.choice("consistency", Consistency.self, "Of no effect: a PIN is never shown.")],
+                    query: [.choice("consistency", Consistency.self, "Ignored, because a PIN is never returned.")],
                     answers: [.text()],
                     problems: [.number, .rule, .notAssigned]
                 )
@@ -31,7 +31,7 @@ struct PINController: Sendable {
                 .get,
                 Self.root + "/pin/status",
                 .apiKey,
-                "Show how a number's porting PIN stands",
+                "Show the status of a number's porting PIN",
                 APIOperation(
                     answers: [.json("PINStatus")],
                     problems: [.number, .rule, .notAssigned, .notHolder]
@@ -42,7 +42,7 @@ struct PINController: Sendable {
                 .post,
                 Self.root + "/pin",
                 .apiKey,
-                "Get or set a porting PIN",
+                "Generate or set a porting PIN",
                 APIOperation(
                     body: .json("PINRequest", isRequired: false),
                     answers: [.json("PIN", .created)],
@@ -85,7 +85,7 @@ struct PINController: Sendable {
         let text = try body.text("pin")
         try body.finish()
         guard (mode == .set) == (text != nil) else {
-            throw .field("pin", mode == .set ? "is required to set one" : "is for mode set only")
+            throw .field("pin", mode == .set ? "is required in set mode" : "is only allowed in set mode")
         }
         let answer = await ports.setPIN(of: number, chosen: try text.map(PINText.init(asked:)), command)
         let issued = try answer.get(command.id)
@@ -101,7 +101,7 @@ struct PINController: Sendable {
 }
 
 extension PINText {
-    /// What a request says is a PIN.
+    /// Validates a PIN from a request.
     package init(asked text: String) throws(Problem) {
         do throws(FieldError) {
             self = try PINText(text)

@@ -2,23 +2,22 @@ import Formats
 import Numbering
 import Registry
 
-/// Ports of several numbers in one request: each has its own answer, and one that fails does not sink the rest.
+/// Requests ports for several numbers at once. Each number succeeds or fails independently.
 package struct PortBatch: Sendable {
     let ports: Ports
     let configuration: APIConfiguration
 
-    /// `configuration`: how numbers are read.
+    /// Creates a batch that parses numbers according to `configuration`.
     package init(ports: Ports, configuration: APIConfiguration) {
         self.ports = ports
         self.configuration = configuration
     }
 
-    /// A number as it was written, and its PIN if there is one.
+    /// A number as entered, with its optional PIN.
     package struct Item: Sendable {
         let number: String
         let pin: String?
 
-        /// `pin`: `nil` when none is shown.
         package init(number: String, pin: String?) {
             self.number = number
             self.pin = pin
@@ -26,7 +25,7 @@ package struct PortBatch: Sendable {
     }
 
     package struct Result: Sendable {
-        /// In E.164, or as it was written where it is no number.
+        /// The number in E.164 format, or as entered if it is invalid.
         package let number: String
         package let outcome: Outcome
     }
@@ -36,14 +35,14 @@ package struct PortBatch: Sendable {
         case problem(Problem)
     }
 
-    /// The most numbers of one request.
+    /// The maximum count of numbers per request.
     package static let maximumCount = 100
-    /// Side by side at a time: well below what a carrier may have wrong in an hour.
+    /// How many ports run concurrently. This is well below a carrier's hourly limit on incorrect PINs.
     private static let width = 8
 
-    /// Asks for all of them; the answers are in the order of the items.
+    /// Requests every port and returns the results in the order of `items`.
     ///
-    /// `details`: what the losing carrier compares, the same for all.
+    /// The same customer service record (CSR) `details` are sent for all of them.
     package func run(
         _ items: [Item],
         to ocn: OCN?,
@@ -61,7 +60,9 @@ package struct PortBatch: Sendable {
                 do throws(Problem) {
                     number = try configuration.number(item.number)
                     pin = try Self.pin(item.pin)
-                    guard seen.insert(number).inserted else { throw .field("number", "is in the list twice") }
+                    guard seen.insert(number).inserted else {
+                        throw .field("number", "appears more than once in the list")
+                    }
                 } catch {
                     results[index] = Result(number: item.number, outcome: .problem(error))
                     continue

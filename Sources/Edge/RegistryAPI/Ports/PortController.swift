@@ -3,7 +3,7 @@ import Hummingbird
 import Numbering
 import Registry
 
-/// One port: `/v1/numbers/{number}/portability` and `/port`.
+/// `/v1/numbers/{number}/portability` and `/port`: ports a single number.
 struct PortController: Sendable {
     let records: Records
     let numbers: Numbers
@@ -17,13 +17,13 @@ struct PortController: Sendable {
                 .get,
                 Self.root + "/portability",
                 .apiKey,
-                "Tell what keeps a number from being ported",
+                "Check whether a number is portable",
                 APIOperation(
                     query: [
                         .query(
                             "ocn",
                             APISchemas.ocnText,
-                            "The carrier it is to go to; a carrier's own if nothing is said."
+                            "The gaining carrier. Defaults to your own."
                         )
                     ],
                     answers: [.json("Portability")],
@@ -53,7 +53,7 @@ struct PortController: Sendable {
                     answers: [.json("PortStatus"), .json("PortStatus", .accepted)],
                     problems: ProblemSets.portRequest,
                     takesVersion: true,
-                    // A PIN that is compared and not counted would be a free guess.
+                    // A dry run would check the PIN without counting the attempt, which allows free guesses.
                     answersSecret: true,
                     hasVersion: true
                 ),
@@ -63,7 +63,7 @@ struct PortController: Sendable {
                 .post,
                 Self.root + "/port/hand-over",
                 .apiKey,
-                "Give a number to another carrier",
+                "Hand a number over to another carrier",
                 APIOperation(
                     body: .json("HandOver"),
                     answers: [.json("PortStatus")],
@@ -77,7 +77,7 @@ struct PortController: Sendable {
                 .post,
                 Self.root + "/port/approve",
                 .apiKey,
-                "Approve a port, as the losing carrier",
+                "Approve a port (losing carrier)",
                 Self.step("PortApproval"),
                 handle: approve
             ),
@@ -85,7 +85,7 @@ struct PortController: Sendable {
                 .post,
                 Self.root + "/port/reject",
                 .apiKey,
-                "Reject a port, as the losing carrier",
+                "Reject a port (losing carrier)",
                 Self.step("PortRejection", isRequired: true),
                 handle: reject
             ),
@@ -93,17 +93,17 @@ struct PortController: Sendable {
                 .post,
                 Self.root + "/port/dispute",
                 .apiKey,
-                "Put a port into conflict",
+                "Place a port in conflict",
                 Self.step("PortDispute", isRequired: true),
                 handle: dispute
             ),
-            step("cancel", "Take a port back, or stop it as the subscriber", .cancel),
-            step("restore", "Undo a cancellation", .restore),
+            step("cancel", "Cancel a port, or stop it as the subscriber", .cancel),
+            step("restore", "Restore a canceled port", .restore),
             Route(
                 .post,
                 Self.root + "/port/resubmit",
                 .apiKey,
-                "Ask again after a rejection, or go on after a conflict",
+                "Resubmit a port after a rejection or conflict",
                 Self.step("PortResubmission"),
                 handle: resubmit
             ),
@@ -210,7 +210,7 @@ struct PortController: Sendable {
         return cause
     }
 
-    // MARK: - Answers
+    // MARK: - Responses
 
     private func response(
         _ answer: Answer<Versioned<NumberRecord>>,

@@ -3,10 +3,10 @@ import Numbering
 import Registry
 
 extension JSONWriter {
-    /// A port, for somebody who may see it.
+    /// Writes a port. The caller must already be authorized to see it.
     ///
-    /// `routingNumber`: where the gaining carrier's calls went when it was asked for.
-    /// `reader`: who is to see the subscriber's data at the losing carrier, if it is one of the two carriers or an administrator.
+    /// `routingNumber` is the gaining carrier's LRN at the time of the request. The subscriber's CSR details are
+    /// included only if `reader` is one of the two carriers or an administrator.
     mutating func port(_ port: NumberPort, routingNumber: TelephoneNumber?, reader: Caller?) {
         beginObject()
         member("state", port.state.rawValue)
@@ -29,7 +29,7 @@ extension JSONWriter {
         endObject()
     }
 
-    /// Members of an object, for those who may see them.
+    /// Writes the CSR details into the open object. The caller must already be authorized to see them.
     mutating func details(_ details: PortDetails) {
         member("name", details.name)
         member("accountNumber", details.accountNumber)
@@ -37,7 +37,7 @@ extension JSONWriter {
         member("authorisedOn", details.authorisedOn)
     }
 
-    /// What keeps a number from being ported.
+    /// Writes whether a number is portable and, if not, why.
     mutating func portability(_ number: TelephoneNumber, _ obstacles: [Refusal]) {
         beginObject()
         member("number", number.description)
@@ -53,11 +53,11 @@ extension JSONWriter {
         endObject()
     }
 
-    /// A problem's code, title and detail, as members of an object.
+    /// Writes a problem's code, title and detail into the open object.
     mutating func problem(_ problem: Problem) {
         member("code", problem.code.rawValue)
         member("title", problem.code.title)
-        if let detail = problem.detail { member("detail", detail) }
+        member("detail", problem.detail)
     }
 
     mutating func pin(_ issued: IssuedPIN) {
@@ -73,15 +73,15 @@ extension JSONWriter {
     private static func warning(_ issued: IssuedPIN) -> String? {
         var sentences = issued.kind == .chosen ? [chosenPINWarning] : []
         if issued.cooling > 0 {
-            let reason = issued.kind == .chosen ? "" : ", because a PIN or a contact was changed lately"
-            sentences.append("A port with this PIN waits \(issued.cooling / 3_600_000) hours\(reason).")
+            let reason = issued.kind == .chosen ? "" : ", because a PIN or contact was changed recently"
+            sentences.append("A port with this PIN is held for \(issued.cooling / 3_600_000) hours\(reason).")
         }
         return sentences.isEmpty ? nil : sentences.joined(separator: " ")
     }
 
     private static let chosenPINWarning = """
-        Every carrier's node holds the PIN's hash, and whoever runs one can find a PIN of few digits. A generated PIN \
-        can't be found.
+        Every carrier's node stores the PIN's hash, so a node operator could crack a short PIN. A generated PIN \
+        cannot be cracked.
         """
 
     mutating func pinStatus(_ status: PINStatus) {
@@ -98,7 +98,7 @@ extension JSONWriter {
 }
 
 extension BodyObject {
-    /// What the losing carrier compares; `.none` when nothing is given.
+    /// Reads the customer service record (CSR) details. Returns `.none` if there are none.
     mutating func portDetails() throws(Problem) -> PortDetails {
         let (name, accountNumber) = (try text("name"), try text("accountNumber"))
         let (postalCode, authorisedOn) = (try text("postalCode"), try text("authorisedOn"))
@@ -114,7 +114,7 @@ extension BodyObject {
         }
     }
 
-    /// A cause in letters of any case.
+    /// Reads `cause`, ignoring case.
     mutating func portCause() throws(Problem) -> PortCause {
         let text = try requiredText("cause")
         guard let cause = PortCause(rawValue: text.lowercased()) else {
@@ -125,13 +125,13 @@ extension BodyObject {
     }
 }
 
-/// How a port stands in one word, for whoever asked for it.
+/// A one-word summary of a port's state, for the requester.
 enum PortSummary: String {
     case none
-    /// It can still move the number.
+    /// The port can still complete.
     case pending
     case completed
-    /// It ended without moving the number.
+    /// The port ended without completing.
     case ended
 
     init(_ state: PortState) {

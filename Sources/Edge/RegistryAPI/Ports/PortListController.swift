@@ -4,13 +4,13 @@ import Hummingbird
 import Numbering
 import Registry
 
-/// Several ports: `/v1/ports`.
+/// `/v1/ports`: lists ports and requests several at once.
 struct PortListController: Sendable {
     let records: Records
     let ports: Ports
     let configuration: APIConfiguration
 
-    /// The most numbers of one request for ports.
+    /// The maximum count of numbers per request.
     static let orderSize = PortBatch.maximumCount
 
     var routes: [Route] {
@@ -25,15 +25,15 @@ struct PortListController: Sendable {
                         .choice(
                             "side",
                             PortsQuery.Side.self,
-                            "Numbers the carrier gains, or those it loses. Gaining if nothing is said."
+                            "gaining (the default) lists port-ins, and losing lists port-outs."
                         ),
-                        .query("ocn", APISchemas.ocnText, "Of this carrier; a carrier's own if nothing is said."),
+                        .query("ocn", APISchemas.ocnText, "Filter by carrier. Defaults to your own."),
                         .query(
                             "ended",
                             #"{"type": "boolean", "default": false}"#,
-                            "Those that ended, the last first, instead of those under way, the next deadline first."
+                            "List ended ports, newest first, instead of open ports by next deadline."
                         ),
-                        .choice("state", PortState.self, "In this state only."),
+                        .choice("state", PortState.self, "Filter by port state."),
                         .cursor, .limit(1_000),
                     ],
                     answers: [.json("PortPage")]
@@ -65,7 +65,7 @@ struct PortListController: Sendable {
         wanted.ocn = try query.ocn()
         wanted.state = try query.choice("state")
         wanted.isEnded = try query.flag("ended")
-        wanted.after = try query.value("cursor", "must be the `next` of an earlier page") { PortsCursor($0) }
+        wanted.after = try query.value("cursor", "must be the `next` value of a previous page") { PortsCursor($0) }
         let page = try await ports.list(wanted, caller: caller).get()
         return .json { writer in
             writer.page(page, cursor: \.description) { writer, entry in
@@ -97,9 +97,9 @@ struct PortListController: Sendable {
             var body = try BodyObject(value, path: "ports[\(index)].")
             let item = PortBatch.Item(number: try body.requiredText("number"), pin: try body.text("pin"))
             try body.finish()
-            // What is no PIN is its number's own answer; what no PIN can be is the request's fault.
+            // An invalid PIN fails only its own number, but one that violates the schema fails the whole request.
             guard item.pin.map({ $0.unicodeScalars.count <= APISchemas.pinLength.upperBound }) ?? true else {
-                throw .field("ports[\(index)].pin", "must have \(APISchemas.pinLength.upperBound) characters at most")
+                throw .field("ports[\(index)].pin", "must be at most \(APISchemas.pinLength.upperBound) characters")
             }
             let length = APISchemas.numberLength
             guard length.contains(item.number.unicodeScalars.count) else {

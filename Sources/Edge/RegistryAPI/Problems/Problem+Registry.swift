@@ -4,29 +4,37 @@ import Registry
 import Replication
 
 extension Problem {
-    /// Why the registry refused.
+    /// Creates the problem for a request that the registry rejected.
     package init(refused refusal: Numbering.Refusal) {
         switch refusal {
         case .taken(let holder, let since):
-            self.init(.taken, nil, [Self.holder(holder), Self.time("since", since)])
+            self.init(
+                .taken,
+                "Carrier \(holder) has held this number since \(since).",
+                [Self.holder(holder), Self.time("since", since)]
+            )
         case .reserved(let until):
             self.init(.reserved, nil, [Self.time("until", until)])
         case .aging(let until):
             self.init(.aging, nil, [Self.time("until", until)])
         case .state(let state):
-            self.init(.state, "the number is \(state.rawValue)", [.init("state", .string(state.rawValue))])
+            self.init(.state, "The number is \(state.rawValue).", [.init("state", .string(state.rawValue))])
         case .notAssigned:
             self.init(.notAssigned)
         case .locked(let locks):
-            self.init(.locked, nil, [.init("locks", .array(locks.names.map { .string($0) }))])
+            self.init(.locked, Self.lockDetail(locks), [.init("locks", .array(locks.names.map { .string($0) }))])
         case .notHolder:
             self.init(.notHolder)
         case .denied(let error):
             self.init(.forbidden, Self.sentence(error))
         case .versionMismatch(let current):
-            self.init(.versionMismatch, nil, [.init("version", .number("\(current)"))])
+            self.init(
+                .versionMismatch,
+                "The record is now at version \(current). Read it again before you retry.",
+                [.init("version", .number("\(current)"))]
+            )
         case .blockHeldBy(let holder):
-            self.init(.blockHeld, nil, [Self.holder(holder)])
+            self.init(.blockHeld, "Carrier \(holder) holds the block.", [Self.holder(holder)])
         case .blockChanging:
             self.init(.blockChanging)
         case .blockNotHeld:
@@ -34,20 +42,24 @@ extension Problem {
         case .contaminated(let inUse, let limit):
             self.init(
                 .contaminated,
-                "\(inUse) of its numbers are in use, and at most \(limit) may be",
+                "\(inUse) of its numbers are in use, and the limit is \(limit).",
                 [.init("inUse", .number("\(inUse)")), .init("limit", .number("\(limit)"))]
             )
         case .tooManyChanges(let until):
-            self.init(
-                .tooManyChanges,
-                "send If-Match with the version that is to be changed, or wait",
-                [Self.time("until", until)]
-            )
+            self.init(.tooManyChanges, nil, [Self.time("until", until)])
             retryAt = until
         case .ocnUnknown(let ocn):
-            self.init(.ocnUnknown, "OCN \(ocn) is not in the table of OCNs", [.init("ocn", .string(ocn.description))])
+            self.init(
+                .ocnUnknown,
+                "The registry has no carrier with OCN \(ocn).",
+                [.init("ocn", .string(ocn.description))]
+            )
         case .ocnInactive(let ocn):
-            self.init(.ocnInactive, nil, [.init("ocn", .string(ocn.description))])
+            self.init(
+                .ocnInactive,
+                "Carrier \(ocn) is inactive and cannot receive numbers.",
+                [.init("ocn", .string(ocn.description))]
+            )
         case .areaCodeClosed:
             self.init(.areaCodeClosed)
         case .rule(let violation):
@@ -55,11 +67,7 @@ extension Problem {
         case .field(let error):
             self.init(error)
         case .requestIDReused(let operation):
-            self.init(
-                .requestIDReused,
-                "this Idempotency-Key was already used for a different request, so nothing was changed; send a new key",
-                [.init("operation", .string(operation.rawValue))]
-            )
+            self.init(.requestIDReused, nil, [.init("operation", .string(operation.rawValue))])
         case .notFound:
             self.init(.noSuchResource)
         case .revoked(let since):
@@ -69,13 +77,13 @@ extension Problem {
         case .disabled:
             self.init(.disabled)
         case .wrongCredentials:
-            self.init(.wrongCredentials, "after five wrong passwords in a row nothing opens for a while")
+            self.init(.wrongCredentials)
         case .identityProviderNeeded:
-            self.init(.identityProviderNeeded, "log in with a browser; programs do so by 'e164 login --browser'")
+            self.init(.identityProviderNeeded)
         case .passkeyNeeded:
-            self.init(.passkeyNeeded, "log in with a browser; programs do so by 'e164 login --browser'")
+            self.init(.passkeyNeeded)
         case .wrongCode:
-            self.init(.wrongCode, "a code works once, for ten minutes and five tries; ask for another one")
+            self.init(.wrongCode)
         case .lockedOut(let until):
             self.init(.lockedOut, nil, [Self.time("until", until)])
             retryAt = until
@@ -85,13 +93,17 @@ extension Problem {
         case .portLocked(let locks):
             self.init(
                 .portLock,
-                "whoever set \(locks.names.joined(separator: ", ")) has to lift it first",
+                Self.lockDetail(locks),
                 [.init("locks", .array(locks.names.map { .string($0) }))]
             )
         case .portPending(let since):
             self.init(.portPending, nil, [Self.time("since", since)])
         case .portState(let state):
-            self.init(.portState, "the port is \(state.rawValue)", [.init("portState", .string(state.rawValue))])
+            self.init(
+                .portState,
+                "The port's state is \(state.rawValue).",
+                [.init("portState", .string(state.rawValue))]
+            )
         case .portTooEarly(let until):
             self.init(.portTooEarly, nil, [Self.time("until", until)])
         case .portTooLate(let since):
@@ -99,53 +111,62 @@ extension Problem {
         case .portOrdered(let id):
             self.init(
                 .portOrdered,
-                "take it out of the order first: e164 port order cancel \(id.uuid) --number ...",
+                "Remove the number from port order \(id.uuid) first.",
                 [.init("portOrder", .string(id.uuid))]
             )
         case .portOrderUnread(let id):
             self.init(
                 .noQuorum,
-                "what port order \(id.uuid) says of the number could not be read; nothing was written, try again"
+                "The number's port order \(id.uuid) could not be read, so nothing was written. Try again."
             )
         case .otherCarrier(let ocn):
-            self.init(.otherCarrier, "an order goes to one carrier: order numbers of \(ocn) apart", [Self.holder(ocn)])
-        case .wrongPIN(let attemptsLeft):
             self.init(
-                .wrongPIN,
-                "it may be mistyped, used up or too old; the subscriber can get another one",
-                [.init("attemptsLeft", .number("\(attemptsLeft)"))]
+                .otherCarrier,
+                "A port order has one losing carrier. Place a separate order for the numbers of \(ocn).",
+                [Self.holder(ocn)]
             )
+        case .wrongPIN(let attemptsLeft):
+            self.init(.wrongPIN, nil, [.init("attemptsLeft", .number("\(attemptsLeft)"))])
         case .clockOff:
-            self.init(.clockOff, "until it is right, nothing ends by it; nothing was written, another node can do it")
+            self.init(.clockOff)
         case .poolLimit(let limit, let until):
             self.init(
                 .poolLimit,
-                "a carrier may take \(limit) numbers of it in a month; ask for a block of your own, or wait",
+                "A carrier can allocate \(limit) numbers from the open pool per month. Request a block, or wait.",
                 [.init("limit", .number("\(limit)")), Self.time("until", until)]
             )
         case .hasNumbers:
-            self.init(.hasNumbers, "name another customer in them, or none, or give them back first")
+            self.init(.hasNumbers)
         case .secretReplaced:
-            self.init(.overloaded, "nothing was written; try again, here or at another node")
+            self.init(.overloaded)
         case .keyExpires(let time):
             self.init(
                 .forbidden,
-                "this API key expires at \(time), so it cannot give a person access; log in, or use a key that does not expire"
+                """
+                This API key expires at \(time), so it cannot give a person access. Log in, or use a key that does \
+                not expire.
+                """
             )
         case .addressInUse:
             self.init(
                 .exists,
-                "this email address cannot be used for a new account; if it is not in your list, ask the person for another address"
+                """
+                This email address cannot be used for a new account. If it is not in your list, ask the person for \
+                another address.
+                """
             )
         case .codeUndeliverable:
             self.init(
                 .forbidden,
-                "this node cannot send the code, and shows it only for an unused account and never to a limited API key; ask the node's operator to set up email and SMS"
+                """
+                This node cannot send the code, and shows it only for an unused account and never to a limited API \
+                key. Ask the node's operator to set up email and SMS.
+                """
             )
         }
     }
 
-    /// A value that breaks its field's rule, or a field that there is not.
+    /// Creates the problem for an invalid value or an unknown field.
     package init(_ error: FieldError) {
         guard !error.isUnknownField else {
             self = .unknownField(error.field, error.rule, among: NumberField.settableNames)
@@ -157,51 +178,56 @@ extension Problem {
         fieldError = error
     }
 
-    /// A name that nothing has, with the one that may be meant and all that there are.
+    /// Returns the problem for an unknown name, suggesting the closest match and listing the valid names.
     ///
-    /// `clause`: what it is not, as "is not a field here".
+    /// `clause` completes the sentence after the name, such as "is not a known field".
     static func unknownField(_ name: String, _ clause: String, among names: [String]) -> Problem {
         let shown = FieldError(field: name, value: "", rule: "").field
         var detail = "\(shown) \(clause)"
         if let nearest = NearestName.of(name, among: names) { detail += "; did you mean \(nearest)?" }
         if !names.isEmpty {
-            detail += (detail.hasSuffix("?") ? " There are " : "; there are ") + names.joined(separator: ", ")
+            detail += (detail.hasSuffix("?") ? " Valid names: " : "; valid names: ") + names.joined(separator: ", ")
         }
         return Problem(.unknownField, detail, [.init("field", .string(shown))])
     }
 
-    /// A field of a request, by its name and the rule it breaks.
+    /// Returns the problem for a request field that violates a rule.
     static func field(_ name: String, _ rule: String, value: String = "") -> Problem {
         Problem(FieldError(field: name, value: value, rule: rule))
     }
 
-    /// Why this node did not try.
+    /// Creates the problem for a request that this node did not attempt.
     package init(untried reason: Replication.Outcome.Refusal) {
         switch reason {
         case .noQuorum:
-            self.init(.noQuorum, "nothing was written; another node may answer")
+            self.init(.noQuorum)
         case .overloaded:
-            self.init(.overloaded, "nothing was written; try again, here or at another node")
+            self.init(.overloaded)
         case .diskFull:
-            self.init(.diskFull, "nothing was written; another node may answer")
+            self.init(.diskFull)
         case .noStorage:
-            self.init(.noStorage, "their disks are full or don't answer; nothing was written, and reads go on")
+            self.init(.noStorage)
         case .quarantined:
-            self.init(.noQuorum, "nothing was written; this node's store is in quarantine, ask another node")
+            self.init(.noQuorum, "This node's store is quarantined, so nothing was written. Retry on another node.")
         case .stopping:
-            self.init(.stopping, "nothing was written; another node will answer")
+            self.init(.stopping)
         }
     }
 
-    /// An outcome that only asking again can tell.
+    /// Returns the problem for a write whose outcome only a retry can reveal.
     static func unknownOutcome(_ requestID: RequestID?) -> Problem {
-        var problem = Problem(.unknownOutcome, "ask again with the same Idempotency-Key, at any node")
+        var problem = Problem(.unknownOutcome)
         if let requestID { problem.members.append(.init("requestId", .string(requestID.text))) }
         return problem
     }
 
     private static func holder(_ ocn: OCN) -> JSONValue.Member {
         .init("holder", .object([.init("ocn", .string(ocn.description))]))
+    }
+
+    private static func lockDetail(_ locks: NumberLocks) -> String {
+        let names = locks.names.joined(separator: ", ")
+        return "The number is locked by \(names). The party that set the lock must remove it first."
     }
 
     private static func time(_ name: String, _ time: Timestamp) -> JSONValue.Member {
@@ -211,30 +237,30 @@ extension Problem {
     private static func sentence(_ error: AuthorisationError) -> String {
         switch error {
         case .roleNotPermitted(let role, let operation):
-            "the role \(role.rawValue) does not include \(operation.rawValue)"
-        case .otherAccount: "it is another person's account"
-        case .outsideScopes(let operation): "the API key's scopes do not include \(operation.rawValue)"
-        case .otherOCN: "it belongs to another carrier, or to none"
-        case .otherNumber: "it is not the subscriber's number, nor the customer's"
-        case .quotaReached: "the subscriber has a number already"
-        case .otherLock(let locks): "another party sets and lifts \(locks.names.joined(separator: ", "))"
+            "The role \(role.rawValue) does not include \(operation.rawValue)."
+        case .otherAccount: "This account belongs to another person."
+        case .outsideScopes(let operation): "The API key's scopes do not include \(operation.rawValue)."
+        case .otherOCN: "The record does not belong to your carrier."
+        case .otherNumber: "The number does not belong to this subscriber or customer."
+        case .quotaReached: "The subscriber already has a number."
+        case .otherLock(let locks): "Only another party can set or remove \(locks.names.joined(separator: ", "))."
         }
     }
 }
 
 extension Answer {
-    /// The value, or the problem that stands in its place.
+    /// Returns the value, or throws the corresponding problem.
     func get(_ requestID: RequestID? = nil) throws(Problem) -> Value {
         switch self {
         case .done(let value, _): return value
         case .rejected(let refusal): throw Problem(refused: refusal)
         case .unknown: throw .unknownOutcome(requestID)
         case .unavailable(let reason): throw Problem(untried: reason)
-        case .unreadable: throw Problem(.unreadable, "it may have been written by a newer version of the program")
+        case .unreadable: throw Problem(.unreadable)
         }
     }
 
-    /// Whether the request took effect before.
+    /// Whether an earlier attempt of the request already took effect.
     var isRepetition: Bool {
         if case .done(_, true) = self { true } else { false }
     }

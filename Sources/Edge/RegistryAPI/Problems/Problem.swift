@@ -4,30 +4,30 @@ import Hummingbird
 import NIOCore
 import Numbering
 
-/// What a client hears when something did not work. Source: RFC 9457.
+/// An error as the API returns it. Source: RFC 9457.
 public struct Problem: Error, Sendable {
     public var code: ProblemCode
-    /// A plain sentence about this occurrence.
-    public var detail: String?
-    /// What else there is to say, for programs.
+    /// What went wrong in this occurrence. Defaults to the code's explanation.
+    public var detail: String
+    /// Extension members with machine-readable facts.
     public var members: [JSONValue.Member]
-    /// The broken rule, for interfaces that have their own names for fields.
+    /// The violated rule, for interfaces that have their own names for fields.
     package var fieldError: FieldError?
-    /// From when on it can work, where that is known.
+    /// The earliest time that a retry can succeed, if known.
     var retryAt: Timestamp?
-    /// Headers beyond the usual ones.
+    /// Additional response headers.
     var headers: HTTPFields
 
     public init(_ code: ProblemCode, _ detail: String? = nil, _ members: [JSONValue.Member] = []) {
         self.code = code
-        self.detail = detail
+        self.detail = detail ?? code.explanation
         self.members = members
         headers = [:]
     }
 
     static let mediaType = "application/problem+json"
 
-    /// `now`: The node's wall clock.
+    /// Builds the HTTP response. `now` is the node's current time, used for `Retry-After`.
     func response(now: Timestamp? = nil) -> Response {
         var writer = JSONWriter(capacity: 256)
         writer.beginObject()
@@ -35,7 +35,7 @@ public struct Problem: Error, Sendable {
         writer.member("title", code.title)
         writer.member("status", code.status.code)
         writer.member("code", code.rawValue)
-        if let detail { writer.member("detail", detail) }
+        writer.member("detail", detail)
         writeMembers(to: &writer)
         writer.endObject()
         var headers = headers
@@ -49,12 +49,12 @@ public struct Problem: Error, Sendable {
         return Response(status: code.status, headers: headers, body: .init(byteBuffer: writer.buffer))
     }
 
-    /// For clients that can wait only by seconds; `until` says it exactly.
+    /// Returns `Retry-After` in whole seconds, rounded up. The `until` member has the exact time.
     private func secondsToWait(_ now: Timestamp?) -> UInt64 {
         if let retryAt, let now, retryAt > now {
             return (retryAt.millisecondsSinceEpoch - now.millisecondsSinceEpoch + 999) / 1_000
         }
-        // Somebody has to make room on a disk. Everything else passes by itself, or at another node.
+        // A full disk needs an operator. Other conditions clear by themselves, or another node can serve the request.
         return code == .diskFull ? 60 : 1
     }
 

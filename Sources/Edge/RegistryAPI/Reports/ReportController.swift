@@ -5,7 +5,7 @@ import NIOCore
 import Numbering
 import Registry
 
-/// `/v1/reports`: how numbers are used, how long they last, and which were given back. As JSON or CSV.
+/// `/v1/reports`: utilization, exhaust and disconnected number reports, as JSON or CSV.
 struct ReportController: Sendable {
     let records: Records
     let reports: Reports
@@ -16,7 +16,7 @@ struct ReportController: Sendable {
                 .get,
                 "/v1/reports/utilisation",
                 .apiKey,
-                "Count numbers in the six categories",
+                "Report utilization in the six NRUF categories",
                 APIOperation(
                     query: .report,
                     answers: [
@@ -29,7 +29,7 @@ struct ReportController: Sendable {
                 .get,
                 "/v1/reports/exhaust",
                 .apiKey,
-                "Tell when numbers run out",
+                "Forecast when numbers will be exhausted",
                 APIOperation(
                     query: .report,
                     answers: [.init(status: .ok, contents: [("application/json", "ExhaustReport"), ("text/csv", nil)])]
@@ -40,12 +40,12 @@ struct ReportController: Sendable {
                 .get,
                 "/v1/reports/disconnected",
                 .apiKey,
-                "List numbers that were given back",
+                "List disconnected numbers",
                 APIOperation(
                     query: [
                         .ocn,
-                        .query("since", APISchemas.text(10...30), "On this day or later, as 2026-01-31."),
-                        .query("before", APISchemas.text(10...30), "Before this day or time."),
+                        .query("since", APISchemas.text(10...30), "On or after this date, such as 2026-01-31."),
+                        .query("before", APISchemas.text(10...30), "Before this date or time."),
                         .cursor, .limit(1_000), .format,
                     ],
                     answers: [
@@ -62,7 +62,7 @@ struct ReportController: Sendable {
         case csv
     }
 
-    // MARK: - Utilisation
+    // MARK: - Utilization
 
     private func utilisation(_ call: APIRequest) async throws(Problem) -> Response {
         try await report(call, Self.utilisationColumns) { row in
@@ -136,7 +136,9 @@ struct ReportController: Sendable {
         wanted.ocn = try query.ocn()
         wanted.since = try query.day("since")
         wanted.before = try query.day("before")
-        wanted.after = try query.value("cursor", "must be the `next` of an earlier page") { DisconnectionCursor($0) }
+        wanted.after = try query.value("cursor", "must be the `next` value of a previous page") {
+            DisconnectionCursor($0)
+        }
         let format: Format = try query.choice("format") ?? .json
         let start = wanted
         let first = try await reports.disconnections(wanted, caller: caller).get()
@@ -159,9 +161,9 @@ struct ReportController: Sendable {
         }
     }
 
-    // MARK: - Forms
+    // MARK: - Formats
 
-    /// All pages as one CSV, page by page.
+    /// Streams all pages as one CSV file.
     private static func csv<Item: Sendable, Cursor: Sendable>(
         _ first: Page<Item, Cursor>,
         _ columns: [String],
@@ -200,12 +202,12 @@ struct ReportController: Sendable {
 
     private static func number(_ value: Int) -> JSONValue { .number("\(value)") }
 
-    /// With one place after the point.
+    /// Rounds to one decimal place.
     private static func decimal(_ value: Double) -> JSONValue { .number("\((value * 10).rounded() / 10)") }
 }
 
 extension JSONWriter {
-    /// A page of rows with these members.
+    /// Writes a page of rows, with one member per column.
     fileprivate mutating func rows<Item, Cursor>(
         _ page: Page<Item, Cursor>,
         cursor: (Cursor) -> String,

@@ -1,7 +1,7 @@
 import Numbering
 import Registry
 
-/// A number's route in the shape that switches know from commercial look-up services, as Yeti's resolver reads it.
+/// A number's route in the format of commercial LRN lookup services, which Yeti's resolver reads.
 ///
 /// Source: yeti-lnp-resolver, `HttpAlcazarDriver.cpp`.
 struct LocationRoutingNumber {
@@ -10,16 +10,16 @@ struct LocationRoutingNumber {
     /// The area code's state.
     let state: String?
 
-    /// What those services are asked with. Whoever asks here needs no key.
+    /// The query parameters that those services accept. No key is needed here.
     static let parameters: [APIOperation.Parameter] = [
-        .query("tn", #"{"type": "string", "minLength": 1}"#, "The number.").required,
-        .query("key", #"{"type": "string", "minLength": 1}"#, "Not looked at: routes are public."),
-        .query("extended", #"{"type": "string", "enum": ["true", "false"]}"#, "Not looked at."),
-        .query("output", #"{"type": "string", "enum": ["json"]}"#, "The only format there is."),
+        .query("tn", #"{"type": "string", "minLength": 1}"#, "The phone number.").required,
+        .query("key", #"{"type": "string", "minLength": 1}"#, "Ignored, because routes are public."),
+        .query("extended", #"{"type": "string", "enum": ["true", "false"]}"#, "Ignored."),
+        .query("output", #"{"type": "string", "enum": ["json"]}"#, "Only json is supported."),
     ]
 
-    /// All values are texts; those that nobody knows are empty. `LRN` is the number itself where its carrier names no
-    /// switch, for whoever asks takes an answer without one for an error.
+    /// Writes every value as a string, which is empty if unknown. If the carrier has set no LRN, `LRN` is the number
+    /// itself, because clients treat a missing LRN as an error.
     func write(to writer: inout JSONWriter) {
         let route = entry.route
         writer.beginObject()

@@ -3,13 +3,13 @@ import Hummingbird
 import Numbering
 import Registry
 
-/// `/v1/numbers/{number}/route` and `/v1/routes`: where calls go, for switches.
+/// `/v1/numbers/{number}/route` and `/v1/routes`: answers routing queries from switches.
 struct RouteController: Sendable {
     let records: Records
     let callRoutes: Routes
     let configuration: APIConfiguration
 
-    /// The most numbers of one request.
+    /// The maximum count of numbers per request.
     static let listSize = 1_000
 
     var routes: [Route] {
@@ -18,7 +18,7 @@ struct RouteController: Sendable {
                 .get,
                 "/v1/numbers/{number}/route",
                 .anybody,
-                "Say where calls to a number go",
+                "Look up a number's route",
                 APIOperation(answers: [.json("NumberRoute")], problems: [.number]),
                 handle: show
             ),
@@ -26,7 +26,7 @@ struct RouteController: Sendable {
                 .post,
                 "/v1/routes",
                 .apiKey,
-                "Say where calls to many numbers go",
+                "Look up routes in bulk",
                 APIOperation(body: .json("RouteList"), answers: [.json("NumberRoutes")], problems: [.number]),
                 handle: list
             ),
@@ -34,7 +34,7 @@ struct RouteController: Sendable {
                 .get,
                 "/api/2.2/lrn",
                 .anybody,
-                "Say where calls to a number go, as Yeti's resolver reads it",
+                "Look up a number's LRN in the format of Yeti's resolver",
                 APIOperation(
                     query: LocationRoutingNumber.parameters,
                     answers: [.json("LocationRoutingNumber")],
@@ -58,7 +58,7 @@ struct RouteController: Sendable {
             throw .field("numbers", "is required")
         }
         guard texts.count <= Self.listSize else {
-            throw .field("numbers", "must be a list of at most \(Self.listSize) texts")
+            throw .field("numbers", "must be a list of at most \(Self.listSize) strings")
         }
         try body.finish()
         let asOf = records.now
@@ -94,11 +94,11 @@ struct RouteController: Sendable {
         return .json { answer.write(to: &$0) }
     }
 
-    /// `caller`: `nil` for the public, to which all of it is open.
+    /// Returns a number's route. `caller` is `nil` for an anonymous request, which may read any route.
     private func entry(_ number: TelephoneNumber, _ caller: Caller?) throws(Problem) -> Routes.Entry {
         if let denial = callRoutes.denial(of: number, caller: caller) { throw Problem(refused: denial) }
         guard callRoutes.isReady else {
-            throw Problem(.notReady, "this node is still learning what changed; another node may answer")
+            throw Problem(.notReady, "This node is still catching up. Retry on another node.")
         }
         return callRoutes.entry(of: number)
     }

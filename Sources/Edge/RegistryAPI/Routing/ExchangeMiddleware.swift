@@ -4,7 +4,7 @@ import Hummingbird
 import Logging
 import NIOCore
 
-/// The outermost layer: every request is counted, gets an id, and is answered, whatever happens within.
+/// The outermost middleware. It counts every request, adds its ID to the response and turns any error into a problem.
 public struct ExchangeMiddleware: RouterMiddleware {
     let metrics: RequestMetrics
 
@@ -38,7 +38,7 @@ public struct ExchangeMiddleware: RouterMiddleware {
         if let problem = error as? Problem { return problem }
         if let error = error as? any HTTPResponseError {
             switch error.status {
-            case .notFound: return Problem(.noSuchResource, "no resource has this path")
+            case .notFound: return Problem(.noSuchResource, "The API has no resource at this path.")
             case .contentTooLarge: return Problem(.bodyTooLarge)
             case .methodNotAllowed: return Problem(.methodNotAllowed)
             default: break
@@ -52,6 +52,9 @@ public struct ExchangeMiddleware: RouterMiddleware {
                 "error": "\(error)",
             ])
         )
-        return Problem(.internal, "it was logged under the Request-Id")
+        return Problem(
+            .internal,
+            "The error was logged. Give the node's operator the Request-Id header of this response."
+        )
     }
 }

@@ -1,14 +1,14 @@
 import HTTPTypes
 import Hummingbird
 
-/// Answers methods that a path does not have.
+/// Returns 405 for methods that a path does not support.
 struct MethodNotAllowedResponder: HTTPResponder {
     typealias Context = APIRequestContext
 
-    /// The methods that it has.
+    /// The methods that the path supports.
     let allowed: [HTTPRequest.Method]
 
-    /// The methods that clients are told about; others count as an unknown path.
+    /// The methods that get a 405. Any other method is treated as an unknown path.
     static let methods: [HTTPRequest.Method] = {
         let query = HTTPRequest.Method("QUERY").map { [$0] } ?? []
         return [.get, .head, .post, .put, .patch, .delete, .options, .trace] + query

@@ -2,24 +2,24 @@ import HTTPTypes
 import Hummingbird
 import NIOCore
 
-/// One row of the API's table: what is answered where, and what it takes.
+/// One entry in the API's route table: a method and path with its access level, documentation and handler.
 final class Route: Sendable {
-    /// Who can use it at all; the registry decides about the rest.
+    /// The authentication that a route requires. The registry makes all further authorization decisions.
     enum Access: Sendable {
-        /// Anybody. An API key or a session shows more.
+        /// Authentication is optional. An API key or session may reveal more fields.
         case anybody
-        /// Whoever shows an API key's or a session's token.
+        /// An API key or session token is required.
         case apiKey
-        /// Anybody, without a look at any token: for probes, and for whoever has none yet.
+        /// Tokens are ignored. Used for health probes and for callers that have no token yet.
         case unchecked
     }
 
     let method: HTTPRequest.Method
-    /// As `/v1/numbers/{number}`.
+    /// The path pattern, such as `/v1/numbers/{number}`.
     let path: String
     let access: Access
     let summary: String
-    /// What else the API's description says of it.
+    /// The rest of the route's OpenAPI description.
     let operation: APIOperation
     let handle: @Sendable (APIRequest) async throws(Problem) -> Response
 
@@ -39,6 +39,6 @@ final class Route: Sendable {
         self.handle = handle
     }
 
-    /// Whether it changes something, and so takes an idempotency key.
+    /// Whether the route is a write, and therefore accepts an idempotency key.
     var isWrite: Bool { method != .get }
 }

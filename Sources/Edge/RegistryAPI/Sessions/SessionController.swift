@@ -16,7 +16,7 @@ struct SessionController: Sendable {
                 .post,
                 "/v1/session",
                 .unchecked,
-                "Log in; the token is shown this once",
+                "Log in (the token is returned only once)",
                 APIOperation(
                     body: .json("LogIn"),
                     answers: [.json("OpenedSession", .created)],
@@ -31,7 +31,7 @@ struct SessionController: Sendable {
                 .get,
                 "/v1/session",
                 .apiKey,
-                "Who the caller is",
+                "Show the current account and its role",
                 APIOperation(answers: [.json("WhoAmI")]),
                 handle: show
             ),
@@ -47,7 +47,7 @@ struct SessionController: Sendable {
                 .post,
                 "/v1/session/password",
                 .apiKey,
-                "Change the caller's password",
+                "Change your password",
                 APIOperation(
                     body: .json("PasswordChange"),
                     answers: [.json("Told")],
@@ -59,7 +59,7 @@ struct SessionController: Sendable {
                 .get,
                 "/v1/sessions",
                 .apiKey,
-                "List the caller's open sessions",
+                "List your active sessions",
                 APIOperation(query: [.cursor, .limit(1_000)], answers: [.json("SessionPage")]),
                 handle: list
             ),
@@ -67,7 +67,7 @@ struct SessionController: Sendable {
                 .delete,
                 "/v1/sessions",
                 .apiKey,
-                "Log out everywhere",
+                "Log out of all sessions",
                 APIOperation(answers: [.init(status: .noContent, contents: [])]),
                 handle: logOutEverywhere
             ),
@@ -75,7 +75,7 @@ struct SessionController: Sendable {
                 .delete,
                 "/v1/sessions/{id}",
                 .apiKey,
-                "End one of the caller's sessions",
+                "End one of your sessions",
                 APIOperation(answers: [.init(status: .noContent, contents: [])]),
                 handle: end
             ),
@@ -115,7 +115,7 @@ struct SessionController: Sendable {
         let number = try body.text("number")
         if let mail, number == nil { return .account(try AccountController.mail(mail)) }
         if let number, mail == nil { return .number(try configuration.number(number)) }
-        throw .field("mail", "is required, or else number")
+        throw .field("mail", "is required unless number is given")
     }
 
     private func show(_ call: APIRequest) async throws(Problem) -> Response {
@@ -135,7 +135,7 @@ struct SessionController: Sendable {
     private func logOut(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
         guard let session = call.session else {
-            throw Problem(.forbidden, "this is an API key, not a session: revoke it at /v1/api-keys")
+            throw Problem(.forbidden, "An API key has no session to log out of. Revoke it at /v1/api-keys instead.")
         }
         return try ended(await sessions.end(session, command), command)
     }
@@ -147,7 +147,7 @@ struct SessionController: Sendable {
         let password = try body.requiredText("password")
         try body.finish()
         try await accounts.changePassword(from: present, to: password, by: caller, from: call.origin).get()
-        return .told("the password is changed; every session is over, log in again")
+        return .told("Your password was changed and all sessions were ended. Log in again.")
     }
 
     private func list(_ call: APIRequest) async throws(Problem) -> Response {
@@ -172,7 +172,9 @@ struct SessionController: Sendable {
 
     private func end(_ call: APIRequest) async throws(Problem) -> Response {
         let command = try call.command()
-        guard let id = Identifier(base32: try call.parameter("id")) else { throw Problem(.noSuchResource) }
+        guard let id = Identifier(base32: try call.parameter("id")) else {
+            throw Problem(.noSuchResource, "No session has this ID.")
+        }
         return try ended(await sessions.end(id, command), command)
     }
 
@@ -186,7 +188,7 @@ struct SessionController: Sendable {
 }
 
 extension JSONWriter {
-    /// The members that tell who somebody is.
+    /// Writes the caller's identity into the open object.
     fileprivate mutating func caller(_ caller: Caller, tables: ReferenceData) {
         let isKey = caller.scopes != nil
         member("actor", caller.actor)
@@ -210,13 +212,13 @@ extension JSONWriter {
     fileprivate mutating func session(_ entry: Versioned<SessionRecord>, current: Identifier?) {
         beginObject()
         times(of: entry.record)
-        // For nobody but the session's own holder.
+        // Only the session's owner sees this.
         member("network", entry.record.network.isEmpty ? nil : entry.record.network)
         member("isCurrent", entry.record.id == current)
         endObject()
     }
 
-    /// A session as those see it who look after its account.
+    /// Writes a session as the account's administrators see it.
     mutating func session(_ entry: Versioned<SessionRecord>) {
         beginObject()
         if case .account(let mail) = entry.record.holder { member("account", mail.text) }
