@@ -95,7 +95,7 @@ def carrier_tests(demo, person, pages):
         page = pages["carrier"].open("/numbers/+12125550172").press("Allocate").shows("The number is yours")
         page.find("details.edit summary").click()
         page.fill(cnam="A NAME FAR TOO LONG FOR THIS")
-        page.shows("at most 15 characters, not 28").shows('"A NAME FAR TOO" would be taken')
+        page.shows("at most 15 characters, not 28").shows('try "A NAME FAR TOO"')
         page.open("/ports/request").fill(number="2125550163")
         assert page.find("#number").get_attribute("value") == "(212) 555-0163"
         page.fill(number="+44 20 7946 0958")

@@ -58,7 +58,7 @@ def porting_tests(demo, person, pages):
         number = "+12125550161"
         page = subscribe(number)
         page.find("details.setting-more summary").click()
-        page.shows("can find a PIN of few digits").fill(pin="111111").press("Set the PIN").shows("one digit repeated")
+        page.shows("can find a PIN of few digits").fill(pin="111111").press("Set the PIN").shows("one repeated digit")
         page.fill(pin="480215").press("Set the PIN").shows("Your PIN is set")
         ask(gaining(), number, "480215").shows("cooling")
         page.open("/my-number").shows("port pending").shows("Asked for with the right PIN")

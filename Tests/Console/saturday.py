@@ -64,7 +64,7 @@ def order(gaining, look):
     """Another carrier orders them, after a check that finds one that nobody has; the address of the order."""
     gaining.open("/ports").press("Order many").paste("csv", NUMBERS + ["+12125569999"])
     gaining.fill(due="2027-01-16T22:00", reference="PO-7", name="Acme Corp", accountNumber="4711")
-    gaining.press("Check first").shows("Nobody has the number").shows("Saturday, 16 January 2027, 22:00 New York time")
+    gaining.press("Check first").shows("The number is not assigned").shows("Saturday, 16 January 2027, 22:00 New York time")
     look(gaining, "order-checked")
     gaining.press("Order the other 300 numbers").shows("300 numbers ordered").shows("Waits for Verizon New York")
     look(gaining, "ordered")

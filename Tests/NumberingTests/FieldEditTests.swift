@@ -126,7 +126,7 @@ struct FieldEditTests {
     func callerName(name: String, culprit: String, suggestion: String) throws {
         let error = try #require(thrown { () throws(FieldError) in try FieldEdit(.cnam, text: name) })
         #expect(
-            error.rule.contains(culprit) && error.rule.hasSuffix("; \"\(suggestion)\" would be taken"),
+            error.rule.contains(culprit) && error.rule.hasSuffix("; try \"\(suggestion)\""),
             "\(error.rule)"
         )
         #expect(try applied(.cnam, suggestion).cnam == suggestion)
@@ -151,7 +151,7 @@ struct FieldEditTests {
     @Test("Where no readable name is left, none is offered")
     func unreadableCallerName() throws {
         let error = try #require(thrown { () throws(FieldError) in try FieldEdit(.cnam, text: "山田") })
-        #expect(!error.rule.contains("would be taken"))
+        #expect(!error.rule.contains("; try "))
     }
 
     @Test("Combining marks do not smuggle a long text through a limit")

@@ -61,7 +61,7 @@ struct NumberingPolicyTests {
         Example(number: "+17102340000", rule: .serviceAreaCode, naming: "government", kind: nil),
         Example(number: "+18002340000", rule: .serviceAreaCode, naming: "toll-free"),
         Example(number: "+15232340000", rule: .serviceAreaCode, naming: "500-type"),
-        Example(number: "+12222340000", rule: .serviceAreaCode, naming: "easily recognisable"),
+        Example(number: "+12222340000", rule: .serviceAreaCode, naming: "easily recognizable"),
         Example(number: "+18002340000", rule: nil, kind: .nongeographic),
         Example(number: "+19002340000", rule: nil, kind: .nongeographic),
         Example(number: "+12222340000", rule: nil, kind: .nongeographic),

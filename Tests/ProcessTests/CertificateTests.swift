@@ -48,9 +48,9 @@ struct CertificateTests {
         async let writing: Void = writer.run()
 
         try Self.begin(day: 700, cluster)
-        try await cluster.wait("node 2 to warn") { cluster.log(2).contains("ends in 29 days") }
+        try await cluster.wait("node 2 to warn") { cluster.log(2).contains("expires in 29 days") }
         let key = ["--api-key", cluster.firstKey]
-        #expect(try Self.run(["status", "--node", cluster.url(1)] + key, cluster).output.contains("ends in 29 days"))
+        #expect(try Self.run(["status", "--node", cluster.url(1)] + key, cluster).output.contains("expires in 29 days"))
         let (renewed, text) = try Self.run(["certificate", "renew", cluster.directory], cluster)
         try #require(renewed == 0, "\(text)")
         for node in 1...3 {
@@ -93,7 +93,7 @@ struct CertificateTests {
             "status", "--node", cluster.url(1), "--ca", "\(cluster.directory)/ca.pem", "--api-key", cluster.firstKey,
         ]
         try await cluster.wait("node 1 to say it in its log") {
-            cluster.log(1).contains("This node's certificate has ended")
+            cluster.log(1).contains("This node's certificate expired")
                 && cluster.log(1).contains("e164 cluster certificate renew")
         }
         try await cluster.wait("node 1 to be reached") {

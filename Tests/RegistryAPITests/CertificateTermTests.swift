@@ -9,9 +9,9 @@ struct CertificateTermTests {
     @Test(
         "An operator is told of an end in time, once it is near, and with the command that mends it",
         arguments: [
-            (730, 61, nil), (730, 60, "ends in 60 days"), (730, 0, "ends today"), (730, -1, "has ended on"),
+            (730, 61, nil), (730, 60, "expires in 60 days"), (730, 0, "expires today"), (730, -1, "expired on"),
             // Whoever issues certificates for weeks renews them by a program.
-            (90, 30, nil), (90, 20, "ends in 20 days"),
+            (90, 30, nil), (90, 20, "expires in 20 days"),
         ] as [(Int, Int, String?)]
     )
     func warning(life: Int, left: Int, says: String?) {

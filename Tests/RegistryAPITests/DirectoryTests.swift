@@ -54,7 +54,7 @@ struct DirectoryTests {
             #expect(text.hasPrefix("number:     +12122200123\r\ncarrier:    9104\r\n"), "\(text)")
             #expect(!text.contains("JANE"))
         }
-        #expect(answer.text("+12122200124", from: nil) == "% Nobody has +12122200124.\r\n")
+        #expect(answer.text("+12122200124", from: nil) == "% +12122200124 is not assigned.\r\n")
         #expect(answer.text("hello", from: nil).hasPrefix("% This is not a telephone number.\r\n"))
     }
 }

@@ -26,6 +26,6 @@ struct JSONBytesTests {
     )
     func twice(text: String) {
         let error = #expect(throws: JSONError.self) { try JSONParser.parse(text) }
-        #expect(error?.detail == "this name occurs twice in one object")
+        #expect(error?.detail == "duplicate member name")
     }
 }

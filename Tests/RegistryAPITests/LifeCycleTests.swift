@@ -66,7 +66,7 @@ struct LifeCycleTests {
         let foreign = try await api.ask(.post, path + "/lock", as: token, body)
         #expect(foreign.status == 403)
         #expect(foreign.code == "forbidden")
-        #expect(foreign["detail"] == .string("another party sets and lifts registry_release"))
+        #expect(foreign["detail"] == .string("Only another party can set or remove registry_release."))
         _ = try await api.ask(.post, path + "/lock", as: api.core.administratorToken, body)
         let locked = try await api.ask(.post, path + "/release", as: token)
         #expect(locked.status == 409)
@@ -100,7 +100,7 @@ struct LifeCycleTests {
         #expect(try await api.ask(.post, path + "/quarantine", as: root)["state"] == .string("quarantined"))
         let refused = try await api.ask(.post, path + "/release", as: token)
         #expect(refused.code == "state")
-        #expect(refused["detail"] == .string("the number is quarantined"))
+        #expect(refused["detail"] == .string("The number is quarantined."))
         #expect(try await api.ask(.get, path + "/state").text == "quarantined")
         #expect(try await api.ask(.post, path + "/resume", as: root)["state"] == .string("assigned"))
     }

@@ -75,7 +75,7 @@ struct TypedTextTests {
         let parameter = try await api.ask(.get, "/v1/available?area_code=212")
         #expect(parameter["detail"]?.string?.contains("did you mean areaCode?") == true, "\(parameter.text)")
         let member = try await api.ask(.post, number + "/release", as: api.core.verizonToken, #"{"reason": "x"}"#)
-        #expect(member["detail"]?.string == "reason is not a field here")
+        #expect(member["detail"]?.string == "reason is not a known field")
     }
 
     @Test("An extension keeps nobody from looking a number up, but from changing it")

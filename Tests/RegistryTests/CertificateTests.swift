@@ -94,7 +94,7 @@ struct CertificateTests {
             Issue.record("\(foreign)")
             return
         }
-        #expect(error.rule == "must be of the number's carrier, not of 073H (RFC 9060, section 4.1)")
+        #expect(error.rule == "must be issued for the number's carrier, not for 073H (RFC 9060, section 4.1)")
         #expect(try await update(fixture, "+12122200123 073H 9104", id: "b").value?.version == 2)
     }
 

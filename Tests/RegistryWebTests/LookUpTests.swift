@@ -41,7 +41,7 @@ struct LookUpTests {
     func explained() async throws {
         let web = try await WebFixture { text in try #require(TelephoneNumber(digits: try NumberText(text).digits)) }
         let reply = try await web.ask(.get, "/lookup?q=212-2200%20fax", as: .carrier)
-        #expect(reply.status == 422 && reply.text.contains("There are letters where digits belong."))
+        #expect(reply.status == 422 && reply.text.contains("The number contains letters where digits are expected."))
         #expect(try await web.ask(.get, "/lookup?q=JANE", as: .carrier).location == "/numbers?q=JANE")
         #expect(try await web.ask(.get, "/lookup?q=55XX").location == "/find?contains=55XX")
     }

@@ -16,7 +16,7 @@ struct WhoisServerTests {
     func questions() async throws {
         let (task, port) = try await start(ConnectionTable())
         for question in ["+12122200199\r\n", "+12122200199\nsecond\n"] {
-            #expect(try await ask(question, port) == "% Nobody has +12122200199.\r\n")
+            #expect(try await ask(question, port) == "% +12122200199 is not assigned.\r\n")
         }
         #expect(try await ask(String(repeating: "x", count: 5_000), port).hasPrefix("% "))
         task.cancel()
@@ -33,7 +33,7 @@ struct WhoisServerTests {
             let bootstrap = ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
             silent.append(try await bootstrap.connect(host: "127.0.0.1", port: port).get())
         }
-        #expect(try await ask("+12122200199\r\n", port) == "% Nobody has +12122200199.\r\n")
+        #expect(try await ask("+12122200199\r\n", port) == "% +12122200199 is not assigned.\r\n")
         for channel in silent.prefix(4) { try await channel.closeFuture.get() }
         #expect(connections.statistics.closed == [.evicted: 4])
         task.cancel()

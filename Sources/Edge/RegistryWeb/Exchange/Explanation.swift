@@ -47,7 +47,7 @@ package struct Explanation: Error, Sendable {
     /// A problem as the API tells it.
     init(_ problem: Problem) {
         self.init(problem.code.status, problem.code.rawValue, problem.code.title + ".")
-        if let detail = problem.detail { self.detail = detail.capitalisedFirst + (detail.hasSuffix(".") ? "" : ".") }
+        detail = problem.detail.capitalisedFirst + (problem.detail.hasSuffix(".") ? "" : ".")
         for member in problem.members where member.name == "field" {
             if case .string(let name) = member.value { field = name }
         }

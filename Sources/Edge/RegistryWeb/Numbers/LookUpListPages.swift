@@ -90,7 +90,7 @@ struct LookUpListPages: Sendable {
         }
     }
 
-    private static func reason(_ problem: Problem) -> String { (problem.detail ?? problem.code.title).capitalisedFirst }
+    private static func reason(_ problem: Problem) -> String { problem.detail.capitalisedFirst }
 
     // MARK: - The file
 

@@ -35,7 +35,7 @@ struct CheckPages: Sendable {
                 let place = visit.site.configuration.placeName(number).map { ", " + $0 } ?? ""
                 return (nil, visit.site.configuration.international(number) + place)
             } catch {
-                return (error.detail ?? error.code.title, nil)
+                return (error.detail, nil)
             }
         case "ocn", "alt_spid":
             guard let ocn = OCN(written: value) else { return ("Four digits or letters, as 9104.", nil) }
