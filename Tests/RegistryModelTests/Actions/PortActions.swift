@@ -10,6 +10,7 @@ extension World {
             Action(3) { try await $0.portSeveral() },
             Action(2) { try await $0.handOver() },
             Action(20) { try await $0.answerPort() },
+            Action(5) { try await $0.protectCustomer() },
         ]
     }
 
@@ -108,6 +109,16 @@ extension World {
         // The gaining carrier is the one with a motive to answer in somebody else's place.
         if chance(15) { client = staff(of: port?.gaining) }
         try await send(Request("POST /v1/numbers/{number}/port/" + verb, number, body: body), as: client)
+    }
+
+    /// A customer looks at, stops, locks or unlocks all of its numbers at once.
+    private func protectCustomer() async throws {
+        let owned = numbers.compactMap { oracle.numbers[$0]?.facts }.filter { $0.customer != nil }
+        let porting = owned.filter(\.hasOpenPort)
+        guard let customer = recent(porting.isEmpty ? owned : porting)?.customer else { return }
+        let root = "/v1/customers/{id}"
+        let route = pick(["GET \(root)/ports", "POST \(root)/ports/stop", "POST \(root)/lock", "POST \(root)/unlock"])
+        try await send(Request(route, customer), as: user(of: customer))
     }
 
     // MARK: - Port orders

@@ -45,7 +45,7 @@ extension World {
         let number = number()
         let field = pick(["cnam", "location", "notes", "tags", "reference", "customer", "password", "accesscode"])
         let past = pick([Time.minute, Time.hour, Time.day, 50 * Time.day])
-        let version = pick(Array(1...max(1, oracle.numbers[number]?.versionCount ?? 1)))
+        let version = pick(Array(1...max(1, oracle.numbers[number]?.versions.count ?? 1)))
         let others = [
             Request("GET /v1/numbers/{number}", number, query: ["version=\(version)"]),
             Request("GET /v1/numbers/{number}", number, query: ["asOf=" + time(in: -past)]),

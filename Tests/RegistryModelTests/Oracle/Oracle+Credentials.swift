@@ -6,8 +6,8 @@ struct Login {
     /// Goes up whenever all sessions end.
     var generation = 0
     var password: String?
-    /// The one-time codes that were sent, with the time at which each expires.
-    var codes: [String: Timestamp] = [:]
+    /// The one-time codes that were sent and not used yet.
+    var codes: [String: (expiresAt: Timestamp, isInvitation: Bool)] = [:]
     /// Whether the number's carrier or an administrator invited a subscriber.
     var isInvited = false
     /// Whether somebody set a subscriber's password without an invitation.
@@ -33,6 +33,8 @@ struct Key {
     var isRevoked: Bool
     /// The account that made the key. The key stops working when that account is disabled.
     let owner: String?
+    /// The key that made this one. It stops working with that key, too.
+    let maker: String?
 }
 
 /// Which passwords, codes, sessions and keys are valid.
@@ -40,12 +42,15 @@ extension Oracle {
     /// Whether the client's token should still work.
     func accepts(_ client: Client) -> Bool {
         guard let id = client.id else { return true }
-        if let key = keys[id] {
-            let isOrphaned = key.owner.flatMap { accounts[$0]?.isDisabled } ?? false
-            return !key.isRevoked && !isOrphaned && key.expiresAt.map { now <= $0 } ?? true
-        }
+        if let key = keys[id] { return isValid(key) }
         guard let session = sessions[id], let login = client.login else { return false }
         return !session.isEnded && session.generation == logins[login]?.generation
+    }
+
+    private func isValid(_ key: Key) -> Bool {
+        guard !key.isRevoked, now <= key.expiresAt ?? .latest else { return false }
+        if let owner = key.owner, accounts[owner]?.isDisabled == true { return false }
+        return key.maker.flatMap { keys[$0] }.map(isValid) ?? true
     }
 
     func has(_ client: Client, scope: String) -> Bool { client.id.flatMap { keys[$0] }?.scopes.contains(scope) ?? true }
@@ -69,7 +74,8 @@ extension Oracle {
     func learnCredentials(_ exchange: Exchange) -> Client? {
         let (request, client, subject) = (exchange.request, exchange.client, exchange.subject)
         for code in exchange.effects.messages.compactMap(\.code) {
-            logins[subject, default: Login()].codes[code] = now.adding(milliseconds: 10 * Time.minute)
+            let expiry = now.adding(milliseconds: 10 * Time.minute)
+            logins[subject, default: Login()].codes[code] = (expiry, request.route.hasSuffix("/invite"))
         }
         switch request.route {
         case "POST /v1/numbers/{number}/invite":
@@ -103,6 +109,7 @@ extension Oracle {
     /// Learns the accounts, customers and carrier contacts that notices and visibility depend on.
     func learnDirectory(_ exchange: Exchange) {
         let (route, reply) = (exchange.request.route, exchange.reply)
+        guard !route.hasSuffix("/erase") else { return }
         if route.contains(" /v1/accounts"), let mail = reply["mail"], let party = Self.party(in: reply) {
             let isDisabled = reply.json?["disabled"]?.bool ?? false
             let isManager = reply["role"] == "ocnManager"
@@ -134,7 +141,7 @@ extension Oracle {
     // MARK: - Passwords and sessions
 
     private func use(_ code: String, of login: String) {
-        let expiry = logins[login]?.codes.removeValue(forKey: code)
+        let expiry = logins[login]?.codes.removeValue(forKey: code)?.expiresAt
         if expiry.map({ $0 < now }) ?? true { report(.staleCredential("a one-time code"), "", about: login) }
     }
 
@@ -181,13 +188,14 @@ extension Oracle {
         let reply = exchange.reply
         guard let id = reply["id"], let party = Self.party(in: reply) else { return nil }
         checkAuthority(over: reply["ocn"], exchange)
+        let former = keys[id]
         let key = Key(
             scopes: Set(reply.json?["scopes"]?.elements?.compactMap(\.string) ?? []),
             expiresAt: reply["expiresAt"].flatMap { Timestamp($0) },
             isRevoked: reply["revokedAt"] != nil,
-            owner: reply["owner"]
+            owner: reply["owner"],
+            maker: former.map(\.maker) ?? exchange.client.id
         )
-        let former = keys[id]
         if let maker = exchange.client.id.flatMap({ keys[$0] }) {
             if !key.scopes.subtracting(former?.scopes ?? []).isSubset(of: maker.scopes) {
                 report(.escalation("more rights"), "", about: id, exchange.client.name)

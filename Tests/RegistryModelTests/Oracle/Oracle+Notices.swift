@@ -28,7 +28,7 @@ extension Oracle {
             {
                 expect(
                     "a password reset",
-                    as: ["password-changed", "password-was-reset"],
+                    as: ["password-changed", "subscriber-password-reset"],
                     carriers: [old.facts.carrier]
                 )
             }

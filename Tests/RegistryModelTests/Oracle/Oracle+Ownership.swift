@@ -4,7 +4,8 @@ import Numbering
 struct NumberModel {
     /// A stretch of time with the same owner and carrier.
     struct Period {
-        /// Changes with a release, an allocation and any change of customer. Credentials and contacts belong to it.
+        /// Changes with a release, an allocation, any change of customer, and an invitation that replaces the
+        /// subscriber. Credentials and contacts belong to it.
         var owner = 0
         /// Changes when the number goes to somebody else. Caller name and location belong to it. Unlike `owner`, it
         /// continues when the carrier reclaims the number or names its first customer.
@@ -14,13 +15,21 @@ struct NumberModel {
         var isInService = false
     }
 
+    struct PIN {
+        let text: String
+        let expiresAt: Timestamp
+        /// When the password of the customer's user who created the PIN was last reset.
+        let resetAt: Timestamp?
+    }
+
     var facts: NumberFacts
-    var versionCount = 1
+    /// Every version so far, with the `holder` of its period.
+    var versions: [(facts: NumberFacts, holder: Int)]
     /// Earlier periods, oldest first.
     var past: [Period] = []
     var present: Period
     /// The one PIN that may move the number.
-    var pin: (text: String, expiresAt: Timestamp)?
+    var pin: PIN?
     var port: PortModel?
 
     var periods: [Period] { past + [present] }
@@ -52,12 +61,13 @@ extension Oracle {
                 customer: facts.customer,
                 isInService: facts.isInService
             )
-            numbers[number] = NumberModel(facts: facts, present: period)
+            numbers[number] = NumberModel(facts: facts, versions: [(facts, period.holder)], present: period)
             return
         }
         let old = model.facts
         let wasTaken = !old.isAvailable(at: now)
         let isPort = wasTaken && facts.carrier != nil && facts.carrier != old.carrier
+        let isNewSubscriber = exchange.map(replacesSubscriber) ?? false
         if isPort {
             if exchange?.party != .administrator, let fault = faultOfMove(model, to: facts.carrier) {
                 report(
@@ -67,32 +77,43 @@ extension Oracle {
                     model.port?.order ?? number
                 )
             }
-        } else if wasTaken, let exchange, !speaks(exchange.party, for: number), Self.differ(old, facts) {
+        } else if wasTaken, !isNewSubscriber, let exchange, !speaks(exchange.party, for: number),
+            Self.differ(old, facts)
+        {
             report(.unauthorizedChange(route: exchange.request.route), "", about: number)
         }
 
         let customerChanged = facts.customer != (isPort ? nil : old.customer)
-        let ownerChanged = customerChanged || old.isInService != facts.isInService || !wasTaken
+        let ownerChanged = customerChanged || isNewSubscriber || old.isInService != facts.isInService || !wasTaken
         if isPort || ownerChanged {
             model.past.append(model.present)
             model.present.carrier = facts.carrier
             model.present.customer = facts.customer
             model.present.isInService = facts.isInService
             model.pin = nil
-            logins[number]?.codes = [:]
+            if isPort { logins[number]?.codes = [:] }
         }
         if ownerChanged {
             model.present.owner += 1
             // A port that is still waiting no longer rests on a PIN of the present owner.
             model.port?.hasPIN = false
-            logins[number] = Login(generation: logins[number, default: Login()].generation + 1)
-            let customerLeft = old.customer != nil && facts.isInService
+            // A new subscriber's own invitation is still to be checked, and its password ends the rest.
+            if !isNewSubscriber { logins[number] = Login(generation: logins[number, default: Login()].generation + 1) }
+            let customerLeft = customerChanged && old.customer != nil && facts.isInService
             if !wasTaken || customerLeft { model.present.holder += 1 }
         }
         if isPort || !facts.isInService { model.port = nil }
         model.facts = facts
-        model.versionCount += 1
+        model.versions.append((facts, model.present.holder))
         numbers[number] = model
+    }
+
+    /// Whether the request accepts an invitation to a number that already has a subscriber.
+    private func replacesSubscriber(_ exchange: Exchange) -> Bool {
+        guard exchange.request.route == "POST /v1/numbers/{number}/reset", exchange.reply.isSuccess,
+            let login = logins[exchange.subject], let code = exchange.request["code"]
+        else { return false }
+        return login.password != nil && login.codes[code]?.isInvitation == true
     }
 
     private static func differ(_ old: NumberFacts, _ new: NumberFacts) -> Bool {

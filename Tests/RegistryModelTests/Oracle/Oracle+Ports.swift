@@ -64,6 +64,11 @@ extension Oracle {
             if !isTheOwnersDecision || isOwner(exchange.party, of: number) || exchange.party == .administrator {
                 numbers[number]?.port?.stop = nil
             }
+        case "POST /v1/customers/{id}/ports/stop":
+            let failures = exchange.reply.json?["failures"]?.elements?.compactMap { $0["number"]?.string } ?? []
+            for number in numbers.keys where isOwner(exchange.party, of: number) && !failures.contains(number) {
+                stop(number, by: exchange.party)
+            }
         case "POST /v1/port-orders":
             placeOrder(exchange)
         case let route where route.hasPrefix("POST /v1/port-orders/{id}/"):
@@ -80,9 +85,12 @@ extension Oracle {
         case "POST /v1/customers/{id}/pin": scope = "setCustomerPIN"
         default: return
         }
+        var resetAt: Timestamp?
+        if case .customer = exchange.party { resetAt = logins[exchange.client.login ?? ""]?.resetAt }
         for number in exchange.effects.numbers.map(\.number) {
             let isRightful = speaks(exchange.party, for: number) && has(exchange.client, scope: scope)
-            numbers[number]?.pin = exchange.reply["pin"].flatMap { isRightful ? ($0, now.adding(days: 7)) : nil }
+            let text = isRightful ? exchange.reply["pin"] : nil
+            numbers[number]?.pin = text.map { .init(text: $0, expiresAt: now.adding(days: 7), resetAt: resetAt) }
         }
     }
 
@@ -92,7 +100,9 @@ extension Oracle {
             let valid = numbers[number]?.pin
             port.hasPIN = valid.map { $0.text == pin && now <= $0.expiresAt } ?? false
             if logins[number]?.isHijacked == true { port.pinFault = "with the PIN of a subscriber whom nobody invited" }
-            if let reset = logins[number]?.resetAt, now < reset.adding(days: 7) { port.holdUntil = now.adding(days: 1) }
+            for case let reset? in [logins[number]?.resetAt, valid?.resetAt] where now < reset.adding(days: 7) {
+                port.holdUntil = now.adding(days: 1)
+            }
         } else {
             port.autoApproval = now.adding(milliseconds: order == nil ? Self.oneBusinessDay : Self.fourBusinessDays)
         }

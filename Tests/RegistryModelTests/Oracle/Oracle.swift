@@ -64,6 +64,8 @@ final class Oracle {
             learnDirectory(exchange)
             placeMarks(exchange)
         }
+        learnErasure(exchange)
+        checkSearch(exchange)
         checkAnswer(exchange)
         checkMessages(effects, exchange, before: before)
         if reply.isSuccess { learnSecrets(exchange) }

@@ -116,18 +116,24 @@ final class TestNode {
     }
 
     /// Everything that the node stores: every version of every register, and every index row.
-    func storedBytes() async -> [(place: String, bytes: [UInt8])] {
+    func storedBytes() async -> [StoredRow] {
         let registers = fixture.registers
-        var stored: [(place: String, bytes: [UInt8])] = []
+        var stored: [StoredRow] = []
         for entry in await registers.changes(after: 0, limit: 1_000_000).entries {
             let key = entry.register.key
-            stored.append(("the key \(key.text)", Array(key.text.utf8)))
+            stored.append(StoredRow(key: key.text, bytes: Array(key.text.utf8)))
             for version in await registers.history(key, 1...entry.register.accepted.version.number) {
-                stored.append(("version \(version.number) of \(key.text)", version.content))
+                stored.append(StoredRow(key: key.text, bytes: version.content))
             }
         }
-        return stored + (await registers.scanIndex(prefix: [], after: nil, limit: 1_000_000)).map { ("the index", $0) }
+        let index = await registers.scanIndex(prefix: [], after: nil, limit: 1_000_000)
+        return stored + index.map { StoredRow(key: "the index", bytes: $0) }
     }
+}
+
+struct StoredRow {
+    let key: String
+    let bytes: [UInt8]
 }
 
 /// What the node did because of a request, or because time passed.
@@ -150,6 +156,8 @@ struct NumberFacts {
     let contacts: [String]
     /// Fields that only the owner, its carrier or an administrator may change.
     let fields: [String?]
+    let unverifiedContact: String?
+    let hasOpenPort: Bool
 
     init(_ record: NumberRecord) {
         number = record.number.description
@@ -160,7 +168,12 @@ struct NumberFacts {
         locks = record.locks.names
         contacts = record.contacts.addresses.map(\.text)
         fields = [record.cnam, record.location, record.notes, record.reference] + record.tags
+        unverifiedContact = record.contacts.claim?.address.text
+        hasOpenPort = record.port?.isOpen ?? false
     }
+
+    /// Every value that could be marked.
+    var values: [String] { (fields + [unverifiedContact]).compactMap(\.self) + contacts }
 
     var isInService: Bool { ["assigned", "suspended", "intermediate"].contains(state) }
 

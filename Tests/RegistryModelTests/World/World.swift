@@ -67,7 +67,7 @@ final class World {
     func run(steps: Int) async throws {
         let actions = [
             Self.numberActions, Self.portActions, Self.portOrderActions, Self.peopleActions, Self.carrierActions,
-            Self.registryActions, Self.readActions, Self.retryActions, Self.clockActions,
+            Self.registryActions, Self.erasureActions, Self.readActions, Self.retryActions, Self.clockActions,
         ].joined().flatMap { Array(repeating: $0, count: $0.weight) }
         for _ in 0..<steps {
             if chance(5) { focus = pick(Array(numbers.indices)) }
@@ -75,6 +75,8 @@ final class World {
             try await pick(actions).run(self)
         }
         try await readEverything()
+        oracle.checkStore(await node.storedBytes(), for: oracle.erasedValues)
+        collectViolations()
     }
 
     // MARK: - Steps
