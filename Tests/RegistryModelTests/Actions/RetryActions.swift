@@ -1,3 +1,4 @@
+import Formats
 extension World {
     /// Requests that are sent again under the same idempotency key, by their sender or by somebody else.
     static var retryActions: [Action] {
