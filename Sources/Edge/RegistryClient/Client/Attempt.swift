@@ -1,23 +1,23 @@
-/// How one try at one node ended.
+/// The outcome of one attempt on one node.
 enum Attempt: Sendable {
     case answered(ClientResponse)
     /// The node did not get the request.
     case notSent(reason: String)
-    /// The node may have got the request; its answer did not come.
+    /// The node may have received the request, but no response arrived.
     case lost(reason: String)
 }
 
-/// What a try means for the request as a whole.
+/// What an attempt means for the request as a whole.
 enum Verdict: Sendable {
     case done(ClientResponse)
-    /// Another node would say the same.
+    /// Any other node would also reject the request.
     case refused(Problem)
-    /// Nothing was written by this try; another node may serve.
+    /// This attempt wrote nothing, and another node may succeed.
     case tryNext(reason: String, Problem?)
-    /// This try may have taken effect.
+    /// This attempt may have taken effect.
     case unknown(reason: String)
 
-    /// * `isWrite`: a read that got lost is just asked again.
+    /// Classifies an attempt. Only a write can have an unknown outcome; a lost read is simply retried.
     init(_ attempt: Attempt, isWrite: Bool) {
         switch attempt {
         case .notSent(let reason): self = .tryNext(reason: reason, nil)
@@ -37,15 +37,15 @@ enum Verdict: Sendable {
         case (_, "unknown-outcome"), (_, "unknown"):
             self = isWrite ? .unknown(reason: reason) : .tryNext(reason: reason, problem)
         case (401, "wrong-credentials"), (429, "rate-limited"), (429, "locked-out"):
-            // Asking the other nodes as well would count as more wrong passwords.
+            // Trying the other nodes would count as more failed logins.
             self = .refused(problem)
         case (401, _):
-            // A key made a moment ago at one node may not have reached another.
+            // A key that was just created may not have replicated to this node yet.
             self = .tryNext(reason: reason, problem)
         case (429, _), (503, _):
             self = .tryNext(reason: reason, problem)
         case (500..., _):
-            // A node that stumbled, or something between: nobody knows how far the request got.
+            // A node or proxy failed, so there is no way to know how far the request got.
             self = isWrite ? .unknown(reason: reason) : .tryNext(reason: reason, problem)
         default:
             self = .refused(problem)

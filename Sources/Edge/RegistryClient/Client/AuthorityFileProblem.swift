@@ -1,6 +1,8 @@
-/// The file of certificates to trust has none that can be read.
+/// The CA file contains no readable certificates.
 public struct AuthorityFileProblem: Error, CustomStringConvertible {
     public let file: String
 
-    public var description: String { "\(file) can't be used: it must hold certificates as PEM, as a cluster's ca.pem" }
+    public var description: String {
+        "\(file) can't be used: it must contain PEM certificates, like a cluster's ca.pem"
+    }
 }

@@ -1,28 +1,28 @@
-/// Which nodes a client talks to, and how long it tries.
+/// The nodes that a client connects to, and its timeout and retry settings.
 public struct ClientConfiguration: Sendable {
-    /// The nodes' addresses, as `https://a.example.net:8441`, without a path. The first is tried first.
+    /// The nodes' URLs without a path, such as `https://a.example.net:8441`. The first is tried first.
     public var nodes: [String]
-    /// `nil` for what is open to the public.
+    /// The API key, or `nil` to use only public endpoints.
     public var apiKey: APIKey?
-    /// What the client calls itself: people find its sessions by it. This is the command line's; say your own program's.
+    /// The `User-Agent` header, which users see in their session list. Set it to your program's name.
     public var userAgent = "e164"
-    /// A file with certificates (PEM) of authorities to trust beside the system's, as a cluster's own.
+    /// A PEM file of CA certificates to trust in addition to the system's, such as the cluster's own CA.
     public var authorityFile: String?
-    /// From the first try to the last answer of one request.
+    /// The time limit for one request, including all retries.
     public var timeout: Duration = .seconds(15)
-    /// One try at one node, when there are others. A node decides or gives up within 5 seconds.
+    /// The time limit for one attempt when there are other nodes to try. A node decides or gives up within 5 seconds.
     public var attemptTimeout: Duration = .seconds(6)
     public var connectTimeout: Duration = .seconds(2)
-    /// How often all nodes are tried while each of them says that it can't serve. A request whose outcome is unknown is
-    /// repeated until `timeout` all the same.
+    /// How many times to try all nodes while each reports that it is unavailable. A request with an unknown outcome is
+    /// retried until `timeout` regardless.
     public var rounds = 3
-    /// Between two rounds.
+    /// The delay between rounds.
     public var pause: Duration = .milliseconds(300)
-    /// Connections to one node.
+    /// The maximum number of connections per node.
     public var connectionsPerNode = 32
-    /// Whether writes are tried only: the node answers as if, and writes nothing.
+    /// Whether writes are dry runs: the node responds as usual but writes nothing.
     public var isDryRun = false
-    /// A node that failed is tried last for so long; longer when it fails again and again.
+    /// How long a failed node is tried last. The time grows with repeated failures.
     public var distrust: Duration = .seconds(3)
 
     public init(nodes: [String], apiKey: APIKey? = nil) {
@@ -31,12 +31,12 @@ public struct ClientConfiguration: Sendable {
     }
 }
 
-/// An API key's token. Printing it shows its public part only.
+/// An API key's token. Printing it shows only its public part.
 public struct APIKey: Hashable, Sendable, CustomStringConvertible, CustomDebugStringConvertible, CustomReflectable {
-    /// The whole token. For the `Authorization` header and the owner's eyes only.
+    /// The full token. Use it only in the `Authorization` header or to show it to its owner.
     public let token: String
 
-    /// `nil` for a text that can't be a token: empty, or with spaces, control characters or non-ASCII.
+    /// Returns `nil` if the token is empty or contains spaces, control characters or non-ASCII characters.
     public init?(_ token: String) {
         guard !token.isEmpty, token.utf8.allSatisfy({ (0x21...0x7E).contains($0) }) else { return nil }
         self.token = token

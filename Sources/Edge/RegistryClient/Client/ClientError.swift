@@ -1,25 +1,26 @@
 import Numbering
 
-/// How a request ends that did not succeed.
+/// Why a request failed.
 public enum ClientError: Error, Sendable {
-    /// A node refused, and another one would too.
+    /// A node rejected the request, and any other node would too.
     case refused(Problem)
-    /// It may have taken effect, or may yet; the same request id, at any node, tells. `cause` is the last thing heard.
+    /// The request may have taken effect, or still may. Retry on any node with the same request ID to find out. `cause`
+    /// is the last error seen.
     case unknownOutcome(RequestID, cause: String)
-    /// No node could serve. Nothing was written.
+    /// No node was available. Nothing was written.
     case unavailable([NodeFailure])
-    /// A node answered something that this program does not understand.
+    /// A node sent a response that this client can't parse.
     case notUnderstood(node: String, what: String)
 }
 
 extension ClientError {
-    /// Why a node refused; `nil` when none did.
+    /// The problem that a node returned, or `nil` for other errors.
     public var problem: Problem? {
         if case .refused(let problem) = self { problem } else { nil }
     }
 }
 
-/// Why one node did not serve.
+/// Why one node could not handle a request.
 public struct NodeFailure: Hashable, Sendable {
     public var node: String
     public var reason: String
@@ -36,12 +37,12 @@ extension ClientError: CustomStringConvertible {
         case .refused(let problem):
             "\(problem)"
         case .unknownOutcome(let id, let cause):
-            "The outcome is unknown (\(cause)). Ask again with --request-id \(id)"
+            "The outcome is unknown (\(cause)). Retry with --request-id \(id)"
         case .unavailable(let failures):
-            "No node can serve this now"
+            "No node is available"
                 + failures.map { "\n  \($0.node): \($0.reason)" }.joined()
         case .notUnderstood(let node, let what):
-            "The answer of \(node) is not understood: \(what)"
+            "Unexpected response from \(node): \(what)"
         }
     }
 }

@@ -10,17 +10,17 @@ package struct ClientRequest: Sendable {
     package var path: String
     package var query: [(name: String, value: String)] = []
     package var body: Body?
-    /// The same for every try. `nil` for reads.
+    /// The idempotency key, which is the same for every attempt. `nil` for reads.
     package var requestID: RequestID?
     /// Sent as `If-Match`.
     package var expectedVersion: Int?
-    /// Whether the body says that nothing is to be written, where that is wanted; otherwise the address does.
+    /// Whether a dry run is indicated in the body instead of the query string.
     package var saysDryRunInBody = false
-    /// The node to try first, by its place in the configuration; `nil` for the one that answered last.
+    /// The index of the node to try first, or `nil` for the node that responded last.
     package var preferredNode: Int?
-    /// Instead of the configuration's.
+    /// Overrides the configuration's value.
     package var timeout: Duration?
-    /// Instead of the configuration's.
+    /// Overrides the configuration's value.
     package var attemptTimeout: Duration?
 
     package struct Body: Sendable {
@@ -44,7 +44,7 @@ package struct ClientRequest: Sendable {
         return request
     }
 
-    /// A write. Without a request id of the caller's a new one is made, which every try carries.
+    /// A write. If `id` is `nil`, generates a request ID that every attempt reuses.
     package static func write(
         _ method: HTTPMethod,
         _ path: String,
@@ -62,7 +62,7 @@ package struct ClientRequest: Sendable {
         self.path = path
     }
 
-    /// Path and query as they stand in the request line.
+    /// The path and query as they appear in the request line.
     var target: String {
         guard !query.isEmpty else { return path }
         let pairs = query.map { PercentEncoding.encode($0.name) + "=" + PercentEncoding.encode($0.value) }
@@ -71,7 +71,7 @@ package struct ClientRequest: Sendable {
 }
 
 extension RequestID {
-    /// A new one: 128 random bits.
+    /// Generates a request ID from 128 random bits.
     public static func random() -> RequestID {
         var generator = SystemRandomNumberGenerator()
         let id = Identifier(high: generator.next(), low: generator.next())

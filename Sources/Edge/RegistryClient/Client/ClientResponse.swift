@@ -1,12 +1,12 @@
 import Formats
 
-/// What a node answered.
+/// A node's response.
 package struct ClientResponse: Sendable {
     package var status: Int
     package var body: [UInt8]
     /// `ETag` as a version; `nil` when there is none.
     package var version: Int?
-    /// The node's place in the configuration.
+    /// The node's index in the configuration.
     package var node: Int
 
     package init(status: Int, body: [UInt8], version: Int? = nil, node: Int = 0) {

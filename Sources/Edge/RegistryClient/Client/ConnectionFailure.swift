@@ -3,9 +3,9 @@ import NIOCore
 import NIOPosix
 import NIOSSL
 
-/// Sorts the errors of a connection: did the node get the request or not?
+/// Classifies connection errors by whether the node may have received the request.
 enum ConnectionFailure {
-    /// When in doubt the request is lost, not unsent: a write is then asked for again with its request id.
+    /// When in doubt, treats the request as lost rather than unsent, so that a write is retried with its request ID.
     static func attempt(_ error: any Error) -> Attempt {
         switch error {
         case let error as NIOConnectionError:
@@ -18,7 +18,7 @@ enum ConnectionFailure {
         case let error as HTTPClientError where error == .connectTimeout || error == .getConnectionFromPoolTimeout:
             return .notSent(reason: "can't be reached in time")
         case let error as HTTPClientError where error == .invalidURL || error == .emptyHost || error == .emptyScheme:
-            return .notSent(reason: "is no address of a node")
+            return .notSent(reason: "is not a valid node URL")
         case let error as HTTPClientError:
             return .lost(reason: "the connection broke (\(error.shortDescription))")
         case NIOSSLError.handshakeFailed(let cause):
@@ -30,7 +30,7 @@ enum ConnectionFailure {
         }
     }
 
-    /// Whether the node showed a certificate that is not believed.
+    /// Whether the node presented a certificate that failed verification.
     static func isDistrust(_ error: any Error) -> Bool {
         guard case NIOSSLError.handshakeFailed(let cause) = error else { return false }
         return isDistrust("\(cause)")
@@ -38,16 +38,16 @@ enum ConnectionFailure {
 
     private static func isDistrust(_ cause: String) -> Bool { cause.contains("CERTIFICATE_VERIFY_FAILED") }
 
-    /// The TLS library's words name lines of its own source.
+    /// Describes a TLS failure. The TLS library's own messages cite lines of its source code.
     private static func untrusted(_ cause: String) -> String {
         if isDistrust(cause) {
-            return "its certificate is of no authority that is trusted here, or has expired: see --ca"
+            return "its certificate has expired or is not from a trusted CA (see --ca)"
         }
-        if cause.contains("WRONG_VERSION_NUMBER") { return "speaks no HTTPS" }
-        return "no trusted connection (\(cause))"
+        if cause.contains("WRONG_VERSION_NUMBER") { return "does not support HTTPS" }
+        return "TLS connection failed (\(cause))"
     }
 
-    /// `connection refused` out of `connect(descriptor:addr:size:): Connection refused (errno: 111)`.
+    /// Extracts `connection refused` from `connect(descriptor:addr:size:): Connection refused (errno: 111)`.
     private static func plain(_ text: String) -> String {
         let end = text.firstRange(of: " (errno")?.lowerBound ?? text.endIndex
         let start = text.firstRange(of: "): ")?.upperBound ?? text.startIndex

@@ -1,6 +1,6 @@
-/// Limits how long something may take.
+/// Runs work with a time limit.
 enum Deadline {
-    /// Runs `body`, and cancels it when the time is over; `nil` then.
+    /// Runs `body`. If the time runs out, cancels it and returns `nil`.
     static func run<Value: Sendable>(
         for duration: Duration,
         _ body: @escaping @Sendable () async throws -> Value
@@ -18,7 +18,7 @@ enum Deadline {
 }
 
 extension Duration {
-    /// As "1.5 s" or "300 ms".
+    /// The duration as text, such as "1.5 s" or "300 ms".
     package var plainText: String {
         let milliseconds = components.seconds * 1_000 + components.attoseconds / 1_000_000_000_000_000
         if milliseconds < 1_000 { return "\(milliseconds) ms" }

@@ -1,12 +1,12 @@
-/// In which order the nodes are tried: the one that answered last first, those that failed just now last.
+/// The order in which nodes are tried. The node that responded last comes first, and nodes that just failed come last.
 struct NodeOrder: Sendable {
     private var current = 0
-    /// Until when a node is tried after the others; `nil` for nodes that answered last time.
+    /// For each node, the time until which it is tried last. `nil` if its last attempt succeeded.
     private var distrustedUntil: [ContinuousClock.Instant?]
-    /// Failures one after the other: the more, the longer a node is tried last.
+    /// Consecutive failures per node. More failures keep a node last for longer.
     private var failures: [Int]
 
-    /// A node is tried last for `distrust`, then for twice, four times, ... this often as long.
+    /// The backoff starts at `distrust` and doubles with each failure, up to this multiple.
     static let longestDistrust = 16
 
     init(count: Int) {
@@ -15,9 +15,7 @@ struct NodeOrder: Sendable {
         failures = Array(repeating: 0, count: count)
     }
 
-    /// All nodes, the best first.
-    ///
-    /// * `preferred`: a node that the caller wants first, unless it failed just now.
+    /// Returns all nodes in the order to try them. The `preferred` node comes first unless it just failed.
     func nodes(preferring preferred: Int?, now: ContinuousClock.Instant) -> [Int] {
         let count = distrustedUntil.count
         let start = preferred.map { $0 % count } ?? current
@@ -26,7 +24,7 @@ struct NodeOrder: Sendable {
         return circle.filter { !isDistrusted($0) } + circle.filter(isDistrusted)
     }
 
-    /// * `isPreferred`: whether the caller asked for this node; it says nothing about the others then.
+    /// Records a response. If the caller asked for this node (`isPreferred`), the default first node doesn't change.
     mutating func answered(_ node: Int, isPreferred: Bool) {
         distrustedUntil[node] = nil
         failures[node] = 0

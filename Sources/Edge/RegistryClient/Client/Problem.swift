@@ -1,15 +1,15 @@
 import Formats
 
-/// Why a node refused a request.
+/// Why a node rejected a request.
 ///
-/// Source: RFC 9457; `docs/API.md` for the members beside the standard ones.
+/// Source: RFC 9457. See `docs/API.md` for the extension members.
 public struct Problem: Error, Hashable, Sendable {
     public var status: Int
-    /// Stable, for programs; empty when whoever answered is no node.
+    /// A stable, machine-readable code. Empty if the response didn't come from a node.
     public var code: String
     public var title: String
     public var detail: String?
-    /// Everything that was said.
+    /// All members of the response.
     public var members: JSONValue
 
     public init(status: Int, code: String, title: String, detail: String? = nil, members: JSONValue = .object([])) {
@@ -20,7 +20,7 @@ public struct Problem: Error, Hashable, Sendable {
         self.members = members
     }
 
-    /// Reads an answer that is no success.
+    /// Parses an error response.
     package init(_ response: ClientResponse) {
         let members = (try? response.json()) ?? .object([])
         self.init(
@@ -32,7 +32,7 @@ public struct Problem: Error, Hashable, Sendable {
         )
     }
 
-    /// Reads the part of a bulk answer that is about one refused item.
+    /// Parses one rejected item of a bulk response.
     package init(item: JSONValue, status: Int = 409) {
         self.init(
             status: item["status"]?.integer ?? status,
@@ -43,13 +43,13 @@ public struct Problem: Error, Hashable, Sendable {
         )
     }
 
-    /// The OCN that holds what was asked for.
+    /// The OCN that holds the requested resource.
     public var holder: String? { members["holder"]?["ocn"]?.text ?? members["holder"]?.text }
-    /// Since when; RFC 3339.
+    /// When the condition began, in RFC 3339 format.
     public var since: String? { members["since"]?.text }
-    /// Until when; RFC 3339.
+    /// When the condition ends, in RFC 3339 format.
     public var until: String? { members["until"]?.text }
-    /// The rule of the numbering plan that forbids it, as `N3`.
+    /// The numbering plan rule that was violated, such as `N3`.
     public var rule: String? { members["rule"]?.text }
     public var field: String? { members["field"]?.text }
     public var requestID: String? { members["requestId"]?.text }

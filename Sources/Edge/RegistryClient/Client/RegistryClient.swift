@@ -6,29 +6,29 @@ import NIOSSL
 import Numbering
 import Synchronization
 
-/// A client of a cluster: asks one node, and the next when one does not answer.
+/// A cluster client that fails over to the next node when one doesn't respond.
 ///
-/// A write keeps its request id through all tries, so the registry recognises a repetition, and a client that was cut
-/// off learns from any node what became of its request.
+/// A write keeps its request ID across all attempts. The registry therefore recognizes a retry, and a client that was
+/// disconnected can learn the outcome from any node.
 public final class RegistryClient: Sendable {
     public let configuration: ClientConfiguration
     private let http: HTTPClient
     private let order: Mutex<NodeOrder>
     private let clock = ContinuousClock()
 
-    /// The greatest number of bytes of an answer.
+    /// The maximum response size in bytes.
     static let maximumAnswerLength = 64 << 20
 
-    /// Call `shutdown()` before letting go of it.
+    /// Creates a client. Call `shutdown()` before releasing it.
     ///
-    /// * Throws `AuthorityFileProblem`.
+    /// - Throws: `AuthorityFileProblem` if the CA file has no readable certificates.
     public init(_ configuration: ClientConfiguration) throws {
         precondition(!configuration.nodes.isEmpty, "a client needs a node")
         self.configuration = configuration
         order = Mutex(NodeOrder(count: configuration.nodes.count))
         var settings = HTTPClient.Configuration()
         settings.timeout.connect = TimeAmount(configuration.connectTimeout)
-        // Fail-over is done here; a pool that tries again by itself would hide a dead node.
+        // This class handles failover. Retries in the connection pool would hide a dead node.
         settings.connectionPool.retryConnectionEstablishment = false
         settings.connectionPool.concurrentHTTP1ConnectionsPerHostSoftLimit = configuration.connectionsPerNode
         settings.httpVersion = .http1Only
@@ -47,7 +47,7 @@ public final class RegistryClient: Sendable {
         try? await http.shutdown()
     }
 
-    /// Sends a request until it is answered, refused, or out of time.
+    /// Sends a request, retrying until it succeeds, is rejected or times out.
     package func send(_ request: ClientRequest) async throws(ClientError) -> ClientResponse {
         var request = request
         if configuration.isDryRun, request.requestID != nil, !request.saysDryRunInBody {
@@ -82,7 +82,7 @@ public final class RegistryClient: Sendable {
         throw failure(of: request, unknownCause: unknownCause, failures)
     }
 
-    /// Whether every node says that it does not know the API key: waiting would not help.
+    /// Whether every node rejected the API key, in which case retrying won't help.
     private func allRefuseKey(_ failures: [Int: (reason: String, problem: Problem?)]) -> Bool {
         failures.count == configuration.nodes.count && failures.values.allSatisfy { $0.problem?.status == 401 }
     }
@@ -93,7 +93,7 @@ public final class RegistryClient: Sendable {
         _ failures: [Int: (reason: String, problem: Problem?)]
     ) -> ClientError {
         if let unknownCause, let id = request.requestID { return .unknownOutcome(id, cause: unknownCause) }
-        // One node that answers knows more than another that is down.
+        // A node's rejection is more informative than another node being down.
         if let problem = failures.values.compactMap(\.problem).first(where: { $0.status == 401 }),
             failures.values.allSatisfy({ $0.problem == nil || $0.problem?.status == 401 })
         {
@@ -108,7 +108,7 @@ public final class RegistryClient: Sendable {
             configuration.nodes.indices.map { node in
                 NodeFailure(
                     node: configuration.nodes[node],
-                    reason: failures[node]?.reason ?? "not tried in the time given"
+                    reason: failures[node]?.reason ?? "not tried before the timeout"
                 )
             }
         )
@@ -124,12 +124,12 @@ public final class RegistryClient: Sendable {
         }
     }
 
-    // MARK: - One try
+    // MARK: - One attempt
 
-    /// One try at one node, without fail-over.
+    /// Makes one attempt on one node, without failover.
     func attempt(_ request: ClientRequest, at node: Int, within left: Duration) async -> Attempt {
         let limit = request.attemptTimeout ?? configuration.attemptTimeout
-        // The last hope of a client with one node is that node.
+        // With no other node to try, give this one all the remaining time.
         let time = configuration.nodes.count == 1 ? left : min(limit, left)
         let outgoing = outgoing(request, node: node)
         let http = http
@@ -150,7 +150,7 @@ public final class RegistryClient: Sendable {
                 let end = await ShownCertificate.end(at: configuration.nodes[node], within: time)
             {
                 return .notSent(
-                    reason: "its certificate has ended on \(end): `e164 cluster certificate renew` mends that"
+                    reason: "its certificate expired on \(end); renew it with `e164 cluster certificate renew`"
                 )
             }
             return ConnectionFailure.attempt(error)
@@ -174,7 +174,7 @@ public final class RegistryClient: Sendable {
         return outgoing
     }
 
-    /// `"3"` as 3.
+    /// Parses the entity tag `"3"` as 3.
     private static func version(_ tag: String?) -> Int? {
         tag.flatMap { Int($0.filter { $0.isNumber }) }
     }

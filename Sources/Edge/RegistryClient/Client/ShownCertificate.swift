@@ -3,10 +3,11 @@ import NIOCore
 import NIOPosix
 import NIOSSL
 
-/// Looks at the certificate of a node that was not believed: the TLS library does not say whether it is a stranger's or has
-/// ended. Nothing is sent.
+/// Inspects a node certificate that failed verification, because the TLS library doesn't report whether it is untrusted
+/// or expired. No request is sent.
 enum ShownCertificate {
-    /// The day on which the node's certificate has ended, as `2028-12-20`; `nil` when it is still good, or nobody answers.
+    /// Returns the day that the node's certificate expired, such as `2028-12-20`. Returns `nil` if it has not expired
+    /// or the node doesn't respond.
     static func end(at address: String, within time: Duration) async -> String? {
         guard let url = URL(string: address), let host = url.host(), let port = url.port,
             let context = try? NIOSSLContext(configuration: .makeClientConfiguration())

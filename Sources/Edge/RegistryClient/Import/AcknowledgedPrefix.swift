@@ -1,21 +1,21 @@
-/// Which chunks of a file are done, when they end in any order.
+/// Tracks which chunks of a file are done when they finish out of order.
 ///
-/// Only what lies before the first chunk that is not done counts as progress: after a stop, everything from there on is
-/// sent again, which changes nothing where it was done.
+/// Only the chunks before the first unfinished one count as progress. A resumed import resends everything from there,
+/// which is harmless for chunks that were already done.
 package struct AcknowledgedPrefix<Result: Sendable>: Sendable {
     /// The first chunk that is not done.
     package private(set) var next: Int
     private var waiting: [Int: Result] = [:]
 
-    /// * `next`: the first chunk, for an import that goes on.
+    /// Starts at chunk `next`, which is nonzero for a resumed import.
     package init(next: Int = 0) {
         self.next = next
     }
 
-    /// Chunks that are done and wait for one before them.
+    /// The number of finished chunks that are waiting for an earlier one.
     package var waitingCount: Int { waiting.count }
 
-    /// Notes that a chunk is done and returns the results that are in order now, this one or more, or none.
+    /// Marks a chunk as done and returns the results that are now in order, if any.
     package mutating func acknowledge(_ chunk: Int, _ result: Result) -> [Result] {
         precondition(chunk >= next && waiting[chunk] == nil, "a chunk ends once")
         waiting[chunk] = result

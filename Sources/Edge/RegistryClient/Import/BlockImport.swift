@@ -1,15 +1,15 @@
 import Numbering
 import NumberingLists
 
-/// Imports who holds which office code and thousands-block.
+/// Imports CO code and thousands-block assignments.
 package struct BlockImport: ImportFormat {
     package typealias List = BlockList
 
     package let client: RegistryClient
-    /// Whether OCNs without a record are added instead of their rows rejected.
+    /// Whether to create unknown OCNs instead of rejecting their rows.
     package let addsOCNs: Bool
     package let plan: BlockPlan
-    /// Codes whose rows contradict each other: none of these is right for certain.
+    /// CO codes with conflicting rows, none of which can be trusted.
     package let contested: ContestedCodes
 
     package init(client: RegistryClient, addsOCNs: Bool, plan: BlockPlan, contested: ContestedCodes = ContestedCodes())
@@ -22,15 +22,15 @@ package struct BlockImport: ImportFormat {
 
     package var noun: String { "blocks" }
 
-    /// The companies' names are for carriers that are added.
+    /// The company name column is used only when OCNs are created.
     package func unusedColumns(_ list: BlockList) -> [String] {
         list.unusedColumns + (addsOCNs ? [] : [list.companyColumn].compactMap(\.self))
     }
 
-    /// An area code: its blocks lie in one range.
+    /// Groups by area code, because its blocks are in one key range.
     package func stretch(_ entry: BlockList.Entry) -> UInt16? { entry.prefix.areaCode }
 
-    /// Blocks that nobody can be granted are not sent: a node would add their holders all the same.
+    /// Skips blocks that can't be granted, because a node would still create their holders.
     package func send(_ rows: [BlockList.Entry], requestID: RequestID, node: Int) async throws -> SentRows {
         var outcomes = rows.map { problem($0).map { RowOutcome.rejected($0) } }
         let places = outcomes.indices.filter { outcomes[$0] == nil }
@@ -53,15 +53,18 @@ package struct BlockImport: ImportFormat {
         return SentRows(outcomes.compactMap(\.self))
     }
 
-    /// Sent only where the list says something in them.
+    /// Optional columns, sent only if the file has values for them.
     private static let moreColumns: [(name: String, text: @Sendable (BlockList.Entry) -> String)] = [
         ("routing_number", { $0.routingNumber?.description ?? "" }), ("rate_centre", { $0.rateCentre?.text ?? "" }),
     ]
 
     private func problem(_ entry: BlockList.Entry) -> RowProblem? {
         if contested.contains(entry) {
-            let hint = "is the thousands-block in a column that has another name than x?"
-            return RowProblem(code: "contested", reason: "the list gives \(entry.prefix) to several carriers; \(hint)")
+            let hint = "check whether the thousands-block column has a name other than x"
+            return RowProblem(
+                code: "contested",
+                reason: "the file assigns \(entry.prefix) to several carriers; \(hint)"
+            )
         }
         return plan.violation(entry).map { violation in
             RowProblem(code: "rule", kind: "rule \(violation.rule.rawValue)", reason: violation.detail)

@@ -2,11 +2,11 @@ import Formats
 import Numbering
 import NumberingLists
 
-/// What the numbering plan and the registry's area codes let be granted, so that one knows before a list of blocks is sent.
+/// Checks which blocks the numbering plan and the registry's area codes allow, before any are sent.
 package struct BlockPlan: Sendable {
-    /// Those under +1, by their three digits.
+    /// The area codes under +1, indexed by their three digits.
     private var areaCodes = [AreaCodeStanding?](repeating: nil, count: 1_000)
-    /// Nodes may let numbers for fiction be given out; who does not says so row by row.
+    /// Allows fictional numbers here. A node that doesn't allow them rejects those rows itself.
     private let policy = NumberingPolicy(allowsFictionalNumbers: true)
 
     package init(areaCodes: [AreaCode: AreaCodeStanding]) {
@@ -15,7 +15,7 @@ package struct BlockPlan: Sendable {
         }
     }
 
-    /// Asks for the registry's area codes.
+    /// Fetches the registry's area codes.
     package init(_ client: RegistryClient) async throws {
         var areaCodes: [AreaCode: AreaCodeStanding] = [:]
         try await client.pages("/v1/area-codes") { page in
@@ -30,7 +30,7 @@ package struct BlockPlan: Sendable {
         self.init(areaCodes: areaCodes)
     }
 
-    /// Why a block can't be granted to anybody; `nil` if it can.
+    /// Returns why a block can't be granted to any carrier, or `nil` if it can.
     func violation(_ entry: BlockList.Entry) -> RuleViolation? {
         let facts = CodeFacts(areaCode: areaCodes[Int(entry.prefix.areaCode)], blockHolder: entry.ocn)
         do throws(RuleViolation) {
@@ -42,22 +42,22 @@ package struct BlockPlan: Sendable {
     }
 }
 
-/// What a list of blocks asks for.
+/// A summary of a block file, made before importing it.
 package struct BlockSurvey: Sendable {
-    /// Blocks that somebody holds.
+    /// The number of blocks that have a holder.
     package private(set) var count = 0
-    /// Those of them in area codes that are not open, by area code.
+    /// How many of those blocks are in each area code that is not open.
     package private(set) var unopened: [UInt16: Int] = [:]
-    /// The holders of blocks that can be granted, with the first of these.
+    /// The holders of grantable blocks, each with its first block.
     package private(set) var holders: [OCN: BlockList.Entry] = [:]
-    /// Codes whose rows contradict each other.
+    /// CO codes with conflicting rows.
     package private(set) var contested = ContestedCodes()
 
-    /// Reads a whole list.
+    /// Scans the whole file.
     package init(path: String, plan: BlockPlan) throws {
         try read(path, plan)
         guard !contested.isEmpty else { return }
-        // Who holds what is known only now.
+        // Scan again, because the holders depend on which codes are contested.
         (count, unopened, holders) = (0, [:], [:])
         try read(path, plan)
     }

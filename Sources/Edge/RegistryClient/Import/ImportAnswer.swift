@@ -2,12 +2,10 @@ import Formats
 import NIOHTTP1
 import Numbering
 
-/// What a node says about a chunk of rows, translated row by row.
+/// Converts a node's response to a chunk into one outcome per row.
 enum ImportAnswer {
-    /// Sends rows as CSV and reads what became of each.
-    ///
-    /// * `header`: sent before the rows; `nil` where the node knows the columns.
-    /// * `rows`: fields of each row, one line each after the other.
+    /// Sends rows as CSV and returns the outcome of each. Pass `nil` for `header` if the node already knows the
+    /// columns.
     static func rows(
         _ client: RegistryClient,
         path: String,
@@ -18,7 +16,7 @@ enum ImportAnswer {
         node: Int
     ) async throws(ClientError) -> SentRows {
         var writer = CSVWriter()
-        // With line breaks inside fields, a row's line is not its place: the lines are counted here.
+        // Fields can contain line breaks, so track the line on which each row starts.
         var lines: [Int] = []
         lines.reserveCapacity(rows.count)
         var line = 1
@@ -46,7 +44,7 @@ enum ImportAnswer {
         )
     }
 
-    /// How the rows' numbers stand in the registry.
+    /// Counts the rows' numbers in the registry by carrier and state.
     private static func balance(_ standing: [JSONValue]) -> InventoryBalance {
         var balance = InventoryBalance()
         for group in standing {
@@ -59,7 +57,7 @@ enum ImportAnswer {
         return balance
     }
 
-    /// Lines end as CSV's do: with LF, CRLF or CR.
+    /// Counts a row's lines. As in CSV, a line ends with LF, CRLF or CR.
     private static func lineCount(_ row: [String]) -> Int {
         row.reduce(1) { count, field in
             var isAfterReturn = false
@@ -70,25 +68,25 @@ enum ImportAnswer {
         }
     }
 
-    /// * `lines`: where each row begins, ascending.
+    /// Parses the response. `lines` has the starting line of each row, in ascending order.
     static func read(_ answer: JSONValue, lines: [Int], node: String) throws(ClientError) -> [RowOutcome] {
         let count = lines.count
         guard let changed = answer["changed"]?.integer, let unchanged = answer["unchanged"]?.integer,
             let problems = answer["problems"]?.elements, changed + unchanged + problems.count == count
-        else { throw .notUnderstood(node: node, what: "the account of an import does not name every row") }
-        // The answer counts the rows that took effect and names only the others.
+        else { throw .notUnderstood(node: node, what: "the import result does not account for every row") }
+        // The response counts the successful rows and lists only the failures.
         var outcomes = Array(repeating: RowOutcome.written, count: count)
         var isNamed = Array(repeating: false, count: count)
         var places: [Int: Int] = [:]
         if !problems.isEmpty { for (place, line) in lines.enumerated() { places[line] = place } }
         for problem in problems {
             guard let line = problem["line"]?.integer, let place = places[line] else {
-                throw .notUnderstood(node: node, what: "the account of an import names a line that was not sent")
+                throw .notUnderstood(node: node, what: "the import result refers to a line that was not sent")
             }
             isNamed[place] = true
             outcomes[place] = outcome(problem)
         }
-        // Which of the others were unchanged is not said; only their number matters.
+        // The response doesn't say which rows were unchanged, and only the count matters.
         var left = unchanged
         for place in outcomes.indices where left > 0 && !isNamed[place] {
             outcomes[place] = .unchanged
@@ -102,11 +100,11 @@ enum ImportAnswer {
         switch code {
         case "unknown-outcome": return .unknown
         case "no-quorum", "overloaded", "disk-full", "no-storage", "clock-off", "stopping": return .notTried
-        // The node counts lines within the chunk, which say nothing to whoever reads this.
+        // The node's message cites line numbers within the chunk, which would mislead the user.
         case "duplicate-row": return .rejected(.duplicate)
         default:
             let detail = problem["detail"]?.text ?? code
-            // A rule that many values break is one reason; so is a state that many numbers are in.
+            // Group by code, field and rule, so that many rows with the same problem count as one reason.
             let kind = [code, problem["field"]?.text, problem["rule"]?.text].compactMap(\.self).joined(separator: " ")
             let reason = RowProblem.sentence(detail, value: problem["value"]?.text ?? "")
             return .rejected(RowProblem(code: code, kind: kind, reason: reason))

@@ -9,32 +9,32 @@ struct ImportChunk<Entry: Sendable>: Sendable {
     }
 
     var index: Int
-    /// The node to try first, by its place in the client's list, counted on and on.
+    /// The index of the node to try first, modulo the number of nodes.
     var node: Int
     var rows: [Row]
-    /// How much of the file had been read with the chunk's last row.
+    /// The fraction of the file that was read by the end of this chunk.
     var fraction: Double
 
     struct Done: Sendable {
         var index: Int
         var records: [CSVRecord]
-        /// One for each record; none is unknown.
+        /// One outcome per record. None is unknown.
         var outcomes: [RowOutcome]
         var balance: InventoryBalance
         var fraction: Double
     }
 }
 
-/// Cuts a table into chunks. Chunks of one stretch go to the same node, and a chunk ends where its stretch does if it is large
-/// enough by then.
+/// Splits a table into chunks. Chunks in the same key range (stretch) go to the same node, and a chunk that is large
+/// enough ends where its range ends.
 ///
-/// Where a chunk ends depends on its own rows only, so an import that goes on after a stop makes the same ones.
+/// A chunk's boundary depends only on its own rows, so a resumed import produces the same chunks.
 struct ChunkCutter<Format: ImportFormat> {
     typealias Chunk = ImportChunk<Format.List.Entry>
 
     let table: TableFile<Format.List>
     let format: Format
-    /// Rows of a chunk, at most.
+    /// The maximum number of rows per chunk.
     let size: Int
 
     /// The first row of the next chunk, if it has been read.
@@ -48,7 +48,7 @@ struct ChunkCutter<Format: ImportFormat> {
         self.size = size
     }
 
-    /// The next chunk, which gets this index; `nil` at the table's end.
+    /// Returns the next chunk with the given index, or `nil` at the end of the table.
     mutating func next(_ index: Int) throws -> Chunk? {
         var rows: [Chunk.Row] = []
         rows.reserveCapacity(size)

@@ -1,39 +1,36 @@
 import Numbering
 import NumberingLists
 
-/// What a kind of import does with the rows of a list.
+/// Defines how one kind of import handles its rows.
 package protocol ImportFormat: Sendable {
     associatedtype List: NumberingList
 
-    /// What the rows are called in messages, as "blocks".
+    /// What the rows are called in messages, such as "blocks".
     var noun: String { get }
-    /// What is done with the file: an import of another kind does not go on from where this one stopped.
+    /// Identifies the kind of import. Saved progress is resumed only by the same kind.
     var kind: String { get }
-    /// What is said of rows in which there is nothing to import, as "no holder".
+    /// The label for rows with nothing to import, such as "no holder".
     var nothing: String { get }
-    /// The most rows of one request.
+    /// The maximum number of rows per request.
     var chunkLimit: Int { get }
 
-    /// The columns of a table that this import does not use, by the table's names.
+    /// Returns the file's names for the columns that this import ignores.
     func unusedColumns(_ list: List) -> [String]
 
-    /// Rows of the same stretch are decided soonest by the same node, which then needs one round trip for each where two that
-    /// work in one stretch need more. `nil` where that makes no difference.
+    /// Returns a row's key range, or `nil` if it doesn't matter. One node working alone in a range needs one round trip
+    /// per row, while two nodes in the same range need more.
     func stretch(_ entry: List.Entry) -> UInt16?
 
-    /// Imports a file, as `TableImport` does. A requirement, so that each kind of import has code of its own for its rows.
-    ///
-    /// * `watch`: called after each step of the progress.
+    /// Imports a file with `TableImport`, calling `watch` as it progresses. This is a protocol requirement so that each
+    /// format gets specialized code for its rows.
     func importTable(
         path: String,
         options: ImportOptions,
         watch: (ImportStatus) -> Void
     ) async throws -> ImportReport
 
-    /// Sends rows and says what became of each, in their order.
-    ///
-    /// * `requestID`: The same for every repetition of the same rows.
-    /// * `node`: The node to try first, by its place in the client's list.
+    /// Sends rows and returns their outcomes in order. `requestID` is the same for every retry of the same rows, and
+    /// `node` is the index of the node to try first.
     func send(_ rows: [List.Entry], requestID: RequestID, node: Int) async throws -> SentRows
 }
 

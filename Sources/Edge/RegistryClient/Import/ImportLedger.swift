@@ -1,10 +1,10 @@
 import Formats
 import Numbering
 
-/// The account of an import: what is done, in order, on disk.
+/// Records an import's finished chunks on disk, in order.
 struct ImportLedger {
     private(set) var progress: ImportProgress
-    /// Rows that an earlier run had done.
+    /// The number of rows done by an earlier run.
     let resumedRows: Int
 
     private let path: String?
@@ -12,17 +12,20 @@ struct ImportLedger {
     private let reasonColumn: Int?
     private var fraction = 0.0
 
-    /// Goes on with a saved progress of the same file and kind, or begins anew.
+    /// Resumes saved progress for the same file and kind of import, or starts over.
     init(path: String, kind: String, header: CSVHeader, chunkSize: Int, options: ImportOptions) throws {
         let file = try ImportProgress.FileIdentity(path: path)
         let id = String(RequestID.random().text.prefix(18))
         let saved = options.restarts ? nil : options.progressPath.flatMap { ImportProgress.load(path: $0) }
         if let saved, saved.file == file, saved.kind == kind {
             progress = saved
-            // Chunks must be the same rows again, or their request ids would mean something else.
+            // Chunks must contain the same rows as before, because their request IDs are reused.
             guard saved.chunkSize == chunkSize else {
                 throw FileProblem(
-                    "\(path): the import began with chunks of \(saved.chunkSize) rows; use the same, or --restart"
+                    """
+                    \(path): the import began with chunks of \(saved.chunkSize) rows. Use the same \
+                    --chunk, or --restart.
+                    """
                 )
             }
         } else {
@@ -42,7 +45,7 @@ struct ImportLedger {
         ImportStatus(summary: progress.summary, fraction: fraction, resumedRows: resumedRows)
     }
 
-    /// Adds a chunk that is done, as all chunks before it are.
+    /// Records a finished chunk. All earlier chunks must be finished too.
     mutating func add<Entry>(_ done: ImportChunk<Entry>.Done) throws {
         for (record, outcome) in zip(done.records, done.outcomes) {
             progress.summary.add(outcome, line: record.line)
@@ -59,7 +62,7 @@ struct ImportLedger {
         if let path { try progress.save(path: path) }
     }
 
-    /// The import is over; there is nothing to go on with.
+    /// Deletes the saved progress of a finished import.
     func close() {
         if let path { ImportProgress.remove(path: path) }
     }

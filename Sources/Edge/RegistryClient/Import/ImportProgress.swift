@@ -1,15 +1,15 @@
 import FoundationEssentials
 import Glibc
 
-/// How far an import got: what is saved beside the file, so that a stopped import can go on.
+/// An import's progress, saved next to the file so that the import can resume.
 package struct ImportProgress: Hashable, Codable, Sendable {
-    /// Which file it is, as far as one sees without reading all of it.
+    /// Identifies a file without reading its contents.
     package struct FileIdentity: Hashable, Codable, Sendable {
         package var size: Int
         /// Seconds since 1970.
         package var modified: Int
 
-        /// The identity of a file that is there.
+        /// Reads the identity of an existing file.
         package init(path: String) throws(FileProblem) {
             var status = stat()
             guard stat(path, &status) == 0 else { throw .system(path) }
@@ -18,17 +18,17 @@ package struct ImportProgress: Hashable, Codable, Sendable {
         }
     }
 
-    /// What is imported: an import of another kind does not go on from here.
+    /// The kind of import. Only the same kind can resume this progress.
     package var kind: String
     package var file: FileIdentity
-    /// Names the import in request ids, so that a repeated chunk is recognised as repeated.
+    /// The prefix of the import's request IDs, which lets nodes recognize a retried chunk.
     package var importID: String
     package var chunkSize: Int
-    /// Chunks from the beginning that every row of is done.
+    /// The number of consecutive finished chunks from the start of the file.
     package var chunks = 0
-    /// Records in them.
+    /// The number of records in those chunks.
     package var records = 0
-    /// Bytes of the file of rejected rows that belong to them.
+    /// The length in bytes of the rejects file after those chunks.
     package var rejectsLength = 0
     package var summary = ImportSummary()
 
@@ -39,13 +39,13 @@ package struct ImportProgress: Hashable, Codable, Sendable {
         self.chunkSize = chunkSize
     }
 
-    /// Reads a saved progress; `nil` when there is none, or none that this program understands.
+    /// Reads saved progress, or returns `nil` if it is missing or unreadable.
     package static func load(path: String) -> ImportProgress? {
         guard let data = try? Data(contentsOf: URL(filePath: path)) else { return nil }
         return try? JSONDecoder().decode(ImportProgress.self, from: data)
     }
 
-    /// Replaces the saved progress as a whole.
+    /// Replaces the saved progress atomically.
     package func save(path: String) throws {
         try JSONEncoder().encode(self).write(to: URL(filePath: path), options: .atomic)
     }

@@ -1,20 +1,20 @@
-/// What became of the rows so far. Saved with the progress, so that a resumed import ends with the whole account.
+/// Row counts so far. They are saved with the progress, so that a resumed import reports complete totals.
 package struct ImportSummary: Hashable, Codable, Sendable {
-    /// One reason, how often, and where first.
+    /// One rejection reason, with its count and first occurrences.
     package struct Rejection: Hashable, Codable, Sendable {
         package var code: String
         /// What these rows have in common.
         package var kind: String
-        /// The sentence of the first row that was rejected so.
+        /// The message for the first row rejected for this reason.
         package var reason: String
         package var count: Int
-        /// The first lines of the file that were rejected so, at most `ImportSummary.maximumLines`.
+        /// The first lines rejected for this reason, up to `ImportSummary.maximumLines`.
         package var lines: [Int]
     }
 
-    /// The greatest number of lines that are named for one reason.
+    /// The maximum number of lines listed per reason.
     package static let maximumLines = 5
-    /// The greatest number of reasons that are told apart.
+    /// The maximum number of distinct reasons.
     package static let maximumReasons = 50
 
     package private(set) var rows = 0
@@ -23,14 +23,14 @@ package struct ImportSummary: Hashable, Codable, Sendable {
     /// Rows in which there is nothing to import.
     package private(set) var nothing = 0
     package private(set) var rejections: [Rejection] = []
-    /// Of an inventory: how its numbers stand in the file and in the registry; `nil` for everything else.
+    /// The reconciliation counts of an inventory migration. `nil` for other imports.
     package private(set) var balance: InventoryBalance?
 
     package init() {}
 
     package var rejected: Int { rejections.reduce(0) { $0 + $1.count } }
 
-    /// Whether rows were there to be imported, and not one was taken.
+    /// Whether there were rows to import and all of them were rejected.
     package var isFutile: Bool { rejected > 0 && written + unchanged == 0 }
 
     package mutating func add(_ outcome: RowOutcome, line: Int) {

@@ -1,6 +1,7 @@
-/// The numbers of an inventory by carrier and state: how many the file has, and how many of these the registry.
+/// Reconciles an inventory migration: for each carrier and state, how many numbers the file has and how many of them
+/// the registry has.
 ///
-/// It grows with the carriers, not with the file. Saved with an import's progress.
+/// Its size depends on the number of carriers, not on the file. It is saved with the import's progress.
 package struct InventoryBalance: Hashable, Codable, Sendable {
     /// The numbers of one carrier in one state.
     package struct Line: Hashable, Codable, Sendable {
@@ -11,19 +12,19 @@ package struct InventoryBalance: Hashable, Codable, Sendable {
         package var inRegistry = 0
     }
 
-    /// By carrier and state in one text.
+    /// Keyed by carrier and state.
     private var groups: [String: Line] = [:]
 
     package init() {}
 
-    /// By carrier, then by state.
+    /// Sorted by carrier, then by state.
     package var lines: [Line] {
         groups.sorted { $0.key < $1.key }.map(\.value)
     }
 
     package var isEmpty: Bool { groups.isEmpty }
 
-    /// Whether the registry has what the file has.
+    /// Whether the registry matches the file.
     package var isEven: Bool { groups.values.allSatisfy { $0.inFile == $0.inRegistry } }
 
     package mutating func add(carrier: String?, state: String, inFile: Int = 0, inRegistry: Int = 0) {

@@ -1,14 +1,14 @@
 import Numbering
 import NumberingLists
 
-/// Enters numbers as another system has them: in all states, with their dates.
+/// Migrates a number inventory from another system, keeping states and dates.
 package struct InventoryImport: ImportFormat {
     package typealias List = InventoryList
 
     package let client: RegistryClient
-    /// The carrier of rows that name none.
+    /// The carrier for rows that don't specify one.
     package let ocn: OCN?
-    /// What the inventory is called in the numbers' histories.
+    /// The inventory's name in the numbers' histories.
     package let source: String
 
     package init(client: RegistryClient, ocn: OCN?, source: String) {

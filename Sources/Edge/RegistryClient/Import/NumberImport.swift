@@ -1,7 +1,7 @@
 import Numbering
 import NumberingLists
 
-/// Imports numbers with their fields. The nodes judge what the fields say.
+/// Imports numbers and their fields. The nodes validate the field values.
 package struct NumberImport: ImportFormat {
     package typealias List = NumberList
 

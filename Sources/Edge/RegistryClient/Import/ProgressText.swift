@@ -1,11 +1,11 @@
-/// One line about long work: how much is done, how fast, how long it will take yet.
+/// A one-line progress report: the amount done, the rate and the time remaining.
 package struct ProgressText: Sendable {
     package var noun: String
-    /// All that is done.
+    /// The total done.
     package var count: Int
-    /// Of it, what this run did: for the rate.
+    /// The amount done in this run, which determines the rate.
     package var countHere: Int
-    /// Of the whole, 0...1.
+    /// The fraction done, from 0 to 1.
     package var fraction: Double
     package var elapsed: Duration
 
@@ -17,13 +17,13 @@ package struct ProgressText: Sendable {
         self.elapsed = elapsed
     }
 
-    /// A second; `nil` before there is anything to go by.
+    /// Items per second, or `nil` until there is enough data.
     package var rate: Double? {
         let seconds = elapsed / .seconds(1)
         return seconds > 0.05 && countHere > 0 ? Double(countHere) / seconds : nil
     }
 
-    /// As "45,000 rows, 31,200/s, 26 s left".
+    /// The report as text, such as "45,000 rows, 31,200/s, 26 s left".
     package var plain: String {
         var parts = ["\(ProgressText.grouped(count)) \(noun)"]
         if let rate { parts.append("\(ProgressText.grouped(Int(rate)))/s") }
@@ -31,9 +31,7 @@ package struct ProgressText: Sendable {
         return parts.joined(separator: ", ")
     }
 
-    /// The same behind a bar, for a terminal.
-    ///
-    /// * `width`: of the terminal, in characters.
+    /// Returns the report with a progress bar, for a terminal that is `width` characters wide.
     package func bar(width: Int) -> String {
         let percent = Int(min(max(fraction, 0), 1) * 100)
         let text = " \(percent) %  \(plain)"
@@ -45,14 +43,14 @@ package struct ProgressText: Sendable {
 
     private var left: String? {
         guard let rate, fraction > 0.001, fraction < 1 else { return nil }
-        // What is left of the file, in rows as dense as those before.
+        // Assume that the rest of the file has the same row density.
         let seconds = Int((Double(count) / fraction - Double(count)) / rate + 0.5)
         if seconds < 60 { return "\(seconds) s" }
         if seconds < 3_600 { return "\(seconds / 60) min \(seconds % 60) s" }
         return "\(seconds / 3_600) h \(seconds % 3_600 / 60) min"
     }
 
-    /// 1291490 as "1,291,490".
+    /// Formats 1291490 as "1,291,490".
     package static func grouped(_ value: Int) -> String {
         let digits = Array(String(value.magnitude))
         var text = value < 0 ? "-" : ""

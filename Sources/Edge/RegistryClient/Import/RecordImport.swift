@@ -2,26 +2,26 @@ import Formats
 import Numbering
 import NumberingLists
 
-/// Imports records of a table that a system administrator keeps. Each row is a request of its own.
+/// Imports a reference table that system administrators maintain, with one request per row.
 ///
-/// What is there already stays as it is, unless the import replaces it.
+/// Existing records are left unchanged unless `replaces` is set.
 package struct RecordImport<List: NumberingList>: ImportFormat {
     package let client: RegistryClient
     package let noun: String
     package let nothing: String
-    /// Whether a record that says something else is changed.
+    /// Whether to overwrite an existing record that differs.
     package let replaces: Bool
     private let path: String
     private let key: @Sendable (List.Entry) -> String
     private let body: @Sendable (List.Entry) -> JSONValue
 
-    /// Requests under way at the same time.
+    /// The maximum number of concurrent requests.
     private static var concurrency: Int { 16 }
     package var chunkLimit: Int { 1_000 }
 
     package func send(_ rows: [List.Entry], requestID: RequestID, node: Int) async throws -> SentRows {
         var outcomes = Array(repeating: RowOutcome.unchanged, count: rows.count)
-        // A list of office codes names the same carrier again and again.
+        // A CO code list repeats the same carrier many times.
         var bodies: [String: JSONValue] = [:]
         try await withThrowingTaskGroup(of: (Int, RowOutcome).self) { group in
             var underWay = 0
@@ -63,7 +63,7 @@ package struct RecordImport<List: NumberingList>: ImportFormat {
         guard !differing.isEmpty else { return .unchanged }
         guard replaces else {
             let names = differing.map(\.name).joined(separator: ", ")
-            return .rejected(RowProblem(code: "exists", reason: "\(key) is there already, with another \(names)"))
+            return .rejected(RowProblem(code: "exists", reason: "\(key) already exists with a different \(names)"))
         }
         do throws(ClientError) {
             _ = try await client.put(path, body, version: nil, id: RequestID("\(requestID)-\(key)-replaced"))
@@ -73,7 +73,7 @@ package struct RecordImport<List: NumberingList>: ImportFormat {
         }
     }
 
-    /// What a refusal says about the row. Where it is about the caller, the import stops.
+    /// Converts an error into a row outcome. Errors about the caller are rethrown and stop the import.
     private func outcome(of error: ClientError) throws(ClientError) -> RowOutcome {
         switch error {
         case .unknownOutcome: return .unknown

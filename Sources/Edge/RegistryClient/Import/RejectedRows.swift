@@ -1,17 +1,15 @@
 import Formats
 import Glibc
 
-/// The file that rejected rows go to, with their reasons: correct it and import it again.
+/// The file of rejected rows and their reasons, which the user can correct and import again.
 package final class RejectedRows {
     private let descriptor: Int32
     private let path: String
     package private(set) var length: Int
     private var writer = CSVWriter()
 
-    /// Opens the file and cuts it to a length, so that a resumed import does not write rows twice.
-    ///
-    /// * `columns`: Those of the imported file; `reason` is added.
-    /// * `length`: 0 begins anew.
+    /// Opens the file and truncates it to `length`, so that a resumed import doesn't write rows twice. A length of 0
+    /// starts a new file, whose header is `columns` plus `reason`.
     package init(path: String, columns: [String], length: Int) throws {
         self.path = path
         descriptor = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0o644)
@@ -28,14 +26,14 @@ package final class RejectedRows {
 
     deinit { close(descriptor) }
 
-    /// * `reasonColumn`: where the file itself has a column `reason`, as from an earlier import; left out.
+    /// Appends a row. `reasonColumn` is the index of a `reason` column left by an earlier import, which is dropped.
     package func add(_ fields: [String], reason: String, reasonColumn: Int?) {
         var fields = fields
         if let reasonColumn, fields.indices.contains(reasonColumn) { fields.remove(at: reasonColumn) }
         writer.write(fields + [reason])
     }
 
-    /// Hands everything to the operating system.
+    /// Writes the buffered rows to the file.
     package func flush() throws {
         var bytes = writer.take()[...]
         while !bytes.isEmpty {

@@ -3,11 +3,11 @@ import NumberingLists
 
 /// Why a row is not imported.
 package struct RowProblem: Error, Hashable, Sendable {
-    /// The stable name of the reason; `malformed` for what this program refuses itself.
+    /// A stable code for the reason. `malformed` means that the client rejected the row itself.
     package var code: String
     /// What rows of the same reason have in common: the code, and the column or the rule.
     package var kind: String
-    /// A plain sentence about this row.
+    /// A readable explanation for this row.
     package var reason: String
 
     package init(code: String, kind: String? = nil, reason: String) {
@@ -16,36 +16,36 @@ package struct RowProblem: Error, Hashable, Sendable {
         self.reason = reason
     }
 
-    /// A row that is none of its table.
+    /// A row that doesn't fit the table's structure.
     package static func malformed(_ reason: String) -> RowProblem {
         RowProblem(code: "malformed", kind: reason, reason: reason)
     }
 
-    /// A cell that can't be what its column says.
+    /// A cell whose value is invalid for its column.
     init(_ error: FieldError) {
         self.init(code: "malformed", kind: "\(error.field) \(error.rule)", reason: error.sentence)
     }
 
-    /// A row that says something else of the same thing than one before it.
-    static let duplicate = RowProblem(code: "duplicate-row", reason: "an earlier row is about the same")
+    /// A row that conflicts with an earlier row for the same record.
+    static let duplicate = RowProblem(code: "duplicate-row", reason: "an earlier row refers to the same record")
 
-    /// What a node says must be, and what is there.
+    /// Combines a node's validation message with the rejected value.
     static func sentence(_ rule: String, value: String) -> String {
         value.isEmpty ? rule : "\(rule); it is '\(value)'"
     }
 }
 
-/// What became of one row.
+/// The outcome of one row.
 package enum RowOutcome: Hashable, Sendable {
     case written
     /// The registry holds exactly this already.
     case unchanged
     case rejected(RowProblem)
-    /// There is nothing to import in the row, as when it says that nobody holds a block.
+    /// The row has nothing to import, such as a block with no holder.
     case nothing
-    /// It may take effect, now or later; asking again tells.
+    /// The row may have taken effect, or still may. Retry to find out.
     case unknown
-    /// The node had too much to do or could not decide. Nothing was written.
+    /// The node was overloaded or had no quorum. Nothing was written.
     case notTried
 
     /// Whether the row must be sent again.

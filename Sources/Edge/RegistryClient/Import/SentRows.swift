@@ -1,8 +1,8 @@
-/// What became of rows that were sent together.
+/// The outcomes of rows that were sent together.
 package struct SentRows: Sendable {
     /// One for each row, in their order.
     package var outcomes: [RowOutcome]
-    /// Of an inventory: how the numbers of the rows that are decided stand.
+    /// For an inventory migration, the reconciliation counts of the decided rows.
     package var balance: InventoryBalance
 
     package init(_ outcomes: [RowOutcome], balance: InventoryBalance = InventoryBalance()) {

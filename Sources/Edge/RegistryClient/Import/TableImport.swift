@@ -4,29 +4,29 @@ import NumberingLists
 
 /// How a table is imported.
 package struct ImportOptions: Sendable {
-    /// Rows of one request.
+    /// The number of rows per request.
     package var chunkSize = 5_000
-    /// Requests under way at the same time.
+    /// The maximum number of concurrent requests.
     package var concurrency = 6
-    /// Where the progress is saved; `nil` for nowhere.
+    /// Where to save progress, or `nil` to not save it.
     package var progressPath: String?
-    /// Forget a saved progress.
+    /// Whether to ignore saved progress.
     package var restarts = false
-    /// Where rejected rows go; `nil` for nowhere.
+    /// Where to write rejected rows, or `nil` to discard them.
     package var rejectsPath: String?
-    /// How often rows that a node could not decide are sent again while none of them gets decided.
+    /// How many times to resend undecided rows while none of them makes progress.
     package var repetitions = 60
     package var repetitionPause: Duration = .milliseconds(200)
 
     package init() {}
 }
 
-/// How far an import is, for whoever watches.
+/// An import's progress, for display.
 package struct ImportStatus: Sendable {
     package var summary: ImportSummary
-    /// Of the file, 0...1.
+    /// The fraction of the file that is done, from 0 to 1.
     package var fraction: Double
-    /// Rows that an earlier run had done.
+    /// The number of rows done by an earlier run.
     package var resumedRows: Int
 }
 
@@ -35,25 +35,25 @@ package struct ImportReport: Sendable {
     package var summary: ImportSummary
     package var end: TableEnd
     package var resumedRows: Int
-    /// Columns that were not imported, by the table's names.
+    /// The file's names for the columns that were ignored.
     package var unusedColumns: [String]
-    /// How the text was taken to be written, where the file does not say so.
+    /// The encoding that was assumed, if it had to be guessed.
     package var guessedEncoding: TextEncoding?
 }
 
-/// Why an import stopped before the end of the file. Its progress is saved: running it again goes on.
+/// Why an import stopped before the end of the file. Its progress is saved, so running it again resumes it.
 package struct ImportInterruption: Error {
     package var summary: ImportSummary
     package var cause: any Error
 }
 
-/// Imports a table: reads rows, sends them in chunks, some at the same time, and keeps account.
+/// Imports a table by reading rows, sending them in concurrent chunks and recording the results.
 ///
 ///     file --> rows --> chunk 7, 8, 9 --> nodes
 ///                            |
 ///           done in order: summary, rejected rows, saved progress
 ///
-/// Memory holds the chunks under way and no more, whatever the file's length.
+/// Only the chunks in flight are kept in memory, regardless of the file's size.
 package struct TableImport<Format: ImportFormat>: Sendable {
     private typealias Chunk = ImportChunk<Format.List.Entry>
 
@@ -65,7 +65,7 @@ package struct TableImport<Format: ImportFormat>: Sendable {
         self.options = options
     }
 
-    /// * `watch`: called after each step of the progress.
+    /// Runs the import, calling `watch` as it progresses.
     package func run(path: String, watch: (ImportStatus) -> Void) async throws -> ImportReport {
         let table = try TableFile<Format.List>(path: path)
         let size = min(options.chunkSize, format.chunkLimit)
@@ -104,7 +104,7 @@ package struct TableImport<Format: ImportFormat>: Sendable {
         var index = ledger.progress.chunks
         var prefix = AcknowledgedPrefix<Chunk.Done>(next: index)
         let importID = ledger.progress.importID
-        // Chunks behind one that hangs wait for it; beyond this many, reading waits too.
+        // Finished chunks wait for a stalled earlier one. Beyond this many, reading pauses too.
         let window = options.concurrency * 4
         try await withThrowingTaskGroup(of: Chunk.Done.self) { group in
             var underWay = 0
@@ -146,9 +146,9 @@ package struct TableImport<Format: ImportFormat>: Sendable {
             }
         }
         guard let requestID = RequestID("\(importID)-\(chunk.index)") else {
-            preconditionFailure("an import's id is short and printable")
+            preconditionFailure("an import's ID is short and printable")
         }
-        // Rows that a node could not decide go out again, alone, under the same request id.
+        // Resend only the undecided rows, with the same request ID.
         var attempts = 0
         while !rows.isEmpty {
             let sent = try await format.send(rows, requestID: requestID, node: chunk.node + attempts)
@@ -156,7 +156,7 @@ package struct TableImport<Format: ImportFormat>: Sendable {
             balance.add(sent.balance)
             precondition(answers.count == rows.count, "every row has an answer")
             for (place, answer) in zip(places, answers) {
-                // What was unknown and is there now was this import's doing.
+                // If a row's outcome was unknown and it is now unchanged, this import wrote it.
                 outcomes[place] = outcomes[place] == .unknown && answer == .unchanged ? .written : answer
             }
             let open = answers.indices.filter { answers[$0].isOpen }

@@ -1,18 +1,18 @@
-/// A move of a number's life besides allocation and release, by the last piece of its path.
+/// A number lifecycle transition other than allocation or release. The raw value is the last component of its API path.
 public enum NumberMove: String, CaseIterable, Sendable {
-    /// `ocn`, `days`.
+    /// Takes `ocn` and `days`.
     case reserve
-    /// `ocn`.
+    /// Takes `ocn`.
     case reclaim
     case suspend
     case resume
-    /// `locks`, a list of names.
+    /// Takes `locks`, a list of lock names.
     case lock
-    /// As for `lock`.
+    /// Takes `locks`, a list of lock names.
     case unlock
-    /// `alt_spid`, the carrier that it was passed on to.
+    /// Takes `alt_spid`, the carrier that the number was provided to.
     case intermediate
-    /// `ocn`.
+    /// Takes `ocn`.
     case administrative
     case quarantine
 }

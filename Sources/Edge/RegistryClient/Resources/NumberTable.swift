@@ -3,7 +3,7 @@ import Numbering
 
 /// Numbers as rows of a table, in the form that an import reads.
 package enum NumberTable {
-    /// The fields that are exported: all but the secrets.
+    /// The exported fields, which are all fields except secrets.
     package static let columns = NumberField.allCases.filter { $0.access != .secret }.map(\.name)
 
     /// A record's fields, in the order of the columns; empty where it has no value or the caller may not see it.
@@ -19,7 +19,7 @@ package enum NumberTable {
         case .array(let entries) where column == NumberField.reachability.name:
             entries.map(reachability).joined(separator: " | ")
         case .array(let entries): entries.map { $0.text ?? "" }.joined(separator: ",")
-        // A certificate: its chain.
+        // A certificate is exported as its PEM chain.
         case .object: value["pem"]?.text ?? ""
         }
     }

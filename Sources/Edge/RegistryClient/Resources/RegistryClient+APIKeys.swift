@@ -2,21 +2,26 @@ import Formats
 import NIOHTTP1
 import Numbering
 
-/// An API key that was just made.
+/// A newly created API key.
 public struct NewAPIKey: Sendable {
-    /// Everything that was said about it, without the token.
+    /// The key's record, without the token.
     public var record: JSONValue
-    /// The token, shown this once; `nil` when an earlier try of the same request got it, and it was lost on the way.
+    /// The token, which is returned only once. `nil` if it was returned to an earlier attempt whose response was lost.
     public var key: APIKey?
 }
 
 extension RegistryClient {
-    /// Makes an API key.
+    /// Creates an API key.
     ///
-    /// * `role`: `carrier`, `ocnManager`, `systemAdministrator` or `auditor`.
-    /// * `ocn`: `nil` for the caller's own, and for system administrators.
-    /// * `scopes`: `nil` for everything that the role permits.
-    /// * `expiresAt`: RFC 3339; `nil` for never.
+    /// - Parameters:
+    ///   - name: What the key is for.
+    ///   - role: `carrier`, `ocnManager`, `systemAdministrator` or `auditor`.
+    ///   - ocn: The carrier. Use `nil` for the caller's own, and for system administrator keys.
+    ///   - scopes: The allowed operations, or `nil` for all that the role permits.
+    ///   - expiresAt: An RFC 3339 time, or `nil` to never expire.
+    ///   - id: The idempotency key, or `nil` to generate one.
+    /// - Returns: The key's record and token.
+    /// - Throws: `ClientError` if the request fails.
     public func createAPIKey(
         name: String,
         role: String = "carrier",
@@ -37,16 +42,15 @@ extension RegistryClient {
         return NewAPIKey(record: .object(shown), key: made["token"]?.text.flatMap { APIKey($0) })
     }
 
-    /// Revokes an API key for ever.
+    /// Permanently revokes an API key.
     public func revokeAPIKey(_ key: String, id: RequestID? = nil) async throws(ClientError) -> JSONValue {
         try await value(.write(.DELETE, "/v1/api-keys/" + PercentEncoding.encode(key), id: id))
     }
 }
 
 extension RegistryClient {
-    /// Changes the name, the scopes or the expiry of an API key; what is `nil` stays.
-    ///
-    /// * `expiresAt`: RFC 3339, or `.null` for never.
+    /// Changes an API key's name, scopes or expiration. A `nil` argument leaves that field unchanged. `expiresAt` is an
+    /// RFC 3339 time, or `.null` to never expire.
     public func changeAPIKey(
         _ key: String,
         name: String?,

@@ -2,9 +2,9 @@ import Formats
 import NIOHTTP1
 import Numbering
 
-/// What somebody logs in with beside the password.
+/// The name that a user logs in with.
 public enum LogInName: Sendable {
-    /// A mail address.
+    /// An email address.
     case account(String)
     case number(String)
 
@@ -15,7 +15,7 @@ public enum LogInName: Sendable {
         }
     }
 
-    /// Where the resource is.
+    /// The API path of the account or number.
     fileprivate var path: String {
         switch self {
         case .account(let mail): "/v1/accounts/" + PercentEncoding.encode(mail)
@@ -26,11 +26,17 @@ public enum LogInName: Sendable {
 
 /// Accounts, passwords and sessions.
 extension RegistryClient {
-    /// Makes an account.
+    /// Creates an account.
     ///
-    /// * `role`: `carrier`, `ocnManager`, `systemAdministrator`, `customer` or `auditor`.
-    /// * `ocn`: `nil` for the caller's own, and for system administrators.
-    /// * `customer`: whose person it is, with the role of that name.
+    /// - Parameters:
+    ///   - mail: The user's email address.
+    ///   - name: The user's name.
+    ///   - role: `carrier`, `ocnManager`, `systemAdministrator`, `customer` or `auditor`.
+    ///   - ocn: The carrier. Use `nil` for the caller's own, and for system administrator accounts.
+    ///   - customer: The user's customer, for the `customer` role.
+    ///   - id: The idempotency key, or `nil` to generate one.
+    /// - Returns: The new account.
+    /// - Throws: `ClientError` if the request fails.
     public func makeAccount(
         _ mail: String,
         name: String,
@@ -61,15 +67,14 @@ extension RegistryClient {
         return try await value(.write(.POST, LogInName.account(mail).path + verb, id: id))
     }
 
-    /// Has a code sent to somebody who is to set a password. The answer's `code` is for handing it over where nobody
-    /// delivers it.
+    /// Sends a user a code for setting a password. If message delivery is not configured, the response's `code` has the
+    /// code to pass on.
     public func invite(_ name: LogInName, id: RequestID? = nil) async throws(ClientError) -> JSONValue {
         try await value(.write(.POST, name.path + "/invite", id: id))
     }
 
-    /// Has a code sent to somebody who has forgotten the password.
-    ///
-    /// * `contact`: `mail` or `telephone`, a verified contact of a number's subscriber; `nil` for the number itself.
+    /// Sends a password reset code. For a subscriber, `contact` selects a verified contact (`mail` or `telephone`), and
+    /// `nil` sends the code to the number itself.
     public func requestReset(of name: LogInName, to contact: String? = nil) async throws(ClientError) {
         let body = contact.map { JSONValue.object([.init("to", .string($0))]) }
         _ = try await value(.write(.POST, name.path + "/reset", body, id: nil))
@@ -81,29 +86,29 @@ extension RegistryClient {
         _ = try await value(.write(.POST, name.path + "/reset", body, id: nil))
     }
 
-    /// Removes the passkeys of somebody who has lost them, and ends their sessions.
+    /// Removes a user's lost passkeys and ends their sessions.
     public func removePasskeys(of mail: String, id: RequestID? = nil) async throws(ClientError) -> JSONValue {
         try await value(.write(.DELETE, LogInName.account(mail).path + "/passkeys", id: id))
     }
 
-    /// Forgets whom the company's identity provider has logged in with an account, and ends its sessions.
+    /// Unlinks an account from its single sign-on identity and ends its sessions.
     public func forgetIdentity(of mail: String, id: RequestID? = nil) async throws(ClientError) -> JSONValue {
         try await value(.write(.DELETE, LogInName.account(mail).path + "/identity", id: id))
     }
 
-    /// Changes the password of whoever is logged in.
+    /// Changes the current user's password.
     public func changePassword(from present: String, to password: String) async throws(ClientError) {
         let body: JSONValue = ["currentPassword": .string(present), "password": .string(password)]
         _ = try await value(.write(.POST, "/v1/session/password", body, id: nil))
     }
 
-    /// Logs in: the session's token, and everything that was said beside it.
+    /// Logs in and returns the session token and the rest of the response.
     public func logIn(_ name: LogInName, password: String) async throws(ClientError) -> (token: APIKey, who: JSONValue)
     {
         try await openSession([.init(name.member.0, name.member.1), .init("password", .string(password))])
     }
 
-    /// Logs in with a code that a browser was given for this program, and what its challenge was made from.
+    /// Logs in with a code from the browser flow and its PKCE verifier.
     public func logIn(code: String, verifier: String) async throws(ClientError) -> (token: APIKey, who: JSONValue) {
         try await openSession([.init("code", .string(code)), .init("verifier", .string(verifier))])
     }
@@ -111,22 +116,22 @@ extension RegistryClient {
     private func openSession(_ proof: [JSONValue.Member]) async throws(ClientError) -> (token: APIKey, who: JSONValue) {
         let made = try await value(.write(.POST, "/v1/session", .object(proof), id: nil))
         guard let token = made["token"]?.text.flatMap({ APIKey($0) }) else {
-            throw .notUnderstood(node: configuration.nodes[0], what: "there is no token in it")
+            throw .notUnderstood(node: configuration.nodes[0], what: "the session token is missing")
         }
         return (token, .object((made.members ?? []).filter { $0.name != "token" }))
     }
 
-    /// Ends the session whose token the client has.
+    /// Ends the current session.
     public func logOut() async throws(ClientError) {
         _ = try await send(.write(.DELETE, "/v1/session", id: nil))
     }
 
-    /// Ends all sessions of whoever is logged in.
+    /// Ends all of the current user's sessions.
     public func logOutEverywhere() async throws(ClientError) {
         _ = try await send(.write(.DELETE, "/v1/sessions", id: nil))
     }
 
-    /// Who the client's token stands for.
+    /// Returns the identity and role of the client's token.
     public func whoAmI() async throws(ClientError) -> JSONValue {
         try await value(.get("/v1/session"))
     }

@@ -2,11 +2,9 @@ import Formats
 import NIOHTTP1
 import Numbering
 
-/// Certificates by which carriers sign their calls.
+/// Carriers' STIR/SHAKEN call signing certificates.
 extension RegistryClient {
-    /// Adds a certificate of a carrier, beside those that it uses.
-    ///
-    /// * `chain`: in PEM, the carrier's own certificate first.
+    /// Adds a certificate to those that a carrier uses. `chain` is PEM, with the carrier's own certificate first.
     public func addCertificate(
         _ chain: String,
         of ocn: String,
@@ -15,17 +13,17 @@ extension RegistryClient {
         try await value(.write(.POST, Self.certificates(ocn), ["certificate": .string(chain)], id: id))
     }
 
-    /// All that a carrier uses.
+    /// Lists a carrier's active certificates.
     public func certificates(of ocn: String) async throws(ClientError) -> RegistryPage {
         try await page(Self.certificates(ocn))
     }
 
-    /// One of them, by its fingerprint or the beginning of it.
+    /// Returns a certificate by its fingerprint or a prefix of it.
     public func certificate(_ fingerprint: String, of ocn: String) async throws(ClientError) -> JSONValue {
         try await value(.get(Self.certificates(ocn) + "/" + PercentEncoding.encode(fingerprint)))
     }
 
-    /// Ends the use of a certificate, for good.
+    /// Permanently removes a certificate from use.
     public func removeCertificate(
         _ fingerprint: String,
         of ocn: String,

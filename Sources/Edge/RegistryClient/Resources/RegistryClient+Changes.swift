@@ -1,20 +1,20 @@
 import Formats
 
-/// A page of what changed.
+/// A page of the change feed.
 public struct ChangesPage: Sendable {
     public var items: [JSONValue]
-    /// Where to go on, at any node.
+    /// The cursor for the next page, which works on any node.
     public var next: String
     public var hasMore: Bool
-    /// Whether the node could not go on from the cursor and began anew.
+    /// Whether the node could not resume from the cursor and restarted from the beginning.
     public var isRestarted: Bool
 }
 
 extension RegistryClient {
-    /// What changed after a cursor.
+    /// Returns the changes after a cursor.
     ///
-    /// * `cursor`: `next` of the page before, `latest`, or `nil` for everything that there is.
-    /// * `kind`: as `number`; `nil` for all.
+    /// `cursor` is the previous page's `next`, `latest`, or `nil` to start at the beginning. `kind` filters by record
+    /// kind, such as `number`.
     public func changes(
         after cursor: String?,
         kind: String? = nil,

@@ -1,13 +1,15 @@
 import Formats
 
 extension RegistryClient {
-    /// Waits for what a change set going and the nodes end by themselves: closing an area code or an OCN, moving a block.
+    /// Waits for a change that the nodes finish in the background: closing an area code or OCN, or moving a block.
     ///
-    /// * `record`: as the change was answered; `path` and `key`: where it is, as `/v1/ocns` and `9104`.
-    /// * `report`: called with the nodes that are waited for, whenever those change.
-    ///
-    /// Answers with the record as it is in the end; when `ClientConfiguration.timeout` is over, or no node answers any
-    /// more, as it was seen last, with its `waitingFor`.
+    /// - Parameters:
+    ///   - record: The response to the change.
+    ///   - path: The table's path, such as `/v1/ocns`.
+    ///   - key: The record's key, such as `9104`.
+    ///   - report: Called with the pending nodes whenever they change.
+    /// - Returns: The final record. If `ClientConfiguration.timeout` passes or no node responds, the last record seen,
+    ///   which still has `waitingFor`.
     public func settled(
         _ record: JSONValue,
         _ path: String,
@@ -27,7 +29,8 @@ extension RegistryClient {
         return latest
     }
 
-    /// The newer members, and those that only the change's own answer has, as a block's numbers in others' hands.
+    /// Merges the latest members with those found only in the change's response, such as a block's contaminated
+    /// numbers.
     private func closed(_ answer: JSONValue, _ now: JSONValue) -> [JSONValue.Member] {
         let members = now.members ?? []
         let names = Set(members.map(\.name)).union(["waitingFor"])

@@ -3,20 +3,20 @@ import NIOHTTP1
 import Numbering
 
 extension RegistryClient {
-    /// Whether some node can decide writes now.
+    /// Whether any node can accept writes now.
     public func ready() async -> Bool {
         for node in configuration.nodes.indices where await isReady(node) { return true }
         return false
     }
 
-    /// Whether this node can decide writes now. Never fails over.
+    /// Whether this node can accept writes now. Never fails over.
     public func isReady(_ node: Int) async -> Bool {
         let attempt = await attempt(.get("/readyz"), at: node, within: configuration.connectTimeout)
         guard case .answered(let response) = attempt else { return false }
         return response.status == 200
     }
 
-    /// This node's metrics, by name and labels as Prometheus reads them. Never fails over.
+    /// Returns this node's metrics, keyed by Prometheus name and labels. Never fails over.
     public func metrics(of node: Int) async -> Result<[String: Double], ClientError> {
         let name = configuration.nodes[node]
         switch Verdict(await attempt(.get("/metrics"), at: node, within: configuration.attemptTimeout), isWrite: false)
@@ -34,7 +34,7 @@ extension RegistryClient {
         }
     }
 
-    /// What some node says about the cluster.
+    /// Returns the cluster status from any node.
     public func presentCluster() async throws(ClientError) -> JSONValue {
         try await value(.get("/v1/cluster"))
     }
@@ -43,8 +43,8 @@ extension RegistryClient {
     ///
     /// - Parameters:
     ///   - change: `add`, `promote` or `remove`.
-    ///   - node: Its number.
-    ///   - replacing: With `promote`, who leaves in the same step.
+    ///   - node: The node's number.
+    ///   - replacing: With `promote`, a node to remove in the same step.
     ///   - more: With `add`, the new node's `store`, `peer` and `api`.
     /// - Returns: The membership of the next epoch.
     /// - Throws: `ClientError`.
@@ -60,15 +60,16 @@ extension RegistryClient {
         return try await value(.write(.POST, "/v1/cluster/membership", .object(omittingNil: members), id: nil))
     }
 
-    /// Waits until most voters of a membership are in its epoch.
+    /// Waits until a majority of a membership's voters have entered its epoch.
     ///
-    /// The membership is decided before that, but the new voters have yet to copy what a majority of the old ones accepted. Who
-    /// leaves has to run until then: a cluster of two nodes whose second one is stopped too early would wait for it for ever.
+    /// The membership is decided earlier, but the new voters must still copy what a majority of the old voters
+    /// accepted. A departing node has to keep running until then. If the second node of a two-node cluster is stopped
+    /// too early, the first waits for it forever.
     ///
     /// - Parameters:
-    ///   - membership: What ``changeMembership(_:node:replacing:more:)`` returned.
+    ///   - membership: The result of ``changeMembership(_:node:replacing:more:)``.
     ///   - patience: How long to wait.
-    /// - Returns: Whether they were in time.
+    /// - Returns: Whether a majority entered the epoch in time.
     package func isInEffect(_ membership: JSONValue, within patience: Duration) async -> Bool {
         let voters = membership["members"]?.elements?.filter { $0["isVoter"]?.bool == true } ?? []
         guard let epoch = membership["epoch"]?.integer else { return false }
@@ -84,13 +85,13 @@ extension RegistryClient {
         return isInEffect ?? false
     }
 
-    /// Asks other nodes than its own, as those that the cluster names; all else is as this client has it.
+    /// Runs `body` with a copy of this client that connects to other nodes, such as members that the cluster reports.
     ///
     /// - Parameters:
-    ///   - nodes: Their addresses.
-    ///   - timeout: How long a request may take, when it is not as long as for this client.
-    ///   - body: What to ask them.
-    /// - Returns: What `body` returns; `nil` when there are no such nodes or the authority's certificate can't be read any more.
+    ///   - nodes: The nodes' URLs.
+    ///   - timeout: The request timeout, or `nil` for this client's.
+    ///   - body: The requests to make.
+    /// - Returns: The result of `body`, or `nil` if `nodes` is empty or the CA file is no longer readable.
     package func asking<Answer>(
         _ nodes: [String],
         timeout: Duration? = nil,
@@ -105,32 +106,32 @@ extension RegistryClient {
         return answer
     }
 
-    /// Has this node compare its registers with the other nodes'. Never fails over.
+    /// Starts an anti-entropy check of this node against its peers. Never fails over.
     package func startVerification(at node: Int) async -> Result<JSONValue, ClientError> {
         await value(.write(.POST, "/v1/cluster/verification", .object([]), id: nil), at: node)
     }
 
-    /// How far the comparison has got. Never fails over.
+    /// Returns the check's progress. Never fails over.
     package func verification(at node: Int) async -> Result<JSONValue, ClientError> {
         await value(.get("/v1/cluster/verification"), at: node)
     }
 
-    /// Has this node write a backup on its own disk. Never fails over.
+    /// Starts a backup to this node's local disk. Never fails over.
     package func startBackup(at node: Int) async -> Result<JSONValue, ClientError> {
         await value(.write(.POST, "/v1/cluster/backup", .object([]), id: nil), at: node)
     }
 
-    /// How far the backup has got. Never fails over.
+    /// Returns the backup's progress. Never fails over.
     package func backup(at node: Int) async -> Result<JSONValue, ClientError> {
         await value(.get("/v1/cluster/backup"), at: node)
     }
 
-    /// What each node says about the cluster, in the order of the configuration.
+    /// Returns the cluster status from each node, in configuration order.
     public func cluster() async -> [(node: String, answer: Result<JSONValue, ClientError>)] {
         await answers(to: .get("/v1/cluster"))
     }
 
-    /// What each node answers, in the order of the configuration. Never fails over.
+    /// Sends a request to each node and returns the responses in configuration order. Never fails over.
     func answers(to request: ClientRequest) async -> [(node: String, answer: Result<JSONValue, ClientError>)] {
         await withTaskGroup(of: (Int, Result<JSONValue, ClientError>).self) { group in
             for node in configuration.nodes.indices {
@@ -144,7 +145,7 @@ extension RegistryClient {
         }
     }
 
-    /// Asks one node and no other.
+    /// Sends a request to one node. Never fails over.
     package func value(_ request: ClientRequest, at node: Int) async -> Result<JSONValue, ClientError> {
         let name = configuration.nodes[node]
         let limit = request.attemptTimeout ?? configuration.attemptTimeout

@@ -2,20 +2,20 @@ import Formats
 import NIOHTTP1
 import Numbering
 
-/// Where a number's subscriber is reached besides by the number.
+/// A subscriber's backup email address and phone number.
 extension RegistryClient {
     /// The contacts of a number's subscriber.
     public func contacts(_ number: String) async throws(ClientError) -> JSONValue {
         try await value(.get(RegistryClient.path(number: number, "/contact")))
     }
 
-    /// Says where a subscriber is reached. A code goes there, and comes back by `verifyContact`.
+    /// Sets a subscriber's email contact and sends it a code to pass to `verifyContact`.
     public func setContact(_ number: String, mail: String, id: RequestID? = nil) async throws(ClientError) -> JSONValue
     {
         try await setContact(number, [.init("mail", .string(mail))], id)
     }
 
-    /// The same for a telephone. `isVoice`: by a call, not by short message.
+    /// Sets a subscriber's phone contact and sends it a code by SMS, or by voice call if `isVoice` is set.
     public func setContact(
         _ number: String,
         telephone: String,
@@ -38,13 +38,13 @@ extension RegistryClient {
         try await value(.write(.POST, RegistryClient.path(number: number, "/contact"), .object(members), id: id))
     }
 
-    /// Takes a contact over with the code that went there.
+    /// Verifies a contact with the code that was sent to it.
     public func verifyContact(_ number: String, code: String) async throws(ClientError) -> JSONValue {
         let body: JSONValue = ["code": .string(code)]
         return try await value(.write(.POST, RegistryClient.path(number: number, "/contact/verify"), body, id: nil))
     }
 
-    /// Takes a contact away. `kind`: `mail` or `telephone`.
+    /// Removes a contact. `kind` is `mail` or `telephone`.
     public func removeContact(_ number: String, kind: String, id: RequestID? = nil) async throws(ClientError)
         -> JSONValue
     {

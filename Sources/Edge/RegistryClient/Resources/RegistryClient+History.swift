@@ -1,12 +1,12 @@
 import Formats
 
-/// Which versions of a record are wanted, and whether they are to be proven.
+/// Which versions of a record to fetch, and whether to verify them.
 public struct HistoryRequest: Hashable, Sendable {
     /// Whether the node recomputes the chain of hashes.
     public var verifies: Bool
-    /// The versions after this one; 0 for the oldest.
+    /// Fetch the versions after this one. Use 0 to start at the oldest.
     public var after: UInt64
-    /// The most versions; `nil` for all.
+    /// The maximum number of versions, or `nil` for all.
     public var limit: Int?
 
     public init(verifies: Bool = false, after: UInt64 = 0, limit: Int? = nil) {
@@ -22,9 +22,7 @@ extension RegistryClient {
         try await history(at: RegistryClient.path(number: number, "/history"), request)
     }
 
-    /// The versions of a record of a table.
-    ///
-    /// * `path`: the table's, as `/v1/ocns`.
+    /// Returns the versions of a record in the table at `path`, such as `/v1/ocns`.
     public func history(
         _ path: String,
         _ key: String,
@@ -33,7 +31,7 @@ extension RegistryClient {
         try await history(at: path + "/" + PercentEncoding.encode(key) + "/history", request)
     }
 
-    /// Puts the pages of a history together as if they were one answer; the first flaw counts.
+    /// Combines all pages of a history into one response, keeping the first flaw found.
     private func history(at path: String, _ request: HistoryRequest) async throws(ClientError) -> JSONValue {
         var versions: [JSONValue] = []
         var flaw: JSONValue?
@@ -54,7 +52,7 @@ extension RegistryClient {
         }
     }
 
-    /// The last page, with the versions of all pages and what is wrong with them.
+    /// Returns the last page with the versions of all pages and any verification flaw.
     private static func history(_ page: JSONValue, _ versions: [JSONValue], _ flaw: JSONValue?) -> JSONValue {
         var members = (page.members ?? []).filter { $0.name != "flaw" }
         for index in members.indices {

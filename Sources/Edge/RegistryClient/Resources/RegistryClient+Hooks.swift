@@ -2,12 +2,12 @@ import Formats
 import NIOHTTP1
 import Numbering
 
-/// Webhooks: addresses that are told of what happens to numbers.
+/// Webhooks, which notify other systems of number events.
 extension RegistryClient {
-    /// Makes a webhook. The answer has its `secret`, this once.
+    /// Creates a webhook. The response includes its `secret`, which is returned only once.
     ///
-    /// * `kinds`: Among `allocate`, `release`, `port` and `update`; `nil` for all.
-    /// * `ocn`: `nil` for the caller's own, and for a system administrator everybody's.
+    /// `kinds` can include `allocate`, `release`, `port` and `update`, and `nil` means all. A `nil` `ocn` means the
+    /// caller's carrier, or all carriers for a system administrator.
     public func createHook(
         url: String,
         kinds: [String]? = nil,
@@ -26,9 +26,7 @@ extension RegistryClient {
         try await value(.get(Self.path(hook)))
     }
 
-    /// Changes a webhook; what is `nil` stays.
-    ///
-    /// * `state`: `active` or `paused`.
+    /// Changes a webhook. A `nil` argument leaves that field unchanged. `state` is `active` or `paused`.
     public func changeHook(
         _ hook: String,
         url: String?,
@@ -49,17 +47,17 @@ extension RegistryClient {
         try await value(.write(.DELETE, Self.path(hook), id: id))
     }
 
-    /// Makes a new secret, which the answer has this once. The present one signs along for a day.
+    /// Rotates the signing secret and returns the new one, only once. The old one stays valid for 24 hours.
     public func renewHookSecret(_ hook: String, id: RequestID? = nil) async throws(ClientError) -> JSONValue {
         try await value(.write(.POST, Self.path(hook) + "/secret", id: id))
     }
 
-    /// Sends an event that says nothing, and tells what became of it.
+    /// Sends a test event and returns the result.
     public func testHook(_ hook: String, id: RequestID? = nil) async throws(ClientError) -> JSONValue {
         try await value(.write(.POST, Self.path(hook) + "/test", id: id))
     }
 
-    /// Sends an event again, and tells what became of it.
+    /// Resends an event and returns the result.
     public func resend(_ delivery: String, of hook: String, id: RequestID? = nil) async throws(ClientError) -> JSONValue
     {
         let path = Self.path(hook) + "/deliveries/" + PercentEncoding.encode(delivery) + "/resend"

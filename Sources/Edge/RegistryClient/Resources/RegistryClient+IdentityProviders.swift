@@ -2,13 +2,13 @@ import Formats
 import NIOHTTP1
 import Numbering
 
-/// What is said about a carrier's identity provider; what is `nil` stays.
+/// Changes to a carrier's identity provider. A `nil` field is left unchanged.
 public struct IdentityProviderChange: Sendable {
     public var issuer: String?
     public var clientID: String?
     /// Empty for a client that has none.
     public var clientSecret: String?
-    /// For system administrators.
+    /// Only system administrators can set this.
     public var mailDomains: [String]?
     public var isRequired: Bool?
 
@@ -27,7 +27,7 @@ public struct IdentityProviderChange: Sendable {
     }
 }
 
-/// Where the people of carriers log in with their company's account.
+/// Single sign-on for carriers' users.
 extension RegistryClient {
     public func identityProvider(of ocn: String) async throws(ClientError) -> JSONValue {
         try await value(.get(Self.identityProvider(ocn)))
@@ -50,12 +50,12 @@ extension RegistryClient {
         return try await self.change(table, "identity-provider", changes, version: version, id: id)
     }
 
-    /// Ends the sessions that the provider opened. The mail domains stay the carrier's.
+    /// Removes the provider and ends its sessions. The carrier keeps its email domains.
     public func removeIdentityProvider(of ocn: String, id: RequestID? = nil) async throws(ClientError) -> JSONValue {
         try await value(.write(.DELETE, Self.identityProvider(ocn), id: id))
     }
 
-    /// What is wrong with the provider; `nil` when people could log in.
+    /// Tests the provider and returns the problem found, or `nil` if users can log in.
     public func testIdentityProvider(of ocn: String) async throws(ClientError) -> String? {
         try await value(.write(.POST, Self.identityProvider(ocn) + "/test", id: nil))["problem"]?.string
     }

@@ -1,20 +1,20 @@
 import Formats
 import NIOHTTP1
 
-/// Messages to people: what became of them, and how those do that bring them.
+/// Message delivery status and provider health.
 extension RegistryClient {
-    /// How each node's providers of messages do, in the order of the configuration.
+    /// Returns the health of each node's message providers, in configuration order.
     public func messageServices() async -> [(node: String, answer: Result<JSONValue, ClientError>)] {
         await answers(to: .get("/v1/messages/services"))
     }
 
-    /// Has one node send a test message, and tells what became of it.
+    /// Sends a test message from one node.
     ///
     /// - Parameters:
-    ///   - address: A mail address or a telephone number.
-    ///   - isVoice: Whether to call the number instead of sending a short message.
-    ///   - node: Which node of the configuration sends it.
-    /// - Returns: The message, or why there is none.
+    ///   - address: An email address or phone number.
+    ///   - isVoice: Whether to call the number instead of sending an SMS.
+    ///   - node: The index of the node that sends it.
+    /// - Returns: The message with its delivery status, or an error.
     public func testMessage(
         to address: String,
         isVoice: Bool,

@@ -3,22 +3,18 @@ import NIOHTTP1
 import Numbering
 
 extension RegistryClient {
-    /// The path of a number, however it was typed; the node understands it.
+    /// The API path of a number in any format. The node parses the number.
     public static func path(number: String, _ rest: String = "") -> String {
         "/v1/numbers/" + PercentEncoding.encode(number) + rest
     }
 
-    /// A number's record, as far as the caller may see it.
-    ///
-    /// * `isLocal`: ask one node what it knows, instead of a quorum.
+    /// Returns the fields of a number that the caller may see. `isLocal` reads from one node instead of a quorum.
     public func number(_ number: String, isLocal: Bool = false) async throws(ClientError) -> JSONValue {
         try await value(.get(RegistryClient.path(number: number), [("consistency", isLocal ? "local" : nil)]))
     }
 
-    /// Takes an available number.
-    ///
-    /// * `ocn`: `nil` for the OCN of the API key.
-    /// * `fields`: by their names, as `cnam`.
+    /// Allocates an available number to `ocn`, or to the API key's carrier if it is `nil`. `fields` are set by name,
+    /// such as `cnam`.
     public func allocate(
         _ number: String,
         ocn: String? = nil,
@@ -31,9 +27,7 @@ extension RegistryClient {
         )
     }
 
-    /// Changes fields of a number. `null` clears a field.
-    ///
-    /// * `version`: the version that the caller saw; the change is refused on any other.
+    /// Updates a number's fields. A `null` value clears a field. If `version` is set, it must be the current version.
     public func update(
         _ number: String,
         fields: [JSONValue.Member],
@@ -45,7 +39,7 @@ extension RegistryClient {
         return try await value(request)
     }
 
-    /// Gives a number back.
+    /// Releases a number.
     public func release(
         _ number: String,
         version: Int? = nil,
@@ -56,10 +50,10 @@ extension RegistryClient {
         return try await value(request)
     }
 
-    /// Moves a number through its life; the node has the conditions.
+    /// Changes a number's lifecycle state. The node checks whether the transition is allowed.
     ///
-    /// * `details`: members of the body, as `days` of a reservation.
-    /// * `version`: the version that the caller saw; the move is refused on any other.
+    /// `details` are members of the request body, such as a reservation's `days`. If `version` is set, it must be the
+    /// current version.
     public func move(
         _ number: String,
         _ move: NumberMove,
@@ -73,9 +67,8 @@ extension RegistryClient {
         return try await value(request)
     }
 
-    /// What is known of many numbers: a row for each text, in their order.
-    ///
-    /// * `since`: a time or a day; say of each number whether it was given back after it.
+    /// Looks up numbers in bulk and returns one row per input, in order. If `since` is a time or day, each row says
+    /// whether the number was disconnected after it.
     public func lookUp(_ texts: [String], since: String? = nil) async throws(ClientError) -> RegistryPage {
         let body = JSONValue.object(omittingNil: [
             ("numbers", .array(texts.map { .string($0) })), ("since", .string(ifPresent: since)),
@@ -87,25 +80,25 @@ extension RegistryClient {
         return try RegistryPage(response, node: configuration.nodes[response.node])
     }
 
-    /// Where calls to a number go, as one node knows it.
+    /// Returns a number's routing, from one node's local data.
     public func route(of number: String) async throws(ClientError) -> JSONValue {
         try await value(.get(RegistryClient.path(number: number, "/route")))
     }
 
-    /// The same of many numbers, in their order.
+    /// Returns the routing of many numbers, in order.
     public func routes(of numbers: [String]) async throws(ClientError) -> RegistryPage {
         let body: JSONValue = ["numbers": .array(numbers.map { .string($0) })]
         let response = try await send(.write(.POST, "/v1/routes", body, id: nil))
         return try RegistryPage(response, node: configuration.nodes[response.node])
     }
 
-    /// The most numbers of one request for routes.
+    /// The maximum count of numbers per routing request.
     public static var routeListSize: Int { 1_000 }
 
-    /// The most texts of one look-up.
+    /// The maximum count of numbers per lookup.
     public static var lookUpSize: Int { 10_000 }
 
-    /// Takes, changes or gives back many numbers at once; the order as in the API.
+    /// Allocates, updates or releases numbers in bulk. `order` is the API's request body.
     public func order(_ order: JSONValue, id: RequestID? = nil) async throws(ClientError) -> JSONValue {
         let order = configuration.isDryRun ? order.setting("dryRun", true) : order
         var request = ClientRequest.write(.POST, "/v1/orders", order, id: id)

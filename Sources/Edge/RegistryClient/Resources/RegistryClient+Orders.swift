@@ -2,9 +2,9 @@ import Formats
 import NIOHTTP1
 import Numbering
 
-/// Large orders, and numbers as they were.
+/// Large orders and past versions of numbers.
 extension RegistryClient {
-    /// How far a large order is, with a page of its results.
+    /// Returns a large order's progress and one page of its results.
     public func order(
         _ id: String,
         cursor: String? = nil,
@@ -14,14 +14,12 @@ extension RegistryClient {
         return try await value(.get(path, [("cursor", cursor), ("limit", "\(limit)")]))
     }
 
-    /// Asks for a large order to stop.
+    /// Requests cancellation of a large order.
     public func cancelOrder(_ id: String) async throws(ClientError) -> JSONValue {
         try await value(.write(.DELETE, "/v1/orders/" + PercentEncoding.encode(id), id: nil))
     }
 
-    /// A number's record as it was.
-    ///
-    /// * `time`: at an instant or the end of a day; `version`: in this version. One of them.
+    /// Returns a past version of a number. Pass either `time` (an instant, or a day to mean its end) or `version`.
     public func number(
         _ number: String,
         asOf time: String?,

@@ -2,22 +2,22 @@ import Formats
 import NIOHTTP1
 import Numbering
 
-/// A step of a port order, by the last piece of its path.
+/// An action on a port order. The raw value is the last component of its API path.
 public enum PortOrderStep: String, CaseIterable, Sendable {
     case approve
-    /// `cause`.
+    /// Takes `cause`.
     case reject
     case cancel
-    /// `dueAt`.
+    /// Takes `dueAt`.
     case move
 }
 
-/// Many numbers that move to another carrier at one instant.
+/// Port orders, which port many numbers at the same time.
 extension RegistryClient {
-    /// The most numbers of one port order.
+    /// The maximum count of numbers per port order.
     package static let portOrderSize = PortOrderRecord.maximumCount
 
-    /// Places an order; the members as in the API.
+    /// Places a port order. `order` is the API's request body.
     public func placePortOrder(_ order: JSONValue, id: RequestID? = nil) async throws(ClientError) -> JSONValue {
         let order = configuration.isDryRun ? order.setting("dryRun", true) : order
         return try await value(long(.write(.POST, "/v1/port-orders", order, id: id)))
@@ -28,9 +28,8 @@ extension RegistryClient {
         try await value(.get("/v1/port-orders/" + PercentEncoding.encode(id)))
     }
 
-    /// Takes an order a step further; the node has the conditions.
-    ///
-    /// * `members`: those of the step, and `numbers` for some of them.
+    /// Performs an action on a port order. The node checks whether it is allowed. `members` has the action's
+    /// parameters, plus `numbers` to apply it to only some numbers.
     public func portOrder(
         _ id: String,
         _ step: PortOrderStep,
@@ -41,7 +40,7 @@ extension RegistryClient {
         return try await value(long(.write(.POST, path, .object(members), id: request)))
     }
 
-    /// Thousands of numbers take their time.
+    /// Extends the timeouts, because an order can have thousands of numbers.
     private func long(_ request: ClientRequest) -> ClientRequest {
         var request = request
         request.saysDryRunInBody = request.path == "/v1/port-orders"

@@ -2,15 +2,15 @@ import Formats
 import NIOHTTP1
 import Numbering
 
-/// A step of a port, by the last piece of its path.
+/// An action on a port. The raw value is the last component of its API path.
 public enum PortStep: String, CaseIterable, Sendable {
-    /// `ocn`, the carrier that gets the number.
+    /// Takes `ocn`, the gaining carrier.
     case handOver = "hand-over"
-    /// `dueAt`.
+    /// Takes `dueAt`.
     case approve
-    /// `cause`.
+    /// Takes `cause`.
     case reject
-    /// `cause`.
+    /// Takes `cause`.
     case dispute
     case cancel
     case restore
@@ -18,7 +18,7 @@ public enum PortStep: String, CaseIterable, Sendable {
 }
 
 extension RegistryClient {
-    /// Makes a porting PIN, or sets the chosen one.
+    /// Generates a porting PIN, or sets the chosen one.
     public func setPIN(_ number: String, chosen: String? = nil, id: RequestID? = nil) async throws(ClientError)
         -> JSONValue
     {
@@ -28,31 +28,30 @@ extension RegistryClient {
         return try await value(.write(.POST, RegistryClient.path(number: number, "/pin"), .object(members), id: id))
     }
 
-    /// Takes the porting PIN away.
+    /// Clears the porting PIN.
     public func clearPIN(_ number: String, id: RequestID? = nil) async throws(ClientError) -> JSONValue {
         try await value(.write(.DELETE, RegistryClient.path(number: number, "/pin"), id: id))
     }
 
-    /// How the porting PIN stands.
+    /// Returns the porting PIN's status.
     public func pinStatus(_ number: String) async throws(ClientError) -> JSONValue {
         try await value(.get(RegistryClient.path(number: number, "/pin/status")))
     }
 
-    /// What keeps a number from being ported.
+    /// Checks whether a number is portable, and why not.
     public func portability(_ number: String, ocn: String? = nil) async throws(ClientError) -> JSONValue {
         try await value(.get(RegistryClient.path(number: number, "/portability"), [("ocn", ocn)]))
     }
 
-    /// The port of a number.
+    /// Returns a number's port status.
     public func port(_ number: String) async throws(ClientError) -> JSONValue {
         try await value(.get(RegistryClient.path(number: number, "/port")))
     }
 
-    /// Ports a number.
+    /// Requests a port-in to `ocn`, or to the API key's carrier if it is `nil`.
     ///
-    /// * `ocn`: the gaining carrier; `nil` for the OCN of the API key.
-    /// * `pin`: `nil` to ask the losing carrier.
-    /// * `details`: what it compares.
+    /// Without a `pin`, the losing carrier must approve, and validates `details` against its customer service record
+    /// (CSR).
     public func requestPort(
         _ number: String,
         ocn: String? = nil,
@@ -68,7 +67,7 @@ extension RegistryClient {
         return try await value(.write(.POST, RegistryClient.path(number: number, "/port"), .object(members), id: id))
     }
 
-    /// Takes a port a step further; the node has the conditions.
+    /// Performs an action on a port. The node checks whether it is allowed.
     public func port(
         _ number: String,
         _ step: PortStep,

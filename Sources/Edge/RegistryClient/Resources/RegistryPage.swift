@@ -5,10 +5,10 @@ public struct RegistryPage: Sendable {
     public var items: [JSONValue]
     /// The cursor of the next page; `nil` at the end.
     public var next: String?
-    /// When it was read; RFC 3339.
+    /// When the page was read, in RFC 3339 format.
     public var asOf: String?
 
-    /// Items that came in another form than a list's.
+    /// Wraps items that didn't come from a list response.
     package init(items: [JSONValue]) {
         self.items = items
     }
@@ -36,16 +36,13 @@ extension ClientResponse {
 }
 
 extension RegistryClient {
-    /// Sends a request and reads its answer.
+    /// Sends a request and parses the JSON response.
     package func value(_ request: ClientRequest) async throws(ClientError) -> JSONValue {
         let response = try await send(request)
         return try response.understood(node: configuration.nodes[response.node])
     }
 
-    /// One page of a list.
-    ///
-    /// * `filters`: those that are `nil` are left out.
-    /// * `cursor`: `next` of the page before.
+    /// Returns one page of a list. Filters with `nil` values are omitted. `cursor` is the previous page's `next`.
     public func page(
         _ path: String,
         _ filters: [(name: String, value: String?)] = [],
@@ -57,10 +54,7 @@ extension RegistryClient {
         return try RegistryPage(response, node: configuration.nodes[response.node])
     }
 
-    /// Hands out a list page by page.
-    ///
-    /// * `limit`: of entries in all; `nil` for the whole list.
-    /// * `body`: what to do with each page.
+    /// Calls `body` with each page of a list, up to `limit` entries in total, or all entries if it is `nil`.
     public func pages(
         _ path: String,
         _ filters: [(name: String, value: String?)] = [],
@@ -79,7 +73,7 @@ extension RegistryClient {
         }
     }
 
-    /// Hands out a report page by page. Its pages are short, because each row counts many numbers.
+    /// Calls `body` with each page of a report. Pages are small because each row counts many numbers.
     public func report(
         _ path: String,
         _ filters: [(name: String, value: String?)],
@@ -93,6 +87,6 @@ extension RegistryClient {
         } while cursor != nil
     }
 
-    /// Entries of a page, when a whole list is wanted.
+    /// The page size used to fetch a whole list.
     static var pageSize: Int { 1_000 }
 }

@@ -3,7 +3,7 @@ import Glibc
 
 /// The bytes of a file.
 ///
-/// Reads are synchronous and short: a regular file's next pages, a quarter of a megabyte at most.
+/// Reads are synchronous and short: at most 256 KB at a time, from a regular file.
 final class FileSource: ByteSource {
     let size: Int
 

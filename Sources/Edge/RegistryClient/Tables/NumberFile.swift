@@ -3,9 +3,9 @@ import Formats
 import Numbering
 import NumberingLists
 
-/// The telephone numbers in a file, as they stand there: a table with a column of them, however long, or a plain list.
+/// The unparsed phone numbers in a file, which is either a table of any length or a plain list.
 package struct NumberFile {
-    /// The most bytes of a plain list: some million numbers.
+    /// The maximum size of a plain list in bytes, enough for a few million numbers.
     package static let listLimit = 64 << 20
 
     private enum Source {
@@ -35,7 +35,7 @@ package struct NumberFile {
         }
     }
 
-    /// The next texts, at most so many; empty at the end.
+    /// Returns up to `count` more entries, or an empty array at the end.
     package mutating func next(atMost count: Int) throws -> [String] {
         switch source {
         case .list(let rest):

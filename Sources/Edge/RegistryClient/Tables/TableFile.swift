@@ -3,24 +3,24 @@ import Formats
 import Numbering
 import NumberingLists
 
-/// A list in a file, read record by record: as people save it, plain or packed with gzip or zip.
+/// Reads a table file record by record. The file may be compressed with gzip or zip.
 package final class TableFile<List: NumberingList> {
-    /// The most bytes of the contents. The longest of NANPA's lists has a tenth of that.
+    /// The maximum uncompressed size in bytes. NANPA's largest list is a tenth of this.
     package static var sizeLimit: Int { 1 << 30 }
 
     package let path: String
     package let list: List
-    /// `nil` until the last record has been handed out.
+    /// `nil` until the last record has been returned.
     package private(set) var end: TableEnd?
 
     private let file: FileSource
     private let unpacker: Unpacker<FileSource>
     private var reader = TableReader(List.vocabulary)
-    /// Records that are read and not handed out yet, the next one last.
+    /// Records that have been read but not yet returned, in reverse order.
     private var waiting: [CSVRecord] = []
     private var isFinished = false
 
-    /// Opens a file and finds out how it is written.
+    /// Opens a file and detects its format.
     package init(path: String) throws(FileProblem) {
         self.path = path
         file = try FileSource(path: path)
@@ -50,15 +50,15 @@ package final class TableFile<List: NumberingList> {
         }
     }
 
-    /// How much of the file has been read, 0...1. Records may wait, so this is a little ahead.
+    /// The fraction of the file that has been read, from 0 to 1. Buffering makes it run slightly ahead.
     package var fraction: Double {
         file.size == 0 ? 1 : min(Double(unpacker.position) / Double(file.size), 1)
     }
 
-    /// How the text is written, as far as it had to be guessed.
+    /// The text encoding, if it had to be guessed.
     package var guessedEncoding: TextEncoding? { reader.encoding == .windows1252 ? .windows1252 : nil }
 
-    /// The next record that says something; `nil` at the end. A record that was cut off is not handed out.
+    /// Returns the next nonempty record, or `nil` at the end. A truncated record is not returned.
     package func next() throws -> CSVRecord? {
         while true {
             while let record = waiting.popLast() {
@@ -100,8 +100,8 @@ package final class TableFile<List: NumberingList> {
         }
     }
 
-    /// Whether the file ends in the middle of this record: no line break ends it, and its last field is not what it must be. The
-    /// last line of a whole file may lack its line break.
+    /// Whether the file ends in the middle of this record: it has no line break and its last field is invalid. A
+    /// complete file may also lack its final line break.
     private func isCutOff(_ record: CSVRecord) -> Bool {
         guard !record.isTerminated else { return false }
         guard contentsEnd == .complete else { return true }
@@ -113,11 +113,11 @@ package final class TableFile<List: NumberingList> {
     }
 }
 
-/// What a table's end is like.
+/// How a table file ended.
 package enum TableEnd: Hashable, Sendable {
     case complete
-    /// The compressed data stop before their end, or the last line is cut off.
+    /// The compressed data ends early, or the last line is cut off.
     case truncated
-    /// The compressed data are damaged: nothing after this can be read.
+    /// The compressed data is corrupt, and nothing after this point can be read.
     case damaged
 }
