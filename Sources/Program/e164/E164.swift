@@ -4,24 +4,24 @@ import Commands
 import Node
 import Server
 
-/// The program: a node, and everything that one does with a cluster.
+/// The program, which includes the node and all client and administration commands.
 @main
 struct E164: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "e164",
-        abstract: "A registry of telephone numbers that has no centre.",
+        abstract: "A decentralized telephone number registry.",
         discussion: """
             Results go to standard output, everything else to standard error.
 
-            Exit status: 0 done; 1 refused or not found; 2 the outcome is unknown, repeat with the same --request-id; \
-            64 the command line is wrong; 69 no node can serve this now; 70 a bug; 77 not allowed.
+            Exit status: 0 success; 1 rejected or not found; 2 outcome unknown (retry with the same --request-id); 64 \
+            invalid usage; 69 no node available; 70 internal error; 77 permission denied.
             """,
         version: NodeService.version,
-        groupedSubcommands: [CommandGroup(name: "Try it", subcommands: [Demo.self, SimulateCommand.self])]
+        groupedSubcommands: [CommandGroup(name: "Getting started", subcommands: [Demo.self, SimulateCommand.self])]
             + ClientCommands.groups
             + [
                 CommandGroup(
-                    name: "Run it",
+                    name: "Operations",
                     subcommands: [NodeCommand.self, ClusterCommand.self, DoctorCommand.self, BenchCommand.self]
                 )
             ]

@@ -1,14 +1,14 @@
 import ArgumentParser
 import Numbering
 
-/// A word in the place of a command that is none, and the command that was probably meant.
+/// An unknown command and the command that was probably intended.
 struct MisspeltCommand {
     let word: String
-    /// The words before it, as `e164 number`.
+    /// The preceding words, such as `e164 number`.
     let parent: String
     let nearest: String?
 
-    /// The first such word; `nil` if every command exists.
+    /// Returns the first unknown command, or `nil` if all of them exist.
     static func find(in words: [String], of root: any ParsableCommand.Type) -> MisspeltCommand? {
         var command = root
         var parent = root._commandName

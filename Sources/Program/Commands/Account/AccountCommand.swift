@@ -5,7 +5,7 @@ import RegistryClient
 struct AccountCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "account",
-        abstract: "Look after accounts: the people who act for carriers and for the registry.",
+        abstract: "Manage user accounts for carriers and the registry.",
         subcommands: [
             AccountList.self, AccountShow.self, AccountAdd.self, AccountEdit.self, AccountInvite.self,
             AccountPassword.self, AccountRemovePasskeys.self, AccountForgetIdentity.self, AccountDisable.self,
@@ -21,20 +21,20 @@ struct AccountCommand: AsyncParsableCommand {
 struct AccountList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
-        abstract: "List the accounts that you look after.",
+        abstract: "List the accounts that you manage.",
         discussion: """
             Example:
               e164 account list --role ocnManager
             """
     )
 
-    @Option(help: ArgumentHelp("Those with this role.", valueName: "role"))
+    @Option(help: ArgumentHelp("Filter by role.", valueName: "role"))
     var role: String?
 
-    @Option(help: ArgumentHelp("Those of this carrier.", valueName: "ocn"))
+    @Option(help: ArgumentHelp("Filter by carrier.", valueName: "ocn"))
     var ocn: String?
 
-    @Option(help: ArgumentHelp("Those of this customer.", valueName: "id"))
+    @Option(help: ArgumentHelp("Filter by customer.", valueName: "id"))
     var customer: String?
 
     @OptionGroup var list: ListOptions
@@ -62,7 +62,7 @@ struct AccountShow: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "The account's mail address.")
+    @Argument(help: ArgumentHelp("The account's email address.", valueName: "email"))
     var mail: String
 
     @OptionGroup(title: "Output") var output: OutputOptions

@@ -6,7 +6,7 @@ import RegistryClient
 struct AccountAdd: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "add",
-        abstract: "Make an account. `e164 account invite` lets its holder set a password.",
+        abstract: "Create an account. Then run `e164 account invite` so the user can set a password.",
         discussion: """
             Examples:
               e164 account add jane@carrier-a.example --name "Jane Doe" --ocn 9104
@@ -15,19 +15,19 @@ struct AccountAdd: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "The person's mail address.")
+    @Argument(help: ArgumentHelp("The user's email address.", valueName: "email"))
     var mail: String
 
-    @Option(help: "The person's name.")
+    @Option(help: "The user's name.")
     var name: String
 
-    @Option(help: "carrier, ocnManager, systemAdministrator, customer or auditor.")
+    @Option(help: "The role: carrier, ocnManager, systemAdministrator, customer or auditor.")
     var role = "carrier"
 
-    @Option(help: ArgumentHelp("The carrier that the person acts for. The own one if missing.", valueName: "ocn"))
+    @Option(help: ArgumentHelp("The carrier that the user works for. Defaults to your own.", valueName: "ocn"))
     var ocn: String?
 
-    @Option(help: ArgumentHelp("The customer that the person belongs to, with the role of that name.", valueName: "id"))
+    @Option(help: ArgumentHelp("The customer that the user belongs to. Use with --role customer.", valueName: "id"))
     var customer: String?
 
     @OptionGroup var request: RequestOptions
@@ -54,29 +54,31 @@ struct AccountAdd: AsyncParsableCommand {
 struct AccountEdit: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "edit",
-        abstract: "Change the name, role or carrier of an account.",
+        abstract: "Change an account's name, role or carrier.",
         discussion: """
             Example:
               e164 account edit jane@carrier-a.example --role ocnManager
             """
     )
 
-    @Argument(help: "The account's mail address.")
+    @Argument(help: ArgumentHelp("The account's email address.", valueName: "email"))
     var mail: String
 
-    @Option(help: "The person's name.")
+    @Option(help: "The user's name.")
     var name: String?
 
-    @Option(help: "carrier, ocnManager, systemAdministrator or auditor.")
+    @Option(help: "The role: carrier, ocnManager, systemAdministrator or auditor.")
     var role: String?
 
-    @Option(help: ArgumentHelp("The carrier that the person acts for; none to clear it.", valueName: "ocn"))
+    @Option(help: ArgumentHelp("The carrier that the user works for, or none to clear it.", valueName: "ocn"))
     var ocn: String?
 
     @OptionGroup var options: ChangeOptions
 
     func validate() throws {
-        guard name != nil || role != nil || ocn != nil else { throw ValidationError("Say what to change") }
+        guard name != nil || role != nil || ocn != nil else {
+            throw ValidationError("Specify at least one option to change.")
+        }
     }
 
     func run() async throws {
@@ -102,14 +104,14 @@ struct AccountEdit: AsyncParsableCommand {
 struct AccountDisable: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "disable",
-        abstract: "Disable an account: its sessions and API keys open nothing any more.",
+        abstract: "Disable an account. Its sessions and API keys stop working.",
         discussion: """
             Example:
               e164 account disable jane@carrier-a.example
             """
     )
 
-    @Argument(help: "The account's mail address.")
+    @Argument(help: ArgumentHelp("The account's email address.", valueName: "email"))
     var mail: String
 
     @OptionGroup var confirmation: Confirmation
@@ -120,7 +122,7 @@ struct AccountDisable: AsyncParsableCommand {
 
     func run() async throws {
         try confirmation.ask(
-            "Disable \(mail)? The person is logged out everywhere, and API keys stop working.",
+            "Disable \(mail)? The user will be logged out everywhere, and their API keys will stop working.",
             unless: rehearsal
         )
         try await client.run(change: rehearsal.apply) { client in
@@ -141,7 +143,7 @@ struct AccountEnable: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "The account's mail address.")
+    @Argument(help: ArgumentHelp("The account's email address.", valueName: "email"))
     var mail: String
 
     @OptionGroup var request: RequestOptions

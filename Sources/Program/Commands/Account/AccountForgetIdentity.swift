@@ -5,17 +5,18 @@ import RegistryClient
 struct AccountForgetIdentity: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "forget-identity",
-        abstract: "Let the company's identity provider log in another person with an account. Every session ends.",
+        abstract: "Unlink an account from its single sign-on identity and end all its sessions.",
         discussion: """
-            An account is bound to whom the provider logged in first. That is in the way when the provider has got a new name for
-            the person, as after it was set up anew.
+            An account is linked to the first identity that the provider logs in with it. Unlink it when the \
+            provider's ID for the user has changed, for example after the provider was reinstalled. The next login \
+            links the account again.
 
             Example:
               e164 account forget-identity jane@carrier-a.example
             """
     )
 
-    @Argument(help: "The account's mail address.")
+    @Argument(help: ArgumentHelp("The account's email address.", valueName: "email"))
     var mail: String
 
     @OptionGroup var request: RequestOptions

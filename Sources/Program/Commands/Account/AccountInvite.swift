@@ -6,9 +6,9 @@ import RegistryClient
 struct AccountInvite: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "invite",
-        abstract: "Send somebody a code to set a password with. It lasts ten minutes.",
+        abstract: "Send a user a code for setting a password. The code expires in 10 minutes.",
         discussion: """
-            Where nobody delivers messages the code goes to standard output, to be handed over.
+            If message delivery is not configured, the code is printed to standard output for you to pass on.
 
             Examples:
               e164 account invite jane@carrier-a.example
@@ -16,17 +16,19 @@ struct AccountInvite: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "The account's mail address.")
+    @Argument(help: ArgumentHelp("The account's email address.", valueName: "email"))
     var mail: String?
 
-    @Option(help: ArgumentHelp("A number, whose subscriber is invited.", valueName: "number"))
+    @Option(help: ArgumentHelp("Invite the subscriber of this number.", valueName: "number"))
     var number: String?
 
     @OptionGroup var request: RequestOptions
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
     func validate() throws {
-        guard (mail == nil) != (number == nil) else { throw ValidationError("Name a mail address or a --number") }
+        guard (mail == nil) != (number == nil) else {
+            throw ValidationError("Specify either an email address or --number.")
+        }
     }
 
     func run() async throws {
@@ -36,14 +38,14 @@ struct AccountInvite: AsyncParsableCommand {
             let end = Problem.plainTime(issued["expiresAt"]?.text ?? "?")
             guard let code = issued["code"]?.text else {
                 guard issued["isDelivered"]?.bool ?? true else {
-                    Terminal.complain("This request was answered before, and the code was shown then.")
-                    Terminal.say("For another code invite again, without --request-id.")
+                    Terminal.complain("This request was already processed, and its code was shown at that time.")
+                    Terminal.say("To get a new code, run the command again without --request-id.")
                     throw ExitStatus.refused.code
                 }
-                Terminal.say("The code is on its way. It lasts until \(end).")
+                Terminal.say("Code sent. It expires at \(end).")
                 return
             }
-            Terminal.say("Hand this code over, shown this once. It lasts until \(end):")
+            Terminal.say("Give this code to the user. It is shown only once and expires at \(end):")
             StandardOutput.write(line: code)
         }
     }
@@ -53,70 +55,80 @@ struct AccountInvite: AsyncParsableCommand {
 struct AccountPassword: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "password",
-        abstract: "Set a password with a code, ask for a code, or change your own password.",
+        abstract: "Change your password, request a reset code, or set a password with a code.",
         discussion: """
-            The new password is asked for, or read from a file or standard input. Afterwards every session is over.
+            Prompts for the new password, or reads it from a file or standard input. Setting a password ends all of \
+            the user's sessions.
 
             Examples:
-              e164 account password                                              your own, with the present one
+              e164 account password                                              changes your own password
               e164 account password jane@carrier-a.example --code 7Q4M-K2XD      accepts an invitation
               e164 account password jane@carrier-a.example --forgotten           sends a code
-              e164 account password --number +12125550123 --forgotten --to mail
+              e164 account password --number +12125550123 --forgotten --to email
               e164 account password --number +12125550123 --code 7Q4M-K2XD --password-file new.txt
             """
     )
 
-    @Argument(help: "The account's mail address.")
+    @Argument(help: ArgumentHelp("The account's email address.", valueName: "email"))
     var mail: String?
 
-    @Option(help: ArgumentHelp("A number, whose subscriber's password it is.", valueName: "number"))
+    @Option(help: ArgumentHelp("Set the password of this number's subscriber.", valueName: "number"))
     var number: String?
 
-    @Option(help: ArgumentHelp("The code that was sent.", valueName: "code"))
+    @Option(help: ArgumentHelp("The code that you received.", valueName: "code"))
     var code: String?
 
-    @Flag(help: "Ask for a code.")
+    @Flag(help: "Request a password reset code.")
     var forgotten = false
 
     @Option(
         help: ArgumentHelp(
-            "Send the code to a verified contact of the --number: mail or telephone.",
+            "Send the code to one of the subscriber's verified contacts: email or telephone. Requires --number.",
             valueName: "contact"
         )
     )
     var to: String?
 
-    @Option(help: ArgumentHelp("A file whose first line is the new password; - is standard input.", valueName: "file"))
+    @Option(
+        help: ArgumentHelp(
+            "Read the new password from the first line of this file. Use - for standard input.",
+            valueName: "file"
+        )
+    )
     var passwordFile: String?
 
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
     func validate() throws {
-        guard mail == nil || number == nil else { throw ValidationError("Name a mail address or a --number, not both") }
-        guard (mail != nil || number != nil) == (code != nil || forgotten) else {
-            throw ValidationError("Name who it is together with --code or --forgotten")
+        guard mail == nil || number == nil else {
+            throw ValidationError("Specify an email address or --number, not both.")
         }
-        guard to == nil || (forgotten && number != nil) else { throw ValidationError("--to goes with --number") }
-        guard code == nil || !forgotten else { throw ValidationError("Say --code or --forgotten, not both") }
+        guard (mail != nil || number != nil) == (code != nil || forgotten) else {
+            throw ValidationError("Use --code or --forgotten together with an email address or --number.")
+        }
+        guard to == nil || (forgotten && number != nil) else {
+            throw ValidationError("--to requires --number and --forgotten.")
+        }
+        guard code == nil || !forgotten else { throw ValidationError("Specify --code or --forgotten, not both.") }
     }
 
     func run() async throws {
         let name: LogInName = mail.map { .account($0) } ?? .number(number ?? "")
         try await client.run(change: { if code != nil || forgotten { $0.apiKey = nil } }) { client in
             if forgotten {
-                try await client.requestReset(of: name, to: to)
-                Terminal.say("If there is somebody of this name, a code is on its way.")
+                try await client.requestReset(of: name, to: to == "email" ? "mail" : to)
+                Terminal.say("If that user exists, a code has been sent.")
                 return
             }
             if let code {
                 let password = try SecretInput.readNew("New password", file: passwordFile)
                 try await client.setPassword(of: name, code: code, to: password)
             } else {
-                let present = try SecretInput.read("Present password")
+                let present = try SecretInput.read("Current password")
                 let password = try SecretInput.readNew("New password", file: passwordFile)
                 try await client.changePassword(from: present, to: password)
             }
-            Terminal.say("The password is set. Log in with it.")
+            Terminal.say("Password set. Log in with the new password.")
         }
     }
 }

@@ -5,16 +5,16 @@ import RegistryClient
 struct AccountRemovePasskeys: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "remove-passkeys",
-        abstract: "Remove the passkeys of somebody who has lost them. Every session ends.",
+        abstract: "Remove a user's lost passkeys and end all their sessions.",
         discussion: """
-            The next one is added after a log-in with the password.
+            The user can enroll a new passkey after logging in with their password.
 
             Example:
               e164 account remove-passkeys jane@carrier-a.example
             """
     )
 
-    @Argument(help: "The account's mail address.")
+    @Argument(help: ArgumentHelp("The account's email address.", valueName: "email"))
     var mail: String
 
     @OptionGroup var request: RequestOptions

@@ -5,16 +5,17 @@ import Formats
 struct AreaClose: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "close",
-        abstract: "Close an area code: no more of its numbers can be taken.",
+        abstract: "Close an area code to new allocations.",
         discussion: """
-            The status is closing until every node has confirmed that no allocation in it is under way, and closed then.
+            The status is closing until every node confirms that it has no allocation in progress in the area code. \
+            Then it becomes closed.
 
             Example:
               e164 area close 212
             """
     )
 
-    @Argument(help: "The area code, as 212 or 44-20.")
+    @Argument(help: "The area code, such as 212 or 44-20.")
     var areaCode: String
 
     @OptionGroup var confirmation: Confirmation
@@ -22,7 +23,7 @@ struct AreaClose: AsyncParsableCommand {
 
     func run() async throws {
         try confirmation.ask(
-            "Close area code \(areaCode)? No more of its numbers can be taken.",
+            "Close area code \(areaCode)? Its numbers can no longer be allocated.",
             unless: options.rehearsal
         )
         try await AreaCommand.change(areaCode, ["status": "closed"], options)

@@ -6,7 +6,7 @@ import RegistryClient
 struct AreaCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "area",
-        abstract: "Look after area codes.",
+        abstract: "Manage area codes (NPAs).",
         subcommands: [
             AreaList.self, AreaShow.self, AreaAdd.self, AreaEdit.self, AreaOpen.self, AreaClose.self, AreaHistory.self,
             AreaImport.self,
@@ -15,7 +15,7 @@ struct AreaCommand: AsyncParsableCommand {
 
     static let columns = ["areaCode", "status", "kind", "place", "country", "timeZone", "overlay", "version"]
 
-    /// Changes what is named of an area code, and shows it.
+    /// Updates the given fields of an area code and prints the result.
     static func change(_ areaCode: String, _ members: JSONValue, _ options: ChangeOptions) async throws {
         let printer = RecordPrinter("areaCode", columns: columns, options.output)
         try await options.change("/v1/area-codes", areaCode, members, show: printer)
@@ -57,7 +57,7 @@ struct AreaShow: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "The area code, as 212; outside +1 with its country, as 44-20.")
+    @Argument(help: "The area code, such as 212. Outside +1, include the country code, such as 44-20.")
     var areaCode: String
 
     @OptionGroup(title: "Output") var output: OutputOptions

@@ -2,30 +2,30 @@ import ArgumentParser
 import Formats
 import RegistryClient
 
-/// What can be said about an area code.
+/// The editable fields of an area code.
 struct AreaDetails: ParsableArguments {
-    @Option(help: "open or closed.")
+    @Option(help: "The status: open or closed.")
     var status: String?
 
-    @Option(help: "geographic, or the kind of service.")
+    @Option(help: "Either geographic or the kind of service.")
     var kind: String?
 
-    @Option(help: "State, province or service, as NY.")
+    @Option(help: "State, province or service, such as NY.")
     var place: String?
 
-    @Option(help: "Two capital letters, as US.")
+    @Option(help: "The two-letter country code, such as US.")
     var country: String?
 
-    @Option(help: "Degrees.")
+    @Option(help: "The latitude in degrees.")
     var latitude: Double?
 
-    @Option(help: "Degrees; west is negative.")
+    @Option(help: "The longitude in degrees. West is negative.")
     var longitude: Double?
 
-    @Option(help: "As E, or America/New_York.")
+    @Option(help: "The time zone, such as E or America/New_York.")
     var timeZone: String?
 
-    @Option(help: "The codes that share the area, as 212/332/646/917.")
+    @Option(help: "All area codes in the overlay, such as 212/332/646/917.")
     var overlay: String?
 
     var members: JSONValue {
@@ -43,7 +43,7 @@ struct AreaDetails: ParsableArguments {
 
     func validate() throws {
         guard (latitude == nil) == (longitude == nil) else {
-            throw ValidationError("--latitude and --longitude come together")
+            throw ValidationError("--latitude and --longitude must be used together.")
         }
     }
 }
@@ -52,14 +52,14 @@ struct AreaDetails: ParsableArguments {
 struct AreaAdd: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "add",
-        abstract: "Add an area code that the registry does not have.",
+        abstract: "Add an area code.",
         discussion: """
             Example:
               e164 area add 212 --place NY --country US --latitude 40.75 --longitude=-73.98
             """
     )
 
-    @Argument(help: "The area code, as 212; outside +1 with its country, as 44-20.")
+    @Argument(help: "The area code, such as 212. Outside +1, include the country code, such as 44-20.")
     var areaCode: String
 
     @OptionGroup var details: AreaDetails
@@ -98,14 +98,14 @@ struct AreaAdd: AsyncParsableCommand {
 struct AreaEdit: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "edit",
-        abstract: "Change what is said about an area code, as to close it.",
+        abstract: "Change an area code's status or details.",
         discussion: """
             Example:
               e164 area edit 212 --status closed
             """
     )
 
-    @Argument(help: "The area code, as 212; outside +1 with its country, as 44-20.")
+    @Argument(help: "The area code, such as 212. Outside +1, include the country code, such as 44-20.")
     var areaCode: String
 
     @OptionGroup var details: AreaDetails
@@ -113,7 +113,7 @@ struct AreaEdit: AsyncParsableCommand {
     @OptionGroup var options: ChangeOptions
 
     func validate() throws {
-        guard details.members != .object([]) else { throw ValidationError("Say what to change") }
+        guard details.members != .object([]) else { throw ValidationError("Specify at least one option to change.") }
     }
 
     func run() async throws {

@@ -6,13 +6,13 @@ import RegistryClient
 struct AreaImport: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "import",
-        abstract: "Add area codes: all of a country, or those of a file, as NANPA's NPA report.",
+        abstract: "Import all area codes of a country, or those in a file such as NANPA's NPA report.",
         discussion: """
-            With --country the program's own table is read: the area codes in service, with places and time zones, and \
-            those of services that all these countries share, such as 800.
+            --country uses the built-in table. It has the area codes in service, with their locations and time zones, \
+            and the service codes that these countries share, such as 800.
 
-            In a file the columns are those of NANPA's report, or npa, status, kind, place, country, latitude, longitude, \
-            time_zone, overlay; only npa must be there. Area codes that are not in service are left out.
+            A file can have the columns of NANPA's report, or npa, status, kind, place, country, latitude, longitude, \
+            time_zone and overlay. Only npa is required. Area codes that are not in service are skipped.
 
             \(ImportRun.files)
 
@@ -24,12 +24,15 @@ struct AreaImport: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: ArgumentHelp("The list.", valueName: "file"))
+    @Argument(help: ArgumentHelp("The file to import.", valueName: "file"))
     var path: String?
 
     @Option(
         help: ArgumentHelp(
-            "Open all area codes of this country instead; several with commas: \(PublishedTables.countries.joined(separator: " ")).",
+            """
+            Open all area codes of this country instead of reading a file. Separate countries with \
+            commas. Available: \(PublishedTables.countries.joined(separator: " ")).
+            """,
             valueName: "code"
         )
     )
@@ -41,14 +44,16 @@ struct AreaImport: AsyncParsableCommand {
 
     func validate() throws {
         guard (path == nil) != (country == nil) else {
-            throw ValidationError("name either a file or a country, as --country CA")
+            throw ValidationError("Specify either a file or a country, such as --country CA.")
         }
         let unknown = countries.subtracting(PublishedTables.countries).sorted()
         guard unknown.isEmpty, country == nil || !countries.isEmpty else {
             let known = PublishedTables.countries.joined(separator: ", ")
             throw ValidationError(
-                "no area codes of \(unknown.joined(separator: ", ")) are known here, but those of \(known); "
-                    + "for others, `e164 area add 44-20` or a file"
+                """
+                The built-in table has no area codes for \(unknown.joined(separator: ", ")). It covers \
+                \(known). For other countries, import a file or use `e164 area add 44-20`.
+                """
             )
         }
     }

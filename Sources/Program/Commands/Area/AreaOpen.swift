@@ -5,14 +5,14 @@ import Formats
 struct AreaOpen: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "open",
-        abstract: "Open an area code: its numbers can be taken.",
+        abstract: "Open an area code so that its numbers can be allocated.",
         discussion: """
             Example:
               e164 area open 212
             """
     )
 
-    @Argument(help: "The area code, as 212 or 44-20.")
+    @Argument(help: "The area code, such as 212 or 44-20.")
     var areaCode: String
 
     @OptionGroup var options: ChangeOptions

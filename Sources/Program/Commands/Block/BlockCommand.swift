@@ -5,7 +5,7 @@ import RegistryClient
 struct BlockCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "block",
-        abstract: "Look after blocks: codes and thousands-blocks that carriers hold.",
+        abstract: "Manage the CO codes and thousands-blocks that carriers hold.",
         subcommands: [
             BlockList.self, BlockShow.self, BlockRequest.self, BlockRefuse.self, BlockGrant.self, BlockTransfer.self,
             BlockDonate.self, BlockReclaim.self,
@@ -17,14 +17,14 @@ struct BlockCommand: AsyncParsableCommand {
         "block", "ocn", "companyType", "status", "version", "updatedAt", "routingNumber", "rateCentre",
     ]
 
-    /// Takes a block from its holder, if that is meant, and shows it.
+    /// Asks for confirmation, removes a block from its holder, and prints the result.
     static func move(
         _ block: String,
         _ move: BlockMove,
         _ confirmation: Confirmation,
         _ options: ChangeOptions
     ) async throws {
-        try confirmation.ask("Take block \(block) from its holder?", unless: options.rehearsal)
+        try confirmation.ask("Remove block \(block) from its current holder?", unless: options.rehearsal)
         let printer = RecordPrinter("block", columns: columns, options.output)
         try await options.run("/v1/blocks", block, show: printer) { client in
             try await client.moveBlock(block, move, version: options.ifVersion, id: options.request.id)
@@ -43,10 +43,10 @@ struct BlockList: AsyncParsableCommand {
             """
     )
 
-    @Option(help: ArgumentHelp("Of this carrier.", valueName: "ocn"))
+    @Option(help: ArgumentHelp("Filter by carrier.", valueName: "ocn"))
     var ocn: String?
 
-    @Option(help: ArgumentHelp("In this area code.", valueName: "code"))
+    @Option(help: ArgumentHelp("Filter by area code.", valueName: "code"))
     var areaCode: String?
 
     @OptionGroup var list: ListOptions
@@ -71,14 +71,14 @@ struct BlockList: AsyncParsableCommand {
 struct BlockShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
-        abstract: "Show who holds a block.",
+        abstract: "Show a block and its holder.",
         discussion: """
             Example:
               e164 block show 1212736-1
             """
     )
 
-    @Argument(help: "A whole code as 1212736, or a thousands-block as 1212736-1.")
+    @Argument(help: "A CO code such as 1212736, or a thousands-block such as 1212736-1.")
     var block: String
 
     @OptionGroup(title: "Output") var output: OutputOptions

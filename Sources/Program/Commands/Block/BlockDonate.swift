@@ -5,17 +5,17 @@ import RegistryClient
 struct BlockDonate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "donate",
-        abstract: "Give a carrier's block to the open pool.",
+        abstract: "Donate a carrier's block to the open pool.",
         discussion: """
-            Refused when more than a tenth of its numbers are in use. Those that are stay with whoever has them, and are
-            listed.
+            Fails if more than 10% of the block's numbers are in use. Numbers in use stay with their current carriers \
+            and are listed.
 
             Example:
               e164 block donate 1212736-1
             """
     )
 
-    @Argument(help: "A whole code as 1212736, or a thousands-block as 1212736-1.")
+    @Argument(help: "A CO code such as 1212736, or a thousands-block such as 1212736-1.")
     var block: String
 
     @OptionGroup var confirmation: Confirmation

@@ -7,9 +7,9 @@ import RegistryClient
 struct BlockGrant: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "grant",
-        abstract: "Grant a block that nobody holds to a carrier.",
+        abstract: "Assign an unassigned block to a carrier.",
         discussion: """
-            Numbers of the block that somebody else took before stay with whoever has them; they are listed.
+            Numbers in the block that other carriers already hold stay with those carriers and are listed.
 
             Examples:
               e164 block grant 1212736-1 --ocn 9104
@@ -18,24 +18,24 @@ struct BlockGrant: AsyncParsableCommand {
         aliases: ["add"]
     )
 
-    @Argument(help: "A whole code as 1212736, or a thousands-block as 1212736-1.")
+    @Argument(help: "A CO code such as 1212736, or a thousands-block such as 1212736-1.")
     var block: String
 
-    @Option(help: ArgumentHelp("The carrier that gets it.", valueName: "ocn"))
+    @Option(help: ArgumentHelp("The carrier that receives the block.", valueName: "ocn"))
     var ocn: String?
 
     @Option(
         name: .customLong("request"),
-        help: ArgumentHelp("The request that it answers, instead of --ocn.", valueName: "id")
+        help: ArgumentHelp("The block request to fulfill. Use instead of --ocn.", valueName: "id")
     )
     var answered: String?
 
     @OptionGroup var options: ChangeOptions
 
     func validate() throws {
-        guard (ocn == nil) != (answered == nil) else { throw ValidationError("Say --ocn, or the --request it answers") }
+        guard (ocn == nil) != (answered == nil) else { throw ValidationError("Specify either --ocn or --request.") }
         guard answered == nil || !options.rehearsal.dryRun else {
-            throw ValidationError("--dry-run goes with --ocn: a request is answered by two changes")
+            throw ValidationError("--dry-run requires --ocn, because fulfilling a request takes two separate changes.")
         }
     }
 
@@ -58,13 +58,15 @@ struct BlockGrant: AsyncParsableCommand {
         }
     }
 
-    /// There can be a thousand numbers, for a line of a table: how many, the first of them, and how to see all.
+    /// Shortens the list of contaminated numbers, which can have 1,000 entries, to fit one table row: the count, the
+    /// first few numbers, and the command that lists them all.
     private static func shortened(_ record: JSONValue, _ block: String) -> JSONValue {
         let numbers = record["contaminated"]?.elements?.compactMap(\.text) ?? []
         let isMore = record["isContaminatedTruncated"]?.bool ?? false
         guard numbers.count > 3, let members = record.members else { return record }
         let count = ProgressText.grouped(numbers.count) + (isMore ? " or more" : "")
-        let text = "\(count), as \(numbers.prefix(3).joined(separator: ", ")): see e164 number list --block \(block)"
+        let text =
+            "\(count), including \(numbers.prefix(3).joined(separator: ", ")): see e164 number list --block \(block)"
         return .object(members.map { $0.name == "contaminated" ? .init("contaminated", .string(text)) : $0 })
     }
 }

@@ -5,16 +5,17 @@ import RegistryClient
 struct BlockImportCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "import",
-        abstract: "Load who holds which block from a file, as the administrations' lists of codes and blocks.",
+        abstract: "Import block assignments from a file, such as a numbering administrator's list.",
         discussion: """
-            These lists load as they are published: NANPA's assignment records of office codes and of thousands-blocks, \
-            Canada's CO code status, extracts of the LERG, and tables with npa, nxx, x, ocn, company_type, routing_number (x \
-            is empty or A for a whole code). What the list calls available, reserved or the like has no holder, and is counted apart.
+            These files can be imported as published: NANPA's CO code and thousands-block assignment records, \
+            Canada's CO code status report, and LERG extracts. You can also use a table with the columns npa, nxx, x, \
+            ocn, company_type and routing_number, where x is empty or A for a full CO code. Rows marked available, \
+            reserved or similar have no holder and are counted separately.
 
             \(ImportRun.files)
 
-            Area codes must be open (e164 area import). Which are not is said before anything is written; blocks in them \
-            are rejected, and the exit status is 1.
+            The area codes must be open (see `e164 area import`). Any that are not open are reported before anything \
+            is written. Their blocks are rejected, and the exit status is 1.
 
             \(ImportRun.discussion)
 
@@ -24,12 +25,12 @@ struct BlockImportCommand: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: ArgumentHelp("The list.", valueName: "file"))
+    @Argument(help: ArgumentHelp("The file to import.", valueName: "file"))
     var path: String
 
     @Flag(
         name: .customLong("create-ocns"),
-        help: "Add OCNs that the registry does not have, named as the list does, instead of rejecting their rows."
+        help: "Create unknown OCNs with the company names in the file, instead of rejecting their rows."
     )
     var createOCNs = false
 
@@ -56,7 +57,8 @@ struct BlockImportCommand: AsyncParsableCommand {
         }
     }
 
-    /// Reads the list once to see what it needs. A node may hear a moment later that an area code was opened.
+    /// Scans the file to find the area codes and OCNs it needs. Retries once, because a node may not have learned yet
+    /// that an area code was just opened.
     private func look(_ client: RegistryClient) async throws -> (BlockPlan, BlockSurvey) {
         let plan = try await BlockPlan(client)
         let survey = try BlockSurvey(path: path, plan: plan)
@@ -71,8 +73,10 @@ struct BlockImportCommand: AsyncParsableCommand {
         let list = codes.prefix(10).map { "\($0)" }.joined(separator: ", ") + (codes.count > 10 ? ", ..." : "")
         let count = codes.count == 1 ? "An area code is" : "\(codes.count) area codes are"
         Terminal.complain(
-            "\(count) not open: \(list). \(ProgressText.grouped(blocks)) blocks in them can't be granted; "
-                + "e164 area import or e164 area add opens area codes."
+            """
+            \(count) not open: \(list). \(ProgressText.grouped(blocks)) blocks in them can't be granted. \
+            Open area codes with e164 area import or e164 area add.
+            """
         )
     }
 }

@@ -5,16 +5,16 @@ import RegistryClient
 struct BlockReclaim: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "reclaim",
-        abstract: "Take a block from its holder for the open pool, whatever is in use.",
+        abstract: "Return a block to the open pool, regardless of how many numbers are in use.",
         discussion: """
-            Numbers that are taken stay with whoever has them, and are listed.
+            Numbers in use stay with their current carriers and are listed.
 
             Example:
               e164 block reclaim 1212736-1
             """
     )
 
-    @Argument(help: "A whole code as 1212736, or a thousands-block as 1212736-1.")
+    @Argument(help: "A CO code such as 1212736, or a thousands-block such as 1212736-1.")
     var block: String
 
     @OptionGroup var confirmation: Confirmation

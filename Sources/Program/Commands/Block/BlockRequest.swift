@@ -7,37 +7,42 @@ import RegistryClient
 struct BlockRequest: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "request",
-        abstract: "Ask the registry for a block, or look at what was asked for.",
+        abstract: "Request a block from the registry, or view and withdraw requests.",
         discussion: """
-            Whoever runs the registry sees how your numbers are used, and grants or refuses.
+            The registry's administrator reviews your utilization, then grants or refuses the request.
 
             Examples:
-              e164 block request --area-code 425 --near BELLEVUE --for "800 lines of a hospital, in May"
+              e164 block request --area-code 425 --near BELLEVUE --for "800 lines for a hospital in May"
               e164 block request --list
               e164 block request --show 7K4M2XQD1A
               e164 block request --withdraw 7K4M2XQD1A
             """
     )
 
-    @Option(help: ArgumentHelp("In this area code.", valueName: "code"))
+    @Option(help: ArgumentHelp("The area code that you need a block in.", valueName: "code"))
     var areaCode: String?
 
-    @Option(name: .customLong("for"), help: ArgumentHelp("What you need it for.", valueName: "text"))
+    @Option(name: .customLong("for"), help: ArgumentHelp("Why you need the block.", valueName: "text"))
     var purpose: String?
 
-    @Option(help: ArgumentHelp("In or near this rate centre or town.", valueName: "name"))
+    @Option(help: ArgumentHelp("The preferred rate center or town.", valueName: "name"))
     var near: String?
 
-    @Flag(help: "A whole office code of 10,000 numbers, not a thousand.")
-    var wholeCode = false
+    @Flag(help: "Request a full CO code (10,000 numbers) instead of a thousands-block.")
+    var coCode = false
 
-    @Option(help: ArgumentHelp("For this carrier. For the own one if missing.", valueName: "ocn"))
+    @Flag(name: .customLong("whole-code"), help: .hidden)
+    var oldCoCode = false
+
+    var wholeCode: Bool { coCode || oldCoCode }
+
+    @Option(help: ArgumentHelp("The requesting carrier. Defaults to your own.", valueName: "ocn"))
     var ocn: String?
 
-    @Flag(help: "List the requests, the last first.")
+    @Flag(help: "List requests, newest first.")
     var list = false
 
-    @Option(help: ArgumentHelp("Show this request, and how its carrier's numbers are used.", valueName: "id"))
+    @Option(help: ArgumentHelp("Show this request and the carrier's utilization.", valueName: "id"))
     var show: String?
 
     @Option(help: ArgumentHelp("Withdraw this request.", valueName: "id"))
@@ -56,10 +61,10 @@ struct BlockRequest: AsyncParsableCommand {
     func validate() throws {
         let others = [list, show != nil, withdraw != nil].count { $0 }
         guard others <= 1, others == 0 || (areaCode == nil && purpose == nil) else {
-            throw ValidationError("--list, --show, --withdraw and asking for a block exclude each other")
+            throw ValidationError("Use only one of --list, --show, --withdraw, or the options for a new request.")
         }
         guard others == 1 || (areaCode != nil && purpose != nil) else {
-            throw ValidationError("Say --area-code, and what it is --for")
+            throw ValidationError("A new request needs --area-code and --for.")
         }
     }
 
@@ -89,19 +94,19 @@ struct BlockRequest: AsyncParsableCommand {
 struct BlockRefuse: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "refuse",
-        abstract: "Refuse a block that a carrier asked for.",
+        abstract: "Refuse a carrier's block request.",
         discussion: """
-            `e164 block grant --request` grants it.
+            To grant a request, use `e164 block grant --request`.
 
             Example:
               e164 block refuse 7K4M2XQD1A --reason "Half of your numbers there are free."
             """
     )
 
-    @Argument(help: "The request's id.")
+    @Argument(help: "The request's ID.")
     var id: String
 
-    @Option(help: ArgumentHelp("Why; the carrier reads it.", valueName: "text"))
+    @Option(help: ArgumentHelp("The reason, which the carrier will see.", valueName: "text"))
     var reason: String
 
     @OptionGroup var options: ChangeOptions

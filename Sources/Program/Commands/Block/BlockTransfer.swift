@@ -5,9 +5,9 @@ import RegistryClient
 struct BlockTransfer: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "transfer",
-        abstract: "Give a carrier's block to another carrier.",
+        abstract: "Transfer a block to another carrier.",
         discussion: """
-            Numbers of the block that are taken stay with whoever has them; they are listed.
+            Numbers in use stay with their current carriers and are listed.
 
             Example:
               e164 block transfer 1212736-1 --ocn 073H
@@ -15,10 +15,10 @@ struct BlockTransfer: AsyncParsableCommand {
         aliases: ["edit"]
     )
 
-    @Argument(help: "A whole code as 1212736, or a thousands-block as 1212736-1.")
+    @Argument(help: "A CO code such as 1212736, or a thousands-block such as 1212736-1.")
     var block: String
 
-    @Option(help: ArgumentHelp("The carrier that gets it.", valueName: "ocn"))
+    @Option(help: ArgumentHelp("The gaining carrier.", valueName: "ocn"))
     var ocn: String
 
     @OptionGroup var confirmation: Confirmation

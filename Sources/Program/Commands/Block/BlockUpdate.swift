@@ -5,25 +5,33 @@ import Formats
 struct BlockUpdate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "update",
-        abstract: "Say where calls to a block's numbers go.",
+        abstract: "Set a block's location routing number (LRN).",
         discussion: """
-            For its holder. Without a routing number calls go where the carrier's others go (e164 ocn edit). Numbers of the \
-            block that another carrier has don't follow it.
+            Only the block holder can do this. A block without an LRN uses its carrier's (see `e164 ocn edit`). The \
+            block's LRN does not apply to numbers that another carrier holds.
 
             Example:
-              e164 block update 1212736-1 --routing-number +12127360000
+              e164 block update 1212736-1 --lrn +12127360000
             """
     )
 
-    @Argument(help: "A whole code as 1212736, or a thousands-block as 1212736-1.")
+    @Argument(help: "A CO code such as 1212736, or a thousands-block such as 1212736-1.")
     var block: String
 
-    @Option(help: ArgumentHelp("The number of the switch; empty for none of the block's own.", valueName: "number"))
-    var routingNumber: String
+    @Option(help: ArgumentHelp("The LRN of the serving switch. Pass an empty value to clear it.", valueName: "number"))
+    var lrn: String?
+
+    @Option(name: .customLong("routing-number"), help: .hidden)
+    var oldLRN: String?
 
     @OptionGroup var options: ChangeOptions
 
+    func validate() throws {
+        guard lrn != nil || oldLRN != nil else { throw ValidationError("Specify the LRN with --lrn.") }
+    }
+
     func run() async throws {
+        let routingNumber = lrn ?? oldLRN ?? ""
         let printer = RecordPrinter("block", columns: BlockCommand.columns, options.output)
         try await options.change("/v1/blocks", block, ["routingNumber": .string(routingNumber)], show: printer)
     }

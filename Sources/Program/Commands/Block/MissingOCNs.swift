@@ -3,25 +3,27 @@ import Numbering
 import NumberingLists
 import RegistryClient
 
-/// Adds the holders of blocks that the registry does not have yet, with the names that the list gives them.
+/// Creates the block holders that the registry does not know yet, using the company names in the file.
 ///
-/// It is done before the blocks come: a node that gets a block of an OCN without a record adds one without a name.
+/// This runs before the blocks are sent, because a node that receives a block for an unknown OCN creates it without a
+/// name.
 struct MissingOCNs {
     let client: RegistryClient
     let isQuiet: Bool
 
-    /// Requests under way at the same time.
+    /// The maximum number of concurrent requests.
     private static let concurrency = 32
 
-    /// `holders`: each with a block of its own, which tells name and company type.
+    /// Creates the missing OCNs. `holders` maps each OCN to one of its blocks, which supplies the name and company
+    /// type.
     func create(_ holders: [OCN: NumberingLists.BlockList.Entry]) async throws {
         var missing = holders
         try await client.pages("/v1/ocns") { page in
             for ocn in page.items.compactMap({ OCN($0["ocn"]?.text ?? "") }) { missing[ocn] = nil }
         }
         guard !missing.isEmpty else { return }
-        if !isQuiet { Terminal.say("Adds \(ProgressText.grouped(missing.count)) OCNs.") }
-        // The nodes add the others as their blocks come: a list may have thousands.
+        if !isQuiet { Terminal.say("Adding \(ProgressText.grouped(missing.count)) OCNs.") }
+        // The nodes create OCNs without a usable name as their blocks arrive. A file may have thousands of them.
         let named = missing.values.filter { (1...100).contains($0.company.unicodeScalars.count) }
         let client = client
         try await withThrowingTaskGroup(of: Void.self) { group in
@@ -42,7 +44,7 @@ struct MissingOCNs {
                 version: 0
             )
         } catch {
-            // Somebody else was faster, or the list came from a node that was behind.
+            // Another client created it first, or the OCN list came from a node that was behind.
             guard error.problem?.code == "version-mismatch" else { throw error }
         }
     }

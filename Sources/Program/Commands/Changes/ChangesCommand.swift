@@ -4,7 +4,7 @@ import ArgumentParser
 struct ChangesCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "changes",
-        abstract: "See what changes, as it changes.",
+        abstract: "Read the change feed.",
         subcommands: [ChangesList.self, ChangesFollow.self],
         defaultSubcommand: ChangesList.self
     )

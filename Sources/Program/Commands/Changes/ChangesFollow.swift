@@ -6,11 +6,11 @@ import RegistryClient
 struct ChangesFollow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "follow",
-        abstract: "Print changes as they come, until it is stopped.",
+        abstract: "Stream changes until interrupted.",
         discussion: """
-            Begins with what changes from now on. Goes on at another node when one does not answer; a change can come \
-            twice then, with the same version. With --format json each line is an object, \
-            and --after goes on behind its cursor.
+            Starts with changes made from now on. If a node stops responding, the command continues on another node \
+            and may repeat a change with the same version. With --format json, each line is an object with a cursor \
+            that you can pass to --after to resume.
 
             Examples:
               e164 changes follow --kind number
@@ -18,21 +18,21 @@ struct ChangesFollow: AsyncParsableCommand {
             """
     )
 
-    @Option(help: ArgumentHelp("Where an earlier call ended.", valueName: "cursor"))
+    @Option(help: ArgumentHelp("Resume after this cursor.", valueName: "cursor"))
     var after = "latest"
 
     @Option(
         help: ArgumentHelp(
-            "Of this kind only: number, block, areaCode, ocn, apiKey, account or session.",
+            "Filter by kind: number, block, areaCode, ocn, apiKey, account or session.",
             valueName: "kind"
         )
     )
     var kind: String?
 
-    @Option(help: ArgumentHelp("Stop after so many changes.", valueName: "count"))
+    @Option(help: ArgumentHelp("Stop after this many changes.", valueName: "count"))
     var count: Int?
 
-    @Option(help: ArgumentHelp("Between two looks while nothing comes.", valueName: "seconds"))
+    @Option(help: ArgumentHelp("The polling interval while there are no changes.", valueName: "seconds"))
     var interval = 0.5
 
     @OptionGroup(title: "Output") var output: OutputOptions
@@ -46,14 +46,16 @@ struct ChangesFollow: AsyncParsableCommand {
     }
 
     func run() async throws {
-        // A follower outlives a cluster that is away for a while.
+        // Keep retrying through a temporary cluster outage.
         try await client.run(change: { $0.rounds = 1_000 }) { client in
             var cursor = after
             var left = count ?? .max
             var isFirst = true
             while left > 0 {
                 let page = try await client.changes(after: cursor, kind: kind, limit: min(left, 1_000))
-                if page.isRestarted { Terminal.say("The node began anew: every record comes once more.") }
+                if page.isRestarted {
+                    Terminal.say("The feed restarted from the beginning, so every record will be sent again.")
+                }
                 if !page.items.isEmpty {
                     write(page.items, isFirst: isFirst)
                     isFirst = false
@@ -62,7 +64,7 @@ struct ChangesFollow: AsyncParsableCommand {
                 cursor = page.next
                 if !page.hasMore, left > 0 { try await Task.sleep(for: .seconds(interval)) }
             }
-            Terminal.say("Go on with --after \(cursor)")
+            Terminal.say("To continue, use --after \(cursor)")
         }
     }
 

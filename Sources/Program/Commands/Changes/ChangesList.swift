@@ -5,10 +5,10 @@ import RegistryClient
 struct ChangesList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
-        abstract: "Print what changed after a cursor, and where to go on.",
+        abstract: "List changes after a cursor.",
         discussion: """
-            Each record comes once, with its latest version. The cursor for the next call is printed on standard error; \
-            it works at every node.
+            Each record appears once, in its latest version. The cursor for the next call is printed to standard \
+            error and works on any node.
 
             Examples:
               e164 changes list --kind number --limit 20
@@ -16,12 +16,12 @@ struct ChangesList: AsyncParsableCommand {
             """
     )
 
-    @Option(help: ArgumentHelp("Where an earlier call ended, or latest.", valueName: "cursor"))
+    @Option(help: ArgumentHelp("A cursor from an earlier call, or latest.", valueName: "cursor"))
     var after: String?
 
     @Option(
         help: ArgumentHelp(
-            "Of this kind only: number, block, areaCode, ocn, apiKey, account or session.",
+            "Filter by kind: number, block, areaCode, ocn, apiKey, account or session.",
             valueName: "kind"
         )
     )
@@ -38,14 +38,16 @@ struct ChangesList: AsyncParsableCommand {
             try await RecordPrinter("key", columns: ChangesCommand.columns, output).list { body in
                 while left > 0 {
                     let page = try await client.changes(after: cursor, kind: kind, limit: min(left, 1_000))
-                    if page.isRestarted { Terminal.say("The node began anew: every record comes once more.") }
+                    if page.isRestarted {
+                        Terminal.say("The feed restarted from the beginning, so every record will be sent again.")
+                    }
                     try body(RegistryPage(items: page.items))
                     left -= page.items.count
                     cursor = page.next
                     guard page.hasMore else { break }
                 }
             }
-            if let cursor { Terminal.say("Go on with --after \(cursor)") }
+            if let cursor { Terminal.say("To continue, use --after \(cursor)") }
         }
     }
 }

@@ -6,11 +6,11 @@ import RegistryClient
 struct ContactCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "contact",
-        abstract: "Say where a number's subscriber is reached besides by the number.",
+        abstract: "Manage a subscriber's backup email address and phone number.",
         discussion: """
-            Notices go there too, and the code in place of a forgotten password. A contact counts once the code that \
-            went there has come back, which only the subscriber and system administrators can say; a change of it makes \
-            ports with a PIN wait for some days.
+            These contacts also receive notices and password reset codes. A contact takes effect once it is verified \
+            with the code sent to it. Only the subscriber and system administrators can verify a contact. For several \
+            days after a contact changes, ports by PIN are subject to a hold period.
             """,
         subcommands: [ContactShow.self, ContactSet.self, ContactVerify.self, ContactRemove.self]
     )
@@ -31,7 +31,7 @@ struct ContactShow: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "The number, as people write it.")
+    @Argument(help: "The phone number, in any common format.")
     var number: String
 
     @OptionGroup(title: "Output") var output: OutputOptions
@@ -48,33 +48,40 @@ struct ContactShow: AsyncParsableCommand {
 struct ContactSet: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "set",
-        abstract: "Say where a subscriber is reached. A code goes there; it lasts ten minutes.",
+        abstract: "Set a subscriber's contact and send it a verification code that expires in 10 minutes.",
         discussion: """
             Examples:
-              e164 contact set +12125550123 --mail jane@example.net
+              e164 contact set +12125550123 --email jane@example.net
               e164 contact set +12125550123 --telephone +12125550188
               e164 contact set +12125550123 --telephone +12125550188 --voice
             """
     )
 
-    @Argument(help: "The number, as people write it.")
+    @Argument(help: "The phone number, in any common format.")
     var number: String
 
-    @Option(help: ArgumentHelp("A mail address.", valueName: "address"))
-    var mail: String?
+    @Option(help: ArgumentHelp("The contact email address.", valueName: "address"))
+    var email: String?
 
-    @Option(help: ArgumentHelp("Another number.", valueName: "number"))
+    @Option(name: .customLong("mail"), help: .hidden)
+    var oldEmail: String?
+
+    var mail: String? { email ?? oldEmail }
+
+    @Option(help: ArgumentHelp("The contact phone number.", valueName: "number"))
     var telephone: String?
 
-    @Flag(help: "Call the telephone instead of sending short messages.")
+    @Flag(help: "Use voice calls instead of SMS.")
     var voice = false
 
     @OptionGroup var request: RequestOptions
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
     func validate() throws {
-        guard (mail == nil) != (telephone == nil) else { throw ValidationError("Name a --mail or a --telephone") }
-        guard !voice || telephone != nil else { throw ValidationError("--voice goes with --telephone") }
+        guard (mail == nil) != (telephone == nil) else {
+            throw ValidationError("Specify either --email or --telephone.")
+        }
+        guard !voice || telephone != nil else { throw ValidationError("--voice requires --telephone") }
     }
 
     func run() async throws {
@@ -86,7 +93,7 @@ struct ContactSet: AsyncParsableCommand {
                     try await client.setContact(number, mail: mail ?? "", id: request.id)
                 }
             let end = Problem.plainTime(issued["expiresAt"]?.text ?? "?")
-            Terminal.say("The code is on its way. It lasts until \(end).")
+            Terminal.say("Code sent. It expires at \(end).")
         }
     }
 }
@@ -95,17 +102,17 @@ struct ContactSet: AsyncParsableCommand {
 struct ContactVerify: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "verify",
-        abstract: "Take a contact over, with the code that went there.",
+        abstract: "Verify a contact with the code that was sent to it.",
         discussion: """
             Example:
               e164 contact verify +12125550123 --code 7Q4M-K2XD
             """
     )
 
-    @Argument(help: "The number, as people write it.")
+    @Argument(help: "The phone number, in any common format.")
     var number: String
 
-    @Option(help: ArgumentHelp("The code that was sent.", valueName: "code"))
+    @Option(help: ArgumentHelp("The code that you received.", valueName: "code"))
     var code: String
 
     @OptionGroup(title: "Output") var output: OutputOptions
@@ -122,18 +129,18 @@ struct ContactVerify: AsyncParsableCommand {
 struct ContactRemove: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "remove",
-        abstract: "Take a contact of a number's subscriber away.",
+        abstract: "Remove a subscriber's contact.",
         discussion: """
             Examples:
-              e164 contact remove +12125550123 mail
+              e164 contact remove +12125550123 email
               e164 contact remove +12125550123 telephone --yes
             """
     )
 
-    @Argument(help: "The number, as people write it.")
+    @Argument(help: "The phone number, in any common format.")
     var number: String
 
-    @Argument(help: "Which: mail or telephone.")
+    @Argument(help: "The contact to remove: email or telephone.")
     var kind: String
 
     @OptionGroup var confirmation: Confirmation
@@ -142,10 +149,10 @@ struct ContactRemove: AsyncParsableCommand {
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
     func run() async throws {
-        try confirmation.ask("Take the \(kind) contact of \(number) away?")
+        try confirmation.ask("Remove the \(kind) contact of \(number)?")
         try await client.run { client in
             ContactCommand.show(
-                try await client.removeContact(number, kind: kind, id: request.id),
+                try await client.removeContact(number, kind: kind == "email" ? "mail" : kind, id: request.id),
                 output
             )
         }

@@ -3,25 +3,35 @@ import Formats
 import NIOHTTP1
 import RegistryClient
 
-/// What can be said about a customer beside the name.
+/// A customer's editable fields, other than the name.
 struct CustomerDetails: ParsableArguments {
     @Option(
-        help: ArgumentHelp("Your own id of the customer, as in your billing system; empty for none.", valueName: "id")
+        help: ArgumentHelp(
+            "Your own ID for the customer, such as a billing ID. Pass an empty value to clear it.",
+            valueName: "id"
+        )
     )
     var reference: String?
 
-    @Option(help: ArgumentHelp("Whom to talk to there; empty for nobody.", valueName: "name"))
+    @Option(
+        help: ArgumentHelp("The contact person's name. Pass an empty value to clear the contact.", valueName: "name")
+    )
     var contact: String?
 
-    @Option(help: ArgumentHelp("The contact's mail address, which gets notices, too.", valueName: "address"))
-    var mail: String?
+    @Option(help: ArgumentHelp("The contact's email address, which also receives notices.", valueName: "address"))
+    var email: String?
+
+    @Option(name: .customLong("mail"), help: .hidden)
+    var oldEmail: String?
+
+    var mail: String? { email ?? oldEmail }
 
     @Option(help: ArgumentHelp("The contact's telephone number.", valueName: "number"))
     var telephone: String?
 
     func validate() throws {
         guard contact != nil || (mail == nil && telephone == nil) else {
-            throw ValidationError("--mail and --telephone go with --contact")
+            throw ValidationError("--email and --telephone require --contact.")
         }
     }
 
@@ -45,10 +55,10 @@ struct CustomerAdd: AsyncParsableCommand {
         commandName: "add",
         abstract: "Add a customer.",
         discussion: """
-            Numbers name it by id or reference: e164 number update +12125550123 --set customer=A-1077
+            Link a number to the customer by ID or reference: e164 number update +12125550123 --set customer=A-1077
 
             Example:
-              e164 customer add "Acme Inc." --reference A-1077 --contact "Jane Doe" --mail jane@acme.example
+              e164 customer add "Acme Inc." --reference A-1077 --contact "Jane Doe" --email jane@acme.example
             """
     )
 
@@ -74,14 +84,14 @@ struct CustomerAdd: AsyncParsableCommand {
 struct CustomerEdit: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "edit",
-        abstract: "Change what is said about a customer.",
+        abstract: "Change a customer's details.",
         discussion: """
             Example:
               e164 customer edit A-1077 --name "Acme Corporation"
             """
     )
 
-    @Argument(help: "The customer's id, or your reference.")
+    @Argument(help: "The customer's ID, or your reference.")
     var customer: String
 
     @Option(help: "The customer's name.")
@@ -92,7 +102,7 @@ struct CustomerEdit: AsyncParsableCommand {
 
     func validate() throws {
         guard name != nil || details.reference != nil || details.contact != nil else {
-            throw ValidationError("Say what to change")
+            throw ValidationError("Specify at least one option to change.")
         }
     }
 
@@ -108,7 +118,7 @@ struct CustomerRemove: AsyncParsableCommand {
         commandName: "remove",
         abstract: "Remove a customer that has no numbers, and close its accounts.",
         discussion: """
-            Its numbers get another customer, or none, before:
+            First move its numbers to another customer, or clear their customer field:
               e164 order place update --customer A-1077 --set customer=
 
             Example:
@@ -116,14 +126,17 @@ struct CustomerRemove: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "The customer's id, or your reference.")
+    @Argument(help: "The customer's ID, or your reference.")
     var customer: String
 
     @OptionGroup var confirmation: Confirmation
     @OptionGroup var options: ChangeOptions
 
     func run() async throws {
-        try confirmation.ask("Remove \(customer)? Its people can't log in any more.", unless: options.rehearsal)
+        try confirmation.ask(
+            "Remove \(customer)? Its users will no longer be able to log in.",
+            unless: options.rehearsal
+        )
         try await options.client.run(change: options.rehearsal.apply) { client in
             var request = ClientRequest.write(.DELETE, CustomerCommand.path(customer), id: options.request.id)
             request.expectedVersion = options.ifVersion

@@ -1,15 +1,13 @@
 import ArgumentParser
 import RegistryClient
 
-/// The options of every command that shows the history of a record of a table.
+/// Options shared by the `history` commands of the reference tables.
 struct TableHistoryOptions: ParsableArguments {
     @OptionGroup var options: HistoryOptions
     @OptionGroup(title: "Output") var output: OutputOptions
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
-    /// Shows it.
-    ///
-    /// * `path`: the table's, as `/v1/ocns`.
+    /// Prints the history of the record `key` in the table at `path`, such as `/v1/ocns`.
     func run(_ path: String, _ key: String) async throws {
         try await client.run { client in
             let history = try await client.history(path, key, options.request)
@@ -17,7 +15,7 @@ struct TableHistoryOptions: ParsableArguments {
         }
     }
 
-    /// How such a command describes itself.
+    /// Builds the configuration of a `history` command.
     static func configuration(_ abstract: String, example: String) -> CommandConfiguration {
         CommandConfiguration(
             commandName: "history",
@@ -33,11 +31,11 @@ struct TableHistoryOptions: ParsableArguments {
 /// `e164 block history`.
 struct BlockHistory: AsyncParsableCommand {
     static let configuration = TableHistoryOptions.configuration(
-        "Show every version of a block's record: who held it when.",
+        "Show a block's history, including who held it and when.",
         example: "e164 block history 1212736-1 --verify"
     )
 
-    @Argument(help: "A whole code as 1212736, or a thousands-block as 1212736-1.")
+    @Argument(help: "A CO code such as 1212736, or a thousands-block such as 1212736-1.")
     var block: String
 
     @OptionGroup var table: TableHistoryOptions
@@ -48,11 +46,11 @@ struct BlockHistory: AsyncParsableCommand {
 /// `e164 area history`.
 struct AreaHistory: AsyncParsableCommand {
     static let configuration = TableHistoryOptions.configuration(
-        "Show every version of an area code's record.",
+        "Show an area code's history.",
         example: "e164 area history 212"
     )
 
-    @Argument(help: "The area code, as 212; outside +1 with its country, as 44-20.")
+    @Argument(help: "The area code, such as 212. Outside +1, include the country code, such as 44-20.")
     var areaCode: String
 
     @OptionGroup var table: TableHistoryOptions
@@ -63,11 +61,11 @@ struct AreaHistory: AsyncParsableCommand {
 /// `e164 ocn history`.
 struct OCNHistory: AsyncParsableCommand {
     static let configuration = TableHistoryOptions.configuration(
-        "Show every version of an OCN's record.",
+        "Show an OCN's history.",
         example: "e164 ocn history 9104"
     )
 
-    @Argument(help: "The OCN, as 9104 or 073H.")
+    @Argument(help: "The OCN, such as 9104 or 073H.")
     var ocn: String
 
     @OptionGroup var table: TableHistoryOptions
@@ -78,11 +76,11 @@ struct OCNHistory: AsyncParsableCommand {
 /// `e164 key history`.
 struct KeyHistory: AsyncParsableCommand {
     static let configuration = TableHistoryOptions.configuration(
-        "Show every version of an API key's record. Secrets are in none of them.",
+        "Show an API key's history. Secrets are never included.",
         example: "e164 key history ab12cdef"
     )
 
-    @Argument(help: "The key's id.")
+    @Argument(help: "The key's ID.")
     var id: String
 
     @OptionGroup var table: TableHistoryOptions
@@ -93,11 +91,14 @@ struct KeyHistory: AsyncParsableCommand {
 /// `e164 account history`.
 struct AccountHistory: AsyncParsableCommand {
     static let configuration = TableHistoryOptions.configuration(
-        "Show every version of an account: standing, invitations, passwords set, wrong ones. Secrets are in none.",
+        """
+        Show an account's history: status, invitations, password changes and failed logins. Secrets are \
+        never included.
+        """,
         example: "e164 account history jane@carrier.example"
     )
 
-    @Argument(help: "The account's mail address.")
+    @Argument(help: ArgumentHelp("The account's email address.", valueName: "email"))
     var mail: String
 
     @OptionGroup var table: TableHistoryOptions

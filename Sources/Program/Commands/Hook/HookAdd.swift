@@ -6,9 +6,10 @@ import RegistryClient
 struct HookAdd: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "add",
-        abstract: "Make a webhook. What signs its events is shown this once.",
+        abstract: "Create a webhook. Its signing secret is shown only once.",
         discussion: """
-            The secret goes to standard output and the rest to standard error: secret=$(e164 hook add ...).
+            The secret goes to standard output and everything else to standard error, so you can capture it: \
+            secret=$(e164 hook add ...).
 
             Examples:
               e164 hook add https://carrier.example/events
@@ -16,16 +17,19 @@ struct HookAdd: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "Where events are sent, as https://carrier.example/events.")
+    @Argument(help: "The URL that receives events, such as https://carrier.example/events.")
     var url: String
 
     @Option(
         name: .customLong("kind"),
-        help: ArgumentHelp("Tell of this: allocate, release, port or update. Repeat it for several.", valueName: "kind")
+        help: ArgumentHelp(
+            "An event type to send: allocate, release, port or update. Can be repeated.",
+            valueName: "kind"
+        )
     )
     var kinds: [String] = []
 
-    @Option(help: ArgumentHelp("The carrier whose numbers it is about. The own one if missing.", valueName: "ocn"))
+    @Option(help: ArgumentHelp("The carrier whose numbers to report on. Defaults to your own.", valueName: "ocn"))
     var ocn: String?
 
     @OptionGroup var request: RequestOptions
@@ -49,14 +53,14 @@ struct HookAdd: AsyncParsableCommand {
 struct HookSecretCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "secret",
-        abstract: "Make a new secret. The present one signs along for a day.",
+        abstract: "Rotate the signing secret. The old one stays valid for 24 hours.",
         discussion: """
             Example:
               e164 hook secret ab12cdef
             """
     )
 
-    @Argument(help: "The webhook's id.")
+    @Argument(help: "The webhook's ID.")
     var id: String
 
     @OptionGroup var request: RequestOptions
@@ -74,9 +78,9 @@ struct HookSecretCommand: AsyncParsableCommand {
 struct HookEdit: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "edit",
-        abstract: "Change a webhook's address or events, pause it, or switch it on.",
+        abstract: "Change a webhook's URL or event types, or pause or resume it.",
         discussion: """
-            What happens while a webhook is paused is not told later.
+            Events that occur while a webhook is paused are never delivered.
 
             Examples:
               e164 hook edit ab12cdef --kind port
@@ -84,25 +88,30 @@ struct HookEdit: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "The webhook's id.")
+    @Argument(help: "The webhook's ID.")
     var id: String
 
-    @Option(help: "Where events are sent.")
+    @Option(help: "The URL that receives events.")
     var url: String?
 
     @Option(
         name: .customLong("kind"),
-        help: ArgumentHelp("Tell of this: allocate, release, port or update. Repeat it for several.", valueName: "kind")
+        help: ArgumentHelp(
+            "An event type to send: allocate, release, port or update. Can be repeated.",
+            valueName: "kind"
+        )
     )
     var kinds: [String] = []
 
-    @Option(help: "active or paused.")
+    @Option(help: "The state: active or paused.")
     var state: String?
 
     @OptionGroup var options: ChangeOptions
 
     func validate() throws {
-        guard url != nil || !kinds.isEmpty || state != nil else { throw ValidationError("Say what to change") }
+        guard url != nil || !kinds.isEmpty || state != nil else {
+            throw ValidationError("Specify at least one option to change.")
+        }
     }
 
     func run() async throws {

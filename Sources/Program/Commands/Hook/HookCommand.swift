@@ -6,7 +6,7 @@ import RegistryClient
 struct HookCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "hook",
-        abstract: "Look after webhooks: addresses that are told of what happens to numbers.",
+        abstract: "Manage webhooks, which notify your systems of number events.",
         subcommands: [
             HookAdd.self, HookList.self, HookShow.self, HookEdit.self, HookSecretCommand.self, HookDeliveries.self,
             HookTest.self, HookResend.self, HookRemove.self,
@@ -16,16 +16,21 @@ struct HookCommand: AsyncParsableCommand {
     static let columns = ["id", "url", "kinds", "ocn", "state", "madeBy"]
     static let deliveryColumns = ["id", "type", "state", "attempts", "node", "time", "answer"]
 
-    /// Shows what became of an event, and ends with status 1 when it did not arrive.
+    /// Prints a delivery's result, and exits with status 1 if it failed.
     static func show(_ delivery: JSONValue, _ output: OutputOptions) throws {
         RecordPrinter("id", columns: deliveryColumns, output).show(delivery)
         guard delivery["state"]?.text == "sent" else { throw ExitStatus.refused.code }
     }
 
-    /// Shows a new secret so that a shell can catch it: it alone on standard output.
+    /// Prints a new secret alone on standard output, so that a shell can capture it.
     static func showSecret(of hook: JSONValue, _ output: OutputOptions) throws {
         guard let secret = hook["secret"]?.text else {
-            Terminal.complain("the secret went to an earlier try and is lost: make a new one with e164 hook secret")
+            Terminal.complain(
+                """
+                The secret was returned to an earlier attempt and can't be shown again. Create a new one with \
+                e164 hook secret.
+                """
+            )
             StandardOutput.write(line: hook["id"]?.text ?? "")
             throw ExitStatus.unknown.code
         }
@@ -33,7 +38,7 @@ struct HookCommand: AsyncParsableCommand {
             StandardOutput.write(line: hook.prettyText)
             return
         }
-        if !output.quiet { Terminal.say("Webhook \(hook["id"]?.text ?? ""). What signs its events, shown this once:") }
+        if !output.quiet { Terminal.say("Signing secret for webhook \(hook["id"]?.text ?? ""), shown only once:") }
         StandardOutput.write(line: secret)
     }
 }
@@ -73,7 +78,7 @@ struct HookShow: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "The webhook's id.")
+    @Argument(help: "The webhook's ID.")
     var id: String
 
     @OptionGroup(title: "Output") var output: OutputOptions
@@ -97,7 +102,7 @@ struct HookRemove: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "The webhook's id.")
+    @Argument(help: "The webhook's ID.")
     var id: String
 
     @OptionGroup var confirmation: Confirmation
@@ -107,7 +112,7 @@ struct HookRemove: AsyncParsableCommand {
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
     func run() async throws {
-        try confirmation.ask("Remove the webhook \(id)? Its receiver hears of nothing any more.", unless: rehearsal)
+        try confirmation.ask("Remove webhook \(id)? Its URL will no longer receive events.", unless: rehearsal)
         try await client.run(change: rehearsal.apply) { client in
             let record = try await client.removeHook(id, id: request.id)
             RecordPrinter("id", columns: HookCommand.columns, output).show(record)

@@ -6,16 +6,16 @@ import RegistryClient
 struct HookDeliveries: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "deliveries",
-        abstract: "List the last events of a webhook, the latest first, with what became of each.",
+        abstract: "List a webhook's recent deliveries and their results, newest first.",
         discussion: """
-            What one node knows. Tests, and what was sent again, only the node knows that sent it.
+            The list comes from one node. Test events and resent events appear only on the node that sent them.
 
             Example:
               e164 hook deliveries ab12cdef --limit 20
             """
     )
 
-    @Argument(help: "The webhook's id.")
+    @Argument(help: "The webhook's ID.")
     var id: String
 
     @OptionGroup var list: ListOptions
@@ -36,16 +36,16 @@ struct HookDeliveries: AsyncParsableCommand {
 struct HookTest: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "test",
-        abstract: "Send an event that says nothing, and say what became of it.",
+        abstract: "Send a test event and show the result.",
         discussion: """
-            The exit status is 1 when it did not arrive.
+            The exit status is 1 if the delivery fails.
 
             Example:
               e164 hook test ab12cdef
             """
     )
 
-    @Argument(help: "The webhook's id.")
+    @Argument(help: "The webhook's ID.")
     var id: String
 
     @OptionGroup var request: RequestOptions
@@ -63,19 +63,19 @@ struct HookTest: AsyncParsableCommand {
 struct HookResend: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "resend",
-        abstract: "Send an event again, under its id, and say what became of it.",
+        abstract: "Resend an event with its original ID and show the result.",
         discussion: """
-            The exit status is 1 when it did not arrive.
+            The exit status is 1 if the delivery fails.
 
             Example:
               e164 hook resend ab12cdef 0f3c5a8e7b2d41960f3c5a8e7b2d4196
             """
     )
 
-    @Argument(help: "The webhook's id.")
+    @Argument(help: "The webhook's ID.")
     var id: String
 
-    @Argument(help: "The delivery's id, as e164 hook deliveries shows it.")
+    @Argument(help: "The delivery's ID, from `e164 hook deliveries`.")
     var delivery: String
 
     @OptionGroup var request: RequestOptions

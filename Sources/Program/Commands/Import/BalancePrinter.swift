@@ -1,12 +1,12 @@
 import RegistryClient
 
-/// Prints an inventory's numbers by carrier and state, those of the file beside those of the registry.
+/// Prints the reconciliation of an inventory migration: counts by carrier and state, in the file and in the registry.
 struct BalancePrinter {
     let balance: InventoryBalance
-    /// Rows that were not taken.
+    /// The number of rejected rows.
     let rejected: Int
 
-    /// Beyond so many lines, only those that differ are printed.
+    /// If there are more lines than this, only those that differ are printed.
     private static let lineCount = 40
 
     func show() {
@@ -29,11 +29,11 @@ struct BalancePrinter {
         }
         for line in table.lines() { StandardOutput.write(line: line) }
         if !balance.isEven {
-            Terminal.say("File and registry differ. The rejected rows say why.")
+            Terminal.say("The file and the registry differ. See the rejected rows for the reasons.")
         } else if rejected > 0 {
-            Terminal.say("File and registry agree, but for the rejected rows.")
+            Terminal.say("The file and the registry match, except for the rejected rows.")
         } else {
-            Terminal.say("File and registry agree.")
+            Terminal.say("The file and the registry match.")
         }
     }
 }

@@ -3,29 +3,29 @@ import Formats
 import Foundation
 import RegistryClient
 
-/// The options of every import.
+/// Options shared by all import commands.
 struct ImportRunOptions: ParsableArguments, Sendable {
-    @Option(help: ArgumentHelp("Write rejected rows to this file, with a column that says why.", valueName: "file"))
+    @Option(help: ArgumentHelp("Write rejected rows to this file, with a column for the reason.", valueName: "file"))
     var rejects: String?
 
     @Option(
         help: ArgumentHelp(
-            "Keep the progress in this file. [default: the imported file's name with .e164-progress]",
+            "Save progress in this file. [default: the imported file's name plus .e164-progress]",
             valueName: "file"
         )
     )
     var state: String?
 
-    @Flag(help: "Begin again, whatever the saved progress says.")
+    @Flag(help: "Ignore saved progress and start over.")
     var restart = false
 
-    @Option(help: "Rows of one request.")
+    @Option(help: "The number of rows per request.")
     var chunk = 5_000
 
-    @Option(help: ArgumentHelp("Requests under way at the same time. [default: 2 for each node]", valueName: "count"))
+    @Option(help: ArgumentHelp("The number of concurrent requests. [default: 2 per node]", valueName: "count"))
     var concurrency: Int?
 
-    @Flag(name: .shortAndLong, help: "No progress and no summary, unless something is wrong.")
+    @Flag(name: .shortAndLong, help: "Don't print progress or a summary unless there is a problem.")
     var quiet = false
 
     func validate() throws {
@@ -39,27 +39,27 @@ struct ImportRun: Sendable {
     let path: String
     let options: ImportRunOptions
 
-    /// What every import's help says about its end.
+    /// Help text about resuming and exit status, shared by all import commands.
     static let discussion = """
-        Several requests are under way at the same time, spread over all nodes; a node that dies only slows it down. \
-        What is done is remembered beside the file, so that the same command goes on after a stop. Importing a file \
-        twice changes nothing the second time.
+        Requests are sent concurrently to all nodes, so a node failure only slows the import down. Progress is saved \
+        next to the file: run the same command again to resume. Importing the same file twice changes nothing.
 
-        The exit status is 0 when every row was answered, rejected ones included; 1 when not one row was taken, or when \
-        the file is truncated or damaged, after importing the rows that are whole; 69 when no node could serve any more.
+        The exit status is 0 if every row was processed, even if some were rejected. It is 1 if no row was accepted, \
+        or if the file is truncated or damaged (its complete rows are still imported). It is 69 if no node is \
+        available.
         """
 
-    /// What the file may be like.
+    /// Help text about supported file formats.
     static let files = """
-        The file is a table as spreadsheets and the administrations write it, plain or packed with gzip or zip: with commas, \
-        semicolons, tabs or bars, in UTF-8, UTF-16 or Windows-1252, and perhaps with a title above the line that names the \
-        columns. It may have 1 GB.
+        The file can be up to 1 GB and may be compressed with gzip or zip. Fields can be separated by commas, \
+        semicolons, tabs or pipes, and the encoding can be UTF-8, UTF-16 or Windows-1252. A title above the header \
+        row is ignored.
         """
 
-    /// * `isDryRun`: whether nothing is written, so that there is nothing to go on with.
+    /// Runs the import. A dry run saves no progress, because there is nothing to resume.
     func run<Format: ImportFormat>(_ format: Format, nodes: Int, isDryRun: Bool = false) async throws {
         let work = Task { try await transfer(format, nodes: nodes, isDryRun: isDryRun) }
-        let interruption = Interruption(notice: "stopping; once more to stop at once") { work.cancel() }
+        let interruption = Interruption(notice: "stopping; interrupt again to stop immediately") { work.cancel() }
         defer { withExtendedLifetime(interruption) {} }
         try await work.value
     }
@@ -77,7 +77,7 @@ struct ImportRun: Sendable {
             let report = try await format.importTable(path: path, options: settings) { status in
                 if !hasBegun, status.resumedRows > 0, !options.quiet {
                     let rows = ProgressText.grouped(status.resumedRows)
-                    Terminal.say("Goes on after \(rows) rows that an earlier run had done (--restart begins again).")
+                    Terminal.say("Resuming after \(rows) rows from an earlier run. Use --restart to start over.")
                 }
                 hasBegun = true
                 bar.show(
@@ -93,12 +93,12 @@ struct ImportRun: Sendable {
             print(error.summary, nothing: format.nothing)
             guard !Task.isCancelled else {
                 Terminal.say(
-                    "Stopped." + (isDryRun ? "" : " The same command goes on from here; --restart begins again.")
+                    "Stopped." + (isDryRun ? "" : " Run the same command to resume, or add --restart to start over.")
                 )
                 throw ExitCode(Interruption.status)
             }
             Terminal.complain("\(error.cause)")
-            Terminal.say("The import stopped; run the same command again to go on.")
+            Terminal.say("The import stopped. Run the same command again to resume.")
             throw ExitStatus(error).code
         }
     }
@@ -106,13 +106,16 @@ struct ImportRun: Sendable {
     private func finish(_ report: ImportReport, nothing: String, elapsed: Duration) throws {
         if !options.quiet || report.end != .complete || report.summary.isFutile {
             print(report.summary, nothing: nothing)
-            if report.summary.rows == 0 { Terminal.say("There are no rows below the heading.") }
+            if report.summary.rows == 0 { Terminal.say("The file has no rows after the header.") }
             if !report.unusedColumns.isEmpty {
-                Terminal.say("Not imported: the columns \(report.unusedColumns.joined(separator: ", ")).")
+                Terminal.say("Ignored columns: \(report.unusedColumns.joined(separator: ", ")).")
             }
             if let encoding = report.guessedEncoding {
                 Terminal.say(
-                    "The text is not UTF-8 and was read as \(encoding.rawValue): look at a name with an accent."
+                    """
+                    The file is not UTF-8 and was read as \(encoding.rawValue). Check that accented names \
+                    imported correctly.
+                    """
                 )
             }
             let rows = report.summary.rows - report.resumedRows
@@ -121,13 +124,13 @@ struct ImportRun: Sendable {
             Terminal.say("Took \(elapsed.plainText), \(ProgressText.grouped(rate)) rows/s\(note).")
         }
         switch report.end {
-        case .complete where report.summary.isFutile: Terminal.complain("No row of \(path) was taken.")
+        case .complete where report.summary.isFutile: Terminal.complain("No rows were imported from \(path).")
         case .complete: return
         case .truncated:
-            Terminal.complain("\(path) is truncated: it ends in the middle of a row. What was whole is imported.")
+            Terminal.complain("\(path) is truncated: it ends in the middle of a row. The complete rows were imported.")
         case .damaged:
             Terminal.complain(
-                "\(path) is damaged: its compressed data can't be read further. What was whole is imported."
+                "\(path) is damaged: the rest of its compressed data can't be read. The readable rows were imported."
             )
         }
         throw ExitStatus.refused.code

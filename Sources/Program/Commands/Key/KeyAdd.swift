@@ -6,10 +6,10 @@ import RegistryClient
 struct KeyAdd: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "add",
-        abstract: "Make an API key. It is shown this once.",
+        abstract: "Create an API key. The key is shown only once.",
         discussion: """
-            The key goes to standard output and what there is to know about it to standard error, so that it can be \
-            caught: key=$(e164 key add ...).
+            The key goes to standard output and its details to standard error, so you can capture it: key=$(e164 key \
+            add ...).
 
             Examples:
               e164 key add --name "billing" --ocn 9104
@@ -18,22 +18,27 @@ struct KeyAdd: AsyncParsableCommand {
             """
     )
 
-    @Option(help: "What the key is for.")
+    @Option(help: "A name that describes what the key is for.")
     var name: String
 
-    @Option(help: "carrier, ocnManager, systemAdministrator or auditor.")
+    @Option(help: "The role: carrier, ocnManager, systemAdministrator or auditor.")
     var role = "carrier"
 
-    @Option(help: ArgumentHelp("The carrier that the key acts for. The own one if missing.", valueName: "ocn"))
+    @Option(help: ArgumentHelp("The carrier that the key acts for. Defaults to your own.", valueName: "ocn"))
     var ocn: String?
 
     @Option(
         name: .customLong("scope"),
-        help: ArgumentHelp("Limit the key to this operation. Repeat it for several.", valueName: "operation")
+        help: ArgumentHelp("Limit the key to this operation. Can be repeated.", valueName: "operation")
     )
     var scopes: [String] = []
 
-    @Option(help: ArgumentHelp("When the key ends, as 2027-01-01T00:00:00Z. Never if missing.", valueName: "time"))
+    @Option(
+        help: ArgumentHelp(
+            "When the key expires, such as 2027-01-01T00:00:00Z. By default, it never expires.",
+            valueName: "time"
+        )
+    )
     var expires: String?
 
     @OptionGroup var request: RequestOptions
@@ -51,7 +56,12 @@ struct KeyAdd: AsyncParsableCommand {
                 id: request.id
             )
             guard let key = made.key else {
-                Terminal.complain("the key was made, but its token went to an earlier try and is lost: revoke it")
+                Terminal.complain(
+                    """
+                    The key was created, but its token was returned to an earlier attempt and can't be shown \
+                    again. Revoke it and create another.
+                    """
+                )
                 StandardOutput.write(line: made.record["id"]?.text ?? "")
                 throw ExitStatus.unknown.code
             }
@@ -68,7 +78,7 @@ struct KeyAdd: AsyncParsableCommand {
         if !output.quiet {
             let id = record["id"]?.text ?? ""
             let whom = record["ocn"]?.text.map { " of \($0)" } ?? ""
-            Terminal.say("API key \(id) (\(record["role"]?.text ?? "")\(whom)), shown this once:")
+            Terminal.say("API key \(id) (\(record["role"]?.text ?? "")\(whom)), shown only once:")
         }
         StandardOutput.write(line: key.token)
     }

@@ -5,7 +5,7 @@ import RegistryClient
 struct KeyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "key",
-        abstract: "Look after API keys: what programs show to act for a carrier.",
+        abstract: "Manage API keys, which programs use to act for a carrier.",
         subcommands: [KeyList.self, KeyAdd.self, KeyEdit.self, KeyRevoke.self, KeyHistory.self]
     )
 
@@ -40,14 +40,14 @@ struct KeyList: AsyncParsableCommand {
 struct KeyRevoke: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "revoke",
-        abstract: "Revoke an API key for ever.",
+        abstract: "Permanently revoke an API key.",
         discussion: """
             Example:
               e164 key revoke k7f3a9
             """
     )
 
-    @Argument(help: "The key's id: the middle of e164_ID_...")
+    @Argument(help: "The key's ID, which is the middle part of e164_ID_...")
     var id: String
 
     @OptionGroup var confirmation: Confirmation
@@ -57,7 +57,7 @@ struct KeyRevoke: AsyncParsableCommand {
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
     func run() async throws {
-        try confirmation.ask("Revoke the API key \(id)? Whatever uses it stops working.", unless: rehearsal)
+        try confirmation.ask("Revoke API key \(id)? Programs that use it will stop working.", unless: rehearsal)
         try await client.run(change: rehearsal.apply) { client in
             let record = try await client.revokeAPIKey(id, id: request.id)
             RecordPrinter("id", columns: KeyCommand.columns, output).show(record)

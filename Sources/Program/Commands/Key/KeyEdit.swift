@@ -6,7 +6,7 @@ import RegistryClient
 struct KeyEdit: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "edit",
-        abstract: "Change the name, the scopes or the end of an API key. What opens it stays the same.",
+        abstract: "Change an API key's name, scopes or expiration. The token stays the same.",
         discussion: """
             Examples:
               e164 key edit ab12cdef --name "billing, new server"
@@ -14,25 +14,27 @@ struct KeyEdit: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "The key's id: the middle of e164_ID_...")
+    @Argument(help: "The key's ID, which is the middle part of e164_ID_...")
     var id: String
 
-    @Option(help: "What the key is for.")
+    @Option(help: "A name that describes what the key is for.")
     var name: String?
 
     @Option(
         name: .customLong("scope"),
-        help: ArgumentHelp("Limit the key to this operation. Repeat it for several.", valueName: "operation")
+        help: ArgumentHelp("Limit the key to this operation. Can be repeated.", valueName: "operation")
     )
     var scopes: [String] = []
 
-    @Option(help: ArgumentHelp("When the key ends, as 2027-01-01T00:00:00Z, or never.", valueName: "time"))
+    @Option(help: ArgumentHelp("When the key expires, such as 2027-01-01T00:00:00Z, or never.", valueName: "time"))
     var expires: String?
 
     @OptionGroup var options: ChangeOptions
 
     func validate() throws {
-        guard name != nil || !scopes.isEmpty || expires != nil else { throw ValidationError("Say what to change") }
+        guard name != nil || !scopes.isEmpty || expires != nil else {
+            throw ValidationError("Specify at least one option to change.")
+        }
     }
 
     func run() async throws {

@@ -5,18 +5,16 @@ import Hummingbird
 import Logging
 import RegistryClient
 
-/// Logs in through the browser, where people have their passkeys: it comes back to a port of this machine with a code.
+/// Logs in through the browser, where the user's passkeys are. The browser redirects to a loopback port with a code.
 ///
-/// Sources: RFC 8252, section 7.3; RFC 7636 for the verifier, without which the code is good for nothing.
+/// Sources: RFC 8252, section 7.3; RFC 7636 (PKCE) for the verifier, without which the code is useless.
 struct BrowserLogIn {
     let client: RegistryClient
 
-    /// How long somebody has for it.
+    /// How long the user has to approve the login.
     private static let patience = Duration.seconds(300)
 
-    /// Waits until somebody has allowed it.
-    ///
-    /// `show`: Is given the page's address.
+    /// Passes the login page's URL to `show`, then waits for the user to approve the login.
     func run(show: @escaping @Sendable (String) -> Void) async throws -> (token: APIKey, who: JSONValue) {
         let verifier = SymmetricKey(size: .bits256).withUnsafeBytes { URLSafeBase64.encode($0) }
         let challenge = URLSafeBase64.encode(SHA256.hash(data: Data(verifier.utf8)))
@@ -27,7 +25,7 @@ struct BrowserLogIn {
         return try await client.logIn(code: code, verifier: verifier)
     }
 
-    /// Listens on loopback until the browser brings a code.
+    /// Listens on loopback until the browser delivers a code.
     private static func code(onReady: @escaping @Sendable (Int) -> Void) async throws -> String {
         let (codes, continuation) = AsyncStream.makeStream(of: String.self)
         let router = Router()
@@ -49,7 +47,7 @@ struct BrowserLogIn {
             }
             group.addTask {
                 for await code in codes {
-                    // The page that says so has to arrive.
+                    // Give the confirmation page time to reach the browser.
                     try await Task.sleep(for: .milliseconds(200))
                     return code
                 }
@@ -66,10 +64,10 @@ struct BrowserLogIn {
     }
 
     struct NoAnswer: Error, CustomStringConvertible {
-        var description: String { "nobody allowed it in the browser: try again" }
+        var description: String { "The login was not approved in the browser in time. Try again." }
     }
 
-    /// Has the system open a page; on a machine without a desktop somebody copies the address.
+    /// Opens a URL in the default browser. On a machine without a desktop, the user copies the URL instead.
     static func open(_ address: String) {
         let program = Process()
         program.executableURL = URL(fileURLWithPath: "/usr/bin/xdg-open")

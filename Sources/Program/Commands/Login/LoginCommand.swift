@@ -7,19 +7,19 @@ import RegistryClient
 struct LoginCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "login",
-        abstract: "Log in, and remember the cluster's nodes and the session or API key for later commands.",
+        abstract: "Log in, and save the node addresses and credentials for later commands.",
         discussion: """
-            With --browser you log in with your browser, by passkey or password; it opens by itself or shows the address. \
-            With --mail or --number it asks for the password and opens a session, which lasts an hour without use and \
-            twelve hours in all. Otherwise it asks for an API key and tries it. Either is read from standard input when \
-            that is no terminal.
+            With --browser, you log in with a passkey or password in your browser. The command opens the page and \
+            prints its URL. With --email or --number, it prompts for your password and starts a session, which \
+            expires after 1 hour of inactivity or 12 hours in total. Otherwise it prompts for an API key and checks \
+            it. If standard input is not a terminal, the password or key is read from it.
 
-            The profile is a file that only you can read: ~/.config/e164/profile.yaml. Options and environment \
-            variables of a later command go before it.
+            Settings are saved in ~/.config/e164/profile.yaml, which only you can read. Command-line options and \
+            environment variables override the profile.
 
             Examples:
               e164 login --node https://a.example.net:8441 --browser
-              e164 login --node https://a.example.net:8441 --ca ca.pem --mail jane@carrier-a.example
+              e164 login --node https://a.example.net:8441 --ca ca.pem --email jane@carrier-a.example
               e164 login --node https://a.example.net:8441 --number +12125550123 --password-file password.txt
               e164 login --node https://a.example.net:8441 --node https://b.example.net:8441 < key.txt
             """
@@ -28,13 +28,23 @@ struct LoginCommand: AsyncParsableCommand {
     @Flag(help: "Log in with the browser.")
     var browser = false
 
-    @Option(help: ArgumentHelp("The account to log in to.", valueName: "mail"))
-    var mail: String?
+    @Option(help: ArgumentHelp("The email address of the account to log in to.", valueName: "email"))
+    var email: String?
 
-    @Option(help: ArgumentHelp("The number whose subscriber logs in.", valueName: "number"))
+    @Option(name: .customLong("mail"), help: .hidden)
+    var oldEmail: String?
+
+    var mail: String? { email ?? oldEmail }
+
+    @Option(help: ArgumentHelp("Log in as the subscriber of this number.", valueName: "number"))
     var number: String?
 
-    @Option(help: ArgumentHelp("A file whose first line is the password; - is standard input.", valueName: "file"))
+    @Option(
+        help: ArgumentHelp(
+            "Read the password from the first line of this file. Use - for standard input.",
+            valueName: "file"
+        )
+    )
     var passwordFile: String?
 
     @OptionGroup(title: "Cluster") var client: ClientOptions
@@ -45,14 +55,16 @@ struct LoginCommand: AsyncParsableCommand {
 
     func validate() throws {
         guard !browser || mail == nil && number == nil else {
-            throw ValidationError("With --browser you say there who you are: leave --mail and --number out")
+            throw ValidationError(
+                "--browser can't be used with --email or --number. You identify yourself in the browser."
+            )
         }
-        guard mail == nil || number == nil else { throw ValidationError("Name --mail or --number, not both") }
+        guard mail == nil || number == nil else { throw ValidationError("Specify --email or --number, not both.") }
         guard passwordFile == nil || name != nil else {
-            throw ValidationError("--password-file goes with --mail or --number")
+            throw ValidationError("--password-file requires --email or --number.")
         }
         guard name != nil || !client.nodes.isEmpty else {
-            throw ValidationError("Name the cluster's nodes with --node")
+            throw ValidationError("Specify the cluster's nodes with --node.")
         }
     }
 
@@ -70,7 +82,7 @@ struct LoginCommand: AsyncParsableCommand {
         try await client.run { client in
             do {
                 let (token, who) = try await BrowserLogIn(client: client).run { address in
-                    Terminal.say("Log in and allow it at\n  \(address)")
+                    Terminal.say("Log in and approve access at\n  \(address)")
                     BrowserLogIn.open(address)
                 }
                 try LoginCommand.remember(token, who, client.configuration)
@@ -93,11 +105,12 @@ struct LoginCommand: AsyncParsableCommand {
         try save(token, configuration)
         Terminal.say("Logged in as \(who["actor"]?.text ?? "?") (\(who["role"]?.text ?? "?")).")
         Terminal.say(
-            "The session ends at \(Problem.plainTime(who["session"]?["expiresAt"]?.text ?? "?")) at the latest."
+            "The session expires by \(Problem.plainTime(who["session"]?["expiresAt"]?.text ?? "?"))."
         )
     }
 
-    /// Blanks around a password are mostly the editor's, but may be its own.
+    /// Tries the password as given, then trimmed. Surrounding whitespace usually comes from an editor, but may be part
+    /// of the password.
     private static func logIn(
         _ name: LogInName,
         _ password: String,

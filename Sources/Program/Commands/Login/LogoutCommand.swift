@@ -6,9 +6,9 @@ import RegistryClient
 struct LogoutCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "logout",
-        abstract: "End the session, and forget it or the API key.",
+        abstract: "End the session and remove the saved credentials.",
         discussion: """
-            An API key is forgotten here and goes on working elsewhere: `e164 key revoke` ends it.
+            An API key is only removed from this machine and remains valid. To disable it, use `e164 key revoke`.
 
             Examples:
               e164 logout
@@ -20,20 +20,20 @@ struct LogoutCommand: AsyncParsableCommand {
     @Flag(help: "End all your sessions, on every machine.")
     var everywhere = false
 
-    @Flag(help: "Forget the cluster as well, whether its nodes answer or not.")
+    @Flag(help: "Also remove the saved cluster settings, even if the nodes are unreachable.")
     var forget = false
 
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
     func run() async throws {
         defer {
-            if forget, Profile.remove() { Terminal.say("The cluster is forgotten: \(Profile.path) is gone.") }
+            if forget, Profile.remove() { Terminal.say("Removed the saved cluster settings in \(Profile.path).") }
         }
         try await client.run { client in
             if let token = client.configuration.apiKey?.token, token.hasPrefix("e164s_") {
                 try await end(client)
             } else if everywhere {
-                throw UsageProblem("an API key has no sessions")
+                throw UsageProblem("--everywhere can't be used with an API key, which has no sessions.")
             }
             guard var profile = try Profile.load(), profile.apiKey == client.configuration.apiKey?.token else { return }
             profile.apiKey = nil
@@ -46,7 +46,7 @@ struct LogoutCommand: AsyncParsableCommand {
         do {
             if everywhere { try await client.logOutEverywhere() } else { try await client.logOut() }
         } catch {
-            // It has ended by itself, which is as good.
+            // The session had already expired, which has the same effect.
             guard error.problem?.status == 401, !everywhere else { throw error }
         }
     }
@@ -56,7 +56,7 @@ struct LogoutCommand: AsyncParsableCommand {
 struct WhoAmICommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "whoami",
-        abstract: "Show who the nodes take you for.",
+        abstract: "Show the current account and its role.",
         discussion: """
             Example:
               e164 whoami --format json

@@ -6,7 +6,7 @@ import RegistryClient
 struct MessageCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "message",
-        abstract: "See whether mail, short messages and calls reach people.",
+        abstract: "Check the delivery of email, SMS and voice messages.",
         subcommands: [MessageStatus.self, MessageList.self, MessageTest.self]
     )
 }
@@ -15,9 +15,9 @@ struct MessageCommand: AsyncParsableCommand {
 struct MessageList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
-        abstract: "List the messages of the last days, the latest first, with what became of each.",
+        abstract: "List recent messages and their delivery status, newest first.",
         discussion: """
-            What one node knows, without addresses and contents.
+            The list comes from one node and omits addresses and message contents.
 
             Example:
               e164 message list --limit 20

@@ -6,9 +6,9 @@ import RegistryClient
 struct MessageStatus: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "status",
-        abstract: "Show by whom each node sends messages, and whether that works.",
+        abstract: "Show each node's message providers and their health.",
         discussion: """
-            Counts are since the node's start. The exit status is 1 when somewhere nothing goes out.
+            Counts start when the node starts. The exit status is 1 if any provider is failing.
 
             Example:
               e164 message status

@@ -6,10 +6,10 @@ import RegistryClient
 struct MessageTest: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "test",
-        abstract: "Send a test message from each node, and say what became of it.",
+        abstract: "Send a test message from each node and show the results.",
         discussion: """
-            That a provider took a message does not say that it arrived: look there. The exit status is 1 when a node \
-            could not send it.
+            A provider may accept a message and still not deliver it, so check that it arrives. The exit status is 1 \
+            if any node could not send it.
 
             Examples:
               e164 message test ops@example.net
@@ -19,17 +19,17 @@ struct MessageTest: AsyncParsableCommand {
 
     private static let columns = ["node", "channel", "state", "problem"]
 
-    @Argument(help: "Your mail address, or your telephone number.")
+    @Argument(help: "Your email address or phone number.")
     var address: String
 
-    @Flag(help: "Call the number instead of sending a short message.")
+    @Flag(help: "Call the number instead of sending an SMS.")
     var voice = false
 
     @OptionGroup(title: "Output") var output: OutputOptions
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
     func validate() throws {
-        guard !voice || !address.contains("@") else { throw ValidationError("--voice goes with a telephone number") }
+        guard !voice || !address.contains("@") else { throw ValidationError("--voice requires a phone number.") }
     }
 
     func run() async throws {

@@ -2,9 +2,9 @@ import ArgumentParser
 import Foundation
 import NumberCertificates
 
-/// A file with a chain of certificates, for the node to check.
+/// Reads a certificate chain file for a node to validate.
 enum CertificateFile {
-    /// The chain in PEM, the leaf first, in whatever form the file has it.
+    /// Returns the chain as PEM with the leaf first, regardless of the file's format.
     static func read(_ path: String) throws -> String {
         guard let file = FileHandle(forReadingAtPath: path) else {
             throw ValidationError("\(path) can't be read")
@@ -12,7 +12,7 @@ enum CertificateFile {
         defer { try? file.close() }
         let bytes = try file.read(upToCount: ChainFile.maximumByteCount + 1) ?? Data()
         guard bytes.count <= ChainFile.maximumByteCount else {
-            throw ValidationError("\(path) is too large for a chain of certificates")
+            throw ValidationError("\(path) is too large to be a certificate chain.")
         }
         do throws(ChainFileError) {
             return try ChainFile.chain(in: Array(bytes))

@@ -6,16 +6,16 @@ import RegistryClient
 struct NumberAdministrative: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "administrative",
-        abstract: "Take an available number into administrative use, as for tests.",
+        abstract: "Set aside an available number for administrative use, such as testing.",
         discussion: """
-            It is given back with `number release`.
+            To release the number, use `number release`.
 
             Example:
               e164 number administrative +12125550123 --ocn 9104
             """
     )
 
-    @Option(help: ArgumentHelp("For this carrier. For the API key's carrier if missing.", valueName: "ocn"))
+    @Option(help: ArgumentHelp("The carrier to act for. Defaults to the API key's carrier.", valueName: "ocn"))
     var ocn: String?
 
     @OptionGroup var move: MoveOptions

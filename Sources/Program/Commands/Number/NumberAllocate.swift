@@ -6,11 +6,11 @@ import RegistryClient
 struct NumberAllocate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "allocate",
-        abstract: "Take numbers.",
+        abstract: "Allocate numbers to a carrier.",
         discussion: """
-            Of two who try at the same instant, exactly one gets a number; the other is told who. With several numbers, \
-            or with --count, one order is made and each number is answered for itself; the exit status is 0 when all \
-            of them were taken.
+            If two carriers request a number at the same time, exactly one gets it, and the other is told which \
+            carrier did. Several numbers, or --count, are placed as one order with a result for each number. The exit \
+            status is 0 if all of them were allocated.
 
             Examples:
               e164 number allocate +12125550123 --set cnam="JANE DOE" --set type=mobile
@@ -19,20 +19,20 @@ struct NumberAllocate: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "The numbers, as people write them.")
+    @Argument(help: "The phone numbers, in any common format.")
     var numbers: [String] = []
 
-    @Option(help: "Take so many free numbers, whichever they are.")
+    @Option(help: "Allocate this many available numbers that match the search options.")
     var count: Int?
 
-    @OptionGroup(title: "Which free numbers, with --count") var search: SearchOptions
+    @OptionGroup(title: "Search (with --count)") var search: SearchOptions
 
-    @Option(help: ArgumentHelp("For this carrier. For the API key's carrier if missing.", valueName: "ocn"))
+    @Option(help: ArgumentHelp("The carrier to act for. Defaults to the API key's carrier.", valueName: "ocn"))
     var ocn: String?
 
     @OptionGroup var fields: FieldOptions
 
-    @Flag(help: "With several numbers: take all or none.")
+    @Flag(help: "If any number can't be allocated, allocate none.")
     var allOrNothing = false
 
     @OptionGroup var request: RequestOptions
@@ -41,12 +41,14 @@ struct NumberAllocate: AsyncParsableCommand {
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
     func validate() throws {
-        guard numbers.isEmpty != (count == nil) else { throw ValidationError("Name numbers, or say --count") }
+        guard numbers.isEmpty != (count == nil) else {
+            throw ValidationError("Specify either phone numbers or --count.")
+        }
         guard
             count == nil || search.areaCode != nil || search.block != nil || search.near != nil
                 || search.zip != nil || search.place != nil
         else {
-            throw ValidationError("With --count, say --area-code, --block, --near, --zip or --place")
+            throw ValidationError("--count requires --area-code, --block, --near, --zip or --place.")
         }
     }
 

@@ -4,7 +4,7 @@ import ArgumentParser
 struct NumberCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "number",
-        abstract: "Find, take, change and give back telephone numbers.",
+        abstract: "Find, allocate, update and release phone numbers.",
         subcommands: [
             NumberShow.self, NumberRoute.self, NumberLookUp.self, NumberFind.self, NumberList.self, NumberAllocate.self,
             NumberUpdate.self, NumberReserve.self, NumberRelease.self, NumberReclaim.self, NumberSuspend.self,
@@ -14,6 +14,6 @@ struct NumberCommand: AsyncParsableCommand {
         ]
     )
 
-    /// What lists of numbers show.
+    /// The columns of number lists.
     static let columns = ["number", "state", "ocn", "assignee", "cnam", "type", "version", "updated_at", "customer"]
 }

@@ -8,9 +8,9 @@ import RegistryClient
 struct NumberExport: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "export",
-        abstract: "Write the numbers that a carrier has as CSV or JSON.",
+        abstract: "Export a carrier's numbers as CSV or JSON.",
         discussion: """
-            Every number, page by page. Secrets are never exported. The CSV can be imported as it is.
+            Exports all matching numbers. Secrets are never exported. The CSV can be imported again without changes.
 
             Examples:
               e164 number export --file numbers.csv
@@ -19,18 +19,18 @@ struct NumberExport: AsyncParsableCommand {
             """
     )
 
-    @OptionGroup(title: "Which numbers") var holdings: HoldingsOptions
+    @OptionGroup(title: "Filters") var holdings: HoldingsOptions
 
-    @Option(help: ArgumentHelp("These fields only, separated by commas.", valueName: "names"))
+    @Option(help: ArgumentHelp("A comma-separated list of fields to export.", valueName: "names"))
     var fields: String?
 
     @Option(help: ArgumentHelp("Write to this file instead of standard output.", valueName: "file"))
     var file: String?
 
-    @Option(help: "csv, or json: one record a line.")
+    @Option(help: "The output format: csv, or json with one record per line.")
     var format: OutputFormat = .csv
 
-    @Flag(name: .shortAndLong, help: "No progress.")
+    @Flag(name: .shortAndLong, help: "Don't show progress.")
     var quiet = false
 
     @OptionGroup(title: "Cluster") var client: ClientOptions
@@ -40,16 +40,16 @@ struct NumberExport: AsyncParsableCommand {
     }
 
     func validate() throws {
-        guard format != .table else { throw ValidationError("An export is csv or json") }
+        guard format != .table else { throw ValidationError("--format must be csv or json.") }
         let unknown = columns.filter { !NumberTable.columns.contains($0) }
         guard unknown.isEmpty else {
-            throw ValidationError("There is no field \(unknown.joined(separator: ", ")) to export")
+            throw ValidationError("Unknown field in --fields: \(unknown.joined(separator: ", ")).")
         }
     }
 
     func run() async throws {
         try await client.run { client in
-            // The file has its name only when it is whole.
+            // Write to a temporary name, and rename the file only when it is complete.
             let handle = try file.map { try NumberExport.create($0 + ".partial") }
             var count = 0
             var writer = CSVWriter()

@@ -2,38 +2,45 @@ import ArgumentParser
 import Formats
 import RegistryClient
 
-/// Where and what to look for among free numbers.
+/// Search criteria for available numbers.
 struct SearchOptions: ParsableArguments {
-    @Option(help: ArgumentHelp("In this area code, as 212.", valueName: "code"))
+    @Option(help: ArgumentHelp("In this area code, such as 212.", valueName: "code"))
     var areaCode: String?
 
-    @Option(help: ArgumentHelp("In this block, as 1212555 or 1212555-1.", valueName: "block"))
+    @Option(help: ArgumentHelp("In this block, such as 1212555 or 1212555-1.", valueName: "block"))
     var block: String?
 
-    @Option(help: ArgumentHelp("Near this point, as 40.71,-74.01.", valueName: "lat,lon"))
+    @Option(help: ArgumentHelp("Near this point, such as 40.71,-74.01.", valueName: "lat,lon"))
     var near: String?
 
-    @Option(help: ArgumentHelp("Near this postal code.", valueName: "code"))
+    @Option(help: ArgumentHelp("Near this ZIP or postal code.", valueName: "code"))
     var zip: String?
 
-    @Option(help: ArgumentHelp("In this state, as NY, or near this town.", valueName: "name"))
+    @Option(help: ArgumentHelp("In this state, such as NY, or near this town.", valueName: "name"))
     var place: String?
 
-    @Option(help: ArgumentHelp("In this rate centre, as BELLEVUE or \"BELLEVUE, WA\".", valueName: "name"))
-    var rateCentre: String?
+    @Option(help: ArgumentHelp("In this rate center, such as BELLEVUE or \"BELLEVUE, WA\".", valueName: "name"))
+    var rateCenter: String?
+
+    @Option(name: .customLong("rate-centre"), help: .hidden)
+    var oldRateCenter: String?
+
+    var rateCentre: String? { rateCenter ?? oldRateCenter }
 
     @Option(
         help: ArgumentHelp(
-            "Digits or letters that it should contain; X, ? and * stand for any digit.",
+            "Containing these digits or letters. X, ? and * match any digit.",
             valueName: "text"
         )
     )
     var contains: String?
 
-    @Option(help: ArgumentHelp("What should follow the area code, as 55 or NX5XXXX.", valueName: "text"))
+    @Option(
+        help: ArgumentHelp("Starting with this pattern after the area code, such as 55 or NX5XXXX.", valueName: "text")
+    )
     var startsWith: String?
 
-    @Option(help: ArgumentHelp("What it should end with.", valueName: "text"))
+    @Option(help: ArgumentHelp("Ending with these digits or letters.", valueName: "text"))
     var endsWith: String?
 
     var filters: [(name: String, value: String?)] {
@@ -49,9 +56,10 @@ struct SearchOptions: ParsableArguments {
 struct NumberFind: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "find",
-        abstract: "Find numbers that can be taken.",
+        abstract: "Search for available numbers.",
         discussion: """
-            With an API key, finds what its carrier can take, its own blocks included.
+            With an API key, the results are the numbers that its carrier can allocate, including those in its own \
+            blocks.
 
             Examples:
               e164 number find --area-code 212 --limit 5
@@ -59,12 +67,17 @@ struct NumberFind: AsyncParsableCommand {
             """
     )
 
-    @OptionGroup(title: "What to find") var search: SearchOptions
+    @OptionGroup(title: "Search") var search: SearchOptions
 
-    @Option(help: ArgumentHelp("What this carrier can take. Of the API key's carrier if missing.", valueName: "ocn"))
+    @Option(
+        help: ArgumentHelp(
+            "Find numbers that this carrier can allocate. Defaults to the API key's carrier.",
+            valueName: "ocn"
+        )
+    )
     var ocn: String?
 
-    @Option(help: "The most numbers to print.")
+    @Option(help: "The maximum number of results.")
     var limit = 20
 
     @OptionGroup(title: "Output") var output: OutputOptions

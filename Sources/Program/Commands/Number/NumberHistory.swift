@@ -5,7 +5,7 @@ import RegistryClient
 struct NumberHistory: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "history",
-        abstract: "Show every version of a number: who changed what, when, where.",
+        abstract: "Show a number's history: who changed what, when, and on which node.",
         discussion: """
             Examples:
               e164 number history +12125550123
@@ -14,7 +14,7 @@ struct NumberHistory: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "The number, as people write it.")
+    @Argument(help: "The phone number, in any common format.")
     var number: String
 
     @OptionGroup var options: HistoryOptions

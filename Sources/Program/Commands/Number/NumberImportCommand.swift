@@ -5,10 +5,11 @@ import RegistryClient
 struct NumberImportCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "import",
-        abstract: "Take and update numbers from a file.",
+        abstract: "Allocate and update numbers from a file.",
         discussion: """
-            A line names the fields, as number,ocn,cnam,type; only number must be there. Numbers that are free are \
-            taken; those that the carrier has already are updated. What an export wrote can be imported as it is.
+            The header row names the fields, such as number,ocn,cnam,type. Only number is required. Available numbers \
+            are allocated, and numbers that the carrier already holds are updated. An exported file can be imported \
+            without changes.
 
             \(ImportRun.files)
 
@@ -19,7 +20,7 @@ struct NumberImportCommand: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: ArgumentHelp("The list.", valueName: "file"))
+    @Argument(help: ArgumentHelp("The file to import.", valueName: "file"))
     var path: String
 
     @OptionGroup(title: "Import") var options: ImportRunOptions

@@ -6,16 +6,16 @@ import RegistryClient
 struct NumberIntermediate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "intermediate",
-        abstract: "Note that a number was passed on to another carrier or a reseller.",
+        abstract: "Mark a number as intermediate: provided to another carrier or a reseller.",
         discussion: """
-            The holder stays responsible; `number resume` ends it.
+            The holder remains responsible for the number. To undo this, use `number resume`.
 
             Example:
               e164 number intermediate +12125550123 --to 073H
             """
     )
 
-    @Option(help: ArgumentHelp("The carrier that it was passed on to; written to alt_spid.", valueName: "ocn"))
+    @Option(help: ArgumentHelp("The carrier that the number was provided to. Stored in alt_spid.", valueName: "ocn"))
     var to: String?
 
     @OptionGroup var move: MoveOptions

@@ -1,27 +1,27 @@
 import ArgumentParser
 import RegistryClient
 
-/// Which of the numbers that somebody has.
+/// Filters for a carrier's number inventory.
 struct HoldingsOptions: ParsableArguments {
-    @Option(help: ArgumentHelp("Of this carrier. Of the API key's carrier if missing.", valueName: "ocn"))
+    @Option(help: ArgumentHelp("Filter by carrier. Defaults to the API key's carrier.", valueName: "ocn"))
     var ocn: String?
 
-    @Option(help: ArgumentHelp("In this area code, as 212.", valueName: "code"))
+    @Option(help: ArgumentHelp("In this area code, such as 212.", valueName: "code"))
     var areaCode: String?
 
-    @Option(help: ArgumentHelp("In this block, as 1212555 or 1212555-1.", valueName: "block"))
+    @Option(help: ArgumentHelp("In this block, such as 1212555 or 1212555-1.", valueName: "block"))
     var block: String?
 
-    @Option(help: ArgumentHelp("In this state, as assigned or aging.", valueName: "state"))
+    @Option(help: ArgumentHelp("In this state, such as assigned or aging.", valueName: "state"))
     var state: String?
 
-    @Option(help: ArgumentHelp("Of this type, as mobile.", valueName: "type"))
+    @Option(help: ArgumentHelp("Of this type, such as mobile.", valueName: "type"))
     var type: String?
 
-    @Option(help: ArgumentHelp("With this reference of the carrier's own.", valueName: "id"))
+    @Option(help: ArgumentHelp("With this carrier-assigned reference.", valueName: "id"))
     var reference: String?
 
-    @Option(help: ArgumentHelp("Of this customer, by id or reference.", valueName: "customer"))
+    @Option(help: ArgumentHelp("Belonging to this customer, by ID or reference.", valueName: "customer"))
     var customer: String?
 
     var filters: [(name: String, value: String?)] {
@@ -36,26 +36,26 @@ struct HoldingsOptions: ParsableArguments {
 struct NumberList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
-        abstract: "List the numbers that a carrier has.",
+        abstract: "List a carrier's numbers.",
         discussion: """
-            What one node knows; it may be a moment behind.
+            The list comes from one node and may be slightly out of date.
 
             Example:
               e164 number list --area-code 212 --state aging
             """
     )
 
-    @OptionGroup(title: "Which numbers") var holdings: HoldingsOptions
+    @OptionGroup(title: "Filters") var holdings: HoldingsOptions
 
     @Option(
         help: ArgumentHelp(
-            "With these digits in the number, or words that begin so in caller name, location or tags.",
+            "Search for digits in the number, or for word prefixes in the caller name, location or tags.",
             valueName: "text"
         )
     )
     var text: String?
 
-    @Option(help: ArgumentHelp("As it was at this time, or at the end of this day.", valueName: "time"))
+    @Option(help: ArgumentHelp("Show the data as of this time, or as of the end of this day.", valueName: "time"))
     var asOf: String?
 
     @OptionGroup var list: ListOptions

@@ -5,9 +5,9 @@ import RegistryClient
 struct NumberLock: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "lock",
-        abstract: "Forbid porting a number, or what else a lock forbids.",
+        abstract: "Lock a number against porting or other changes.",
         discussion: """
-            Each party sets and lifts its own locks: the subscriber, the carrier, the registry.
+            The subscriber, the carrier and the registry each set and remove their own locks.
 
             Example:
               e164 number lock +12125550123

@@ -2,30 +2,32 @@ import ArgumentParser
 import Formats
 import RegistryClient
 
-/// `e164 number look-up`.
+/// `e164 number lookup`.
 struct NumberLookUp: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "look-up",
-        abstract: "Say what is known of many numbers.",
+        commandName: "lookup",
+        abstract: "Look up numbers in bulk.",
         discussion: """
-            State, carrier, type, and what keeps a number from being ported, as one node knows it. A text that is no number \
-            has the reason in its row. The file is a table with a column of numbers, or a plain list; it may be packed.
+            Shows each number's state, carrier, type and any reason it is not portable, from one node's data. An \
+            invalid entry gets a row that explains the problem. The file can be a plain list or a table with a column \
+            of numbers, and may be compressed.
 
             Examples:
-              e164 number look-up +12125550123 +12125550124
-              e164 number look-up --file customers.csv --format csv > looked-up.csv
-              e164 number look-up --file called.txt --since 2026-01-31
-            """
+              e164 number lookup +12125550123 +12125550124
+              e164 number lookup --file customers.csv --format csv > results.csv
+              e164 number lookup --file called.txt --since 2026-01-31
+            """,
+        aliases: ["look-up"]
     )
 
-    @Argument(help: "The numbers, as people write them.")
+    @Argument(help: "The phone numbers, in any common format.")
     var numbers: [String] = []
 
     @Option(help: ArgumentHelp("Read the numbers from this file.", valueName: "file"), completion: .file())
     var file: String?
 
     @Option(
-        help: ArgumentHelp("Say whether each was given back after this time, or after this day.", valueName: "time")
+        help: ArgumentHelp("Show whether each number was disconnected after this time or day.", valueName: "time")
     )
     var since: String?
 
@@ -38,7 +40,7 @@ struct NumberLookUp: AsyncParsableCommand {
     }
 
     func validate() throws {
-        guard numbers.isEmpty != (file == nil) else { throw ValidationError("Name numbers, or say --file") }
+        guard numbers.isEmpty != (file == nil) else { throw ValidationError("Specify either phone numbers or --file.") }
     }
 
     func run() async throws {
@@ -61,10 +63,10 @@ struct NumberLookUp: AsyncParsableCommand {
                 }
             }
         }
-        // A file of something else must not pass for one whose numbers are all unknown.
+        // Fail if no entry is valid, so that the wrong file isn't mistaken for a list of unknown numbers.
         guard known > 0 else { throw ExitStatus.refused.code }
         if known < count, !output.quiet {
-            Terminal.say("\(count - known) of \(count) are no numbers that anybody can have.")
+            Terminal.say("\(count - known) of \(count) entries are not valid, assignable numbers.")
         }
     }
 }

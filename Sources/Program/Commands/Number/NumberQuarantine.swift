@@ -5,9 +5,10 @@ import RegistryClient
 struct NumberQuarantine: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "quarantine",
-        abstract: "Hold a number back, whatever its state, as after fraud.",
+        abstract: "Quarantine a number in any state, for example after fraud.",
         discussion: """
-            For system administrators. `number resume` gives it back to its holder, `number release` to everybody.
+            For system administrators. `number resume` returns the number to its holder, and `number release` \
+            releases it.
 
             Example:
               e164 number quarantine +12125550123
@@ -19,7 +20,7 @@ struct NumberQuarantine: AsyncParsableCommand {
 
     func run() async throws {
         try confirmation.ask(
-            "Hold \(move.number) back? Its holder can no longer change it.",
+            "Quarantine \(move.number)? Its holder will no longer be able to change it.",
             unless: move.options.rehearsal
         )
         try await move.run(.quarantine)

@@ -6,16 +6,17 @@ import RegistryClient
 struct NumberReclaim: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "reclaim",
-        abstract: "Take a released number back while it rests.",
+        abstract: "Reclaim a released number while it is aging.",
         discussion: """
-            Only the carrier that had it last can. PIN, password, certificate and reachability ended with the release.
+            Only the carrier that last held the number can reclaim it. Its PIN, password, certificate and \
+            reachability were cleared on release and are not restored.
 
             Example:
               e164 number reclaim +12125550123
             """
     )
 
-    @Option(help: ArgumentHelp("For this carrier. For the API key's carrier if missing.", valueName: "ocn"))
+    @Option(help: ArgumentHelp("The carrier to act for. Defaults to the API key's carrier.", valueName: "ocn"))
     var ocn: String?
 
     @OptionGroup var move: MoveOptions

@@ -5,19 +5,19 @@ import RegistryClient
 struct NumberRelease: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "release",
-        abstract: "Give a number back.",
+        abstract: "Release (disconnect) a number.",
         discussion: """
-            The number rests before somebody else can take it: for how long is up to its area code.
+            The number ages before another carrier can allocate it. The aging period depends on the area code.
 
             Example:
               e164 number release +12125550123
             """
     )
 
-    @Argument(help: "The number, as people write it.")
+    @Argument(help: "The phone number, in any common format.")
     var number: String
 
-    @Option(help: ArgumentHelp("Give this version back and no other.", valueName: "version"))
+    @Option(help: ArgumentHelp("Release the number only if this is its current version.", valueName: "version"))
     var ifVersion: Int?
 
     @OptionGroup var confirmation: Confirmation
@@ -27,7 +27,7 @@ struct NumberRelease: AsyncParsableCommand {
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
     func run() async throws {
-        try confirmation.ask("Give \(number) back? Its holder loses it.", unless: rehearsal)
+        try confirmation.ask("Release \(number)? Its holder will lose it.", unless: rehearsal)
         try await client.run(change: rehearsal.apply) { client in
             let record = try await client.release(number, version: ifVersion, id: request.id)
             RecordPrinter("number", columns: NumberCommand.columns, output).show(record)

@@ -6,20 +6,21 @@ import RegistryClient
 struct NumberReserve: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "reserve",
-        abstract: "Hold an available number without taking it yet.",
+        abstract: "Reserve an available number.",
         discussion: """
-            The number is allocated later with `number allocate`, given back with `number release`, or free again by itself
-            when the time is up. A reservation lasts at most 180 days, 45 for a toll-free number, and is not prolonged.
+            Allocate the number later with `number allocate`, or release it with `number release`. Otherwise it \
+            becomes available when the reservation expires. A reservation lasts up to 180 days (45 for a toll-free \
+            number) and can't be extended.
 
             Example:
               e164 number reserve +12125550123 --days 14
             """
     )
 
-    @Option(help: ArgumentHelp("For this carrier. For the API key's carrier if missing.", valueName: "ocn"))
+    @Option(help: ArgumentHelp("The carrier to act for. Defaults to the API key's carrier.", valueName: "ocn"))
     var ocn: String?
 
-    @Option(help: ArgumentHelp("How long; 30 if missing.", valueName: "days"))
+    @Option(help: ArgumentHelp("The length of the reservation. Defaults to 30 days.", valueName: "days"))
     var days: Int?
 
     @OptionGroup var move: MoveOptions

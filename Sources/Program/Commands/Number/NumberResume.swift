@@ -5,9 +5,9 @@ import RegistryClient
 struct NumberResume: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "resume",
-        abstract: "Put a number back into its holder's service.",
+        abstract: "Return a number to service.",
         discussion: """
-            After a suspension or a delegation. A system administrator lifts a quarantine so.
+            Ends a suspension or intermediate status. System administrators can also use it to end a quarantine.
 
             Example:
               e164 number resume +12125550123

@@ -5,10 +5,11 @@ import RegistryClient
 struct NumberRoute: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "route",
-        abstract: "Say where calls to numbers go: to which carrier, and to which switch.",
+        abstract: "Show the carrier and location routing number (LRN) for calls to a number.",
         discussion: """
-            As one node knows it, and as its switches are told. A number's own routing number counts before its block's, and \
-            that before its carrier's. Without a carrier nobody has the number.
+            The answer comes from one node and is the same one that its switches get. A number's own LRN takes \
+            precedence over its block's, and the block's over the carrier's. If no carrier is shown, the number is \
+            unassigned.
 
             Examples:
               e164 number route +12125550123
@@ -16,7 +17,7 @@ struct NumberRoute: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "The numbers, as people write them.")
+    @Argument(help: "The phone numbers, in any common format.")
     var numbers: [String]
 
     @OptionGroup(title: "Output") var output: OutputOptions

@@ -6,9 +6,9 @@ import RegistryClient
 struct NumberShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
-        abstract: "Show a number: who has it, or that it can be taken.",
+        abstract: "Show a number's status and holder.",
         discussion: """
-            Asks a majority of the nodes. Fields that the caller may not see are left out.
+            Reads from a majority of the nodes. Fields that you don't have permission to see are omitted.
 
             Examples:
               e164 number show "+1 212 555 0123"
@@ -17,16 +17,16 @@ struct NumberShow: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "The number, as people write it.")
+    @Argument(help: "The phone number, in any common format.")
     var number: String
 
-    @Flag(help: "Print what one node knows, without asking a majority. It may be behind.")
+    @Flag(help: "Read from one node instead of a majority. The result may be out of date.")
     var local = false
 
-    @Option(help: ArgumentHelp("As it was at this time, or at the end of this day.", valueName: "time"))
+    @Option(help: ArgumentHelp("Show the data as of this time, or as of the end of this day.", valueName: "time"))
     var asOf: String?
 
-    @Option(help: ArgumentHelp("As it was in this version.", valueName: "version"))
+    @Option(help: ArgumentHelp("Show this version of the record.", valueName: "version"))
     var atVersion: Int?
 
     @OptionGroup(title: "Output") var output: OutputOptions
@@ -34,7 +34,7 @@ struct NumberShow: AsyncParsableCommand {
 
     func validate() throws {
         guard [local, asOf != nil, atVersion != nil].count(where: { $0 }) <= 1 else {
-            throw ValidationError("Say --local, --as-of or --at-version, not several")
+            throw ValidationError("Use only one of --local, --as-of and --at-version.")
         }
     }
 

@@ -5,7 +5,7 @@ import RegistryClient
 struct NumberSuspend: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "suspend",
-        abstract: "Take a number out of service; its holder keeps it.",
+        abstract: "Suspend a number's service. The holder keeps the number.",
         discussion: """
             Example:
               e164 number suspend +12125550123

@@ -3,35 +3,38 @@ import Foundation
 import Numbering
 import RegistryClient
 
-/// `e164 number take-over`.
+/// `e164 number migrate`.
 struct NumberTakeOver: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "take-over",
-        abstract: "Enter numbers as another system has them, in all states and with their dates.",
+        commandName: "migrate",
+        abstract: "Migrate a number inventory from another system, keeping states and dates.",
         discussion: """
-            For system administrators. The columns are number, ocn, state, state_until, created_at, ported, ported_from, \
-            original_ocn, lock, reference, cnam and the other fields of a number; only number must be there. They may have \
-            the names of other systems, and so may the states. NPAC's subscription download file needs no heading.
+            For system administrators. The columns are number, ocn, state, state_until, created_at, ported, \
+            ported_from, original_ocn, lock, reference, cnam and the other number fields. Only number is required. \
+            Column and state names from other systems are also recognized. An NPAC subscription download file needs \
+            no header row.
 
-            A number of another carrier's block is taken when the list says that it was ported. Numbers that somebody has \
-            stay as they are; those that came from such a list and were not changed since are corrected.
+            A number in another carrier's block is accepted if the file marks it as ported. Numbers that are already \
+            held are left unchanged, unless they came from an earlier migration and have not changed since. Those are \
+            corrected.
 
             \(ImportRun.files)
 
-            At the end the numbers are counted by carrier and state, in the file and in the registry.
+            At the end, the command compares the counts by carrier and state in the file and in the registry.
 
             \(ImportRun.discussion)
 
             Examples:
-              e164 number take-over inventory.csv --dry-run --rejects rejected.csv
-              e164 number take-over billing.csv.gz --ocn 9104
-            """
+              e164 number migrate inventory.csv --dry-run --rejects rejected.csv
+              e164 number migrate billing.csv.gz --ocn 9104
+            """,
+        aliases: ["take-over"]
     )
 
-    @Argument(help: ArgumentHelp("The list.", valueName: "file"))
+    @Argument(help: ArgumentHelp("The file to import.", valueName: "file"))
     var path: String
 
-    @Option(help: "The carrier of rows that name none.")
+    @Option(help: "The carrier for rows that don't specify one.")
     var ocn: String?
 
     @OptionGroup var rehearsal: RehearsalOptions

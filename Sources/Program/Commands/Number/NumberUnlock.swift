@@ -5,7 +5,7 @@ import RegistryClient
 struct NumberUnlock: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "unlock",
-        abstract: "Lift a lock of a number.",
+        abstract: "Remove a lock from a number.",
         discussion: """
             Example:
               e164 number unlock +12125550123 --lock carrier_port

@@ -6,7 +6,7 @@ import RegistryClient
 struct NumberUpdate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "update",
-        abstract: "Change fields of a number.",
+        abstract: "Update a number's fields.",
         discussion: """
             Examples:
               e164 number update +12125550123 --set cnam="JOHN DOE" --set location_zip=10025
@@ -15,28 +15,28 @@ struct NumberUpdate: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "The number, as people write it.")
+    @Argument(help: "The phone number, in any common format.")
     var number: String
 
     @OptionGroup var fields: FieldOptions
 
     @Option(
         help: ArgumentHelp(
-            "Prove authority over the number by the chain of certificates in this file (RFC 9060): PEM, DER or .p7b.",
+            "A certificate chain that proves the right to use the number (RFC 9060), in PEM, DER or .p7b format.",
             valueName: "file"
         ),
         completion: .file(extensions: ["pem", "crt", "cer", "der", "p7b"])
     )
     var certificate: String?
 
-    @Option(help: ArgumentHelp("Empty this field. Repeat it for several.", valueName: "field"))
+    @Option(help: ArgumentHelp("Clear this field. Can be repeated.", valueName: "field"))
     var clear: [String] = []
 
     @OptionGroup var options: ChangeOptions
 
     func validate() throws {
         guard !fields.assignments.isEmpty || !clear.isEmpty || certificate != nil else {
-            throw ValidationError("Say what to change, with --set, --clear or --certificate")
+            throw ValidationError("Specify what to change with --set, --clear or --certificate.")
         }
     }
 

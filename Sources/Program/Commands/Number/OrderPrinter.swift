@@ -2,11 +2,11 @@ import ArgumentParser
 import Formats
 import RegistryClient
 
-/// Prints what became of the numbers of an order.
+/// Prints the result for each number in an order.
 struct OrderPrinter {
     let options: OutputOptions
 
-    /// Ends with the status of the worst that happened.
+    /// Prints the results and exits with the status of the worst one.
     func show(_ report: JSONValue, wanted: Int) throws {
         let results = report["results"]?.elements ?? []
         let outcomes = results.map { $0["outcome"]?.text ?? "" }
@@ -24,7 +24,7 @@ struct OrderPrinter {
         )
         if outcomes.contains("unknown") {
             let id = report["id"]?.text ?? ""
-            Terminal.complain("the outcome of some is unknown: ask again with --request-id \(id)")
+            Terminal.complain("The outcome is unknown for some numbers. Retry with --request-id \(id)")
             throw ExitStatus.unknown.code
         }
         if outcomes.contains("unavailable") { throw ExitStatus.unavailable.code }

@@ -5,14 +5,14 @@ import Formats
 struct OCNActivate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "activate",
-        abstract: "Let an OCN get numbers again.",
+        abstract: "Activate an OCN so that it can receive numbers again.",
         discussion: """
             Example:
               e164 ocn activate 9104
             """
     )
 
-    @Argument(help: "The OCN, as 9104 or 073H.")
+    @Argument(help: "The OCN, such as 9104 or 073H.")
     var ocn: String
 
     @OptionGroup var options: ChangeOptions

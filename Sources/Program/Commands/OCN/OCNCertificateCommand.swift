@@ -6,7 +6,7 @@ import RegistryClient
 struct OCNCertificateCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "certificate",
-        abstract: "Look after the certificates by which a carrier signs its calls (STIR/SHAKEN).",
+        abstract: "Manage a carrier's STIR/SHAKEN call signing certificates.",
         subcommands: [
             OCNCertificateAdd.self, OCNCertificateList.self, OCNCertificateShow.self, OCNCertificateRemove.self,
             OCNCertificateHistory.self,
@@ -17,7 +17,7 @@ struct OCNCertificateCommand: AsyncParsableCommand {
         RecordPrinter("fingerprint", columns: ["status", "notAfter", "url"], output)
     }
 
-    /// What is said about a certificate on a terminal: its text is at its address.
+    /// Prints a certificate. The table format omits the PEM text, which is available at the certificate's URL.
     static func show(_ record: JSONValue, _ output: OutputOptions) {
         let shown = output.format == .table ? (record.members ?? []).filter { $0.name != "pem" } : record.members ?? []
         printer(output).show(.object(shown))
@@ -28,21 +28,22 @@ struct OCNCertificateCommand: AsyncParsableCommand {
 struct OCNCertificateAdd: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "add",
-        abstract: "Add a certificate, beside those that are in use.",
+        abstract: "Add a certificate. Existing certificates stay in use.",
         discussion: """
-            Its TNAuthList has the OCN as service provider code, and nothing else. Sign calls with the address that is shown as
-            x5u. For a change-over add the new certificate, sign by it, and remove the old one a day later.
+            The certificate's TNAuthList must contain only the OCN, as its service provider code. Use the URL in the \
+            output as x5u when you sign calls. To rotate certificates, add the new one, start signing with it, and \
+            remove the old one a day later.
 
             Example:
               e164 ocn certificate add 9104 shaken.pem
             """
     )
 
-    @Argument(help: "The OCN, as 9104 or 073H.")
+    @Argument(help: "The OCN, such as 9104 or 073H.")
     var ocn: String
 
     @Argument(
-        help: ArgumentHelp("The certificate with its chain: PEM, DER or .p7b.", valueName: "file"),
+        help: ArgumentHelp("The certificate and its chain, in PEM, DER or .p7b format.", valueName: "file"),
         completion: .file(extensions: ["pem", "crt", "cer", "der", "p7b"])
     )
     var file: String
@@ -64,14 +65,14 @@ struct OCNCertificateAdd: AsyncParsableCommand {
 struct OCNCertificateList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
-        abstract: "List the certificates that a carrier uses, with their addresses for x5u.",
+        abstract: "List a carrier's active certificates and their x5u URLs.",
         discussion: """
             Example:
               e164 ocn certificate list 9104
             """
     )
 
-    @Argument(help: "The OCN, as 9104 or 073H.")
+    @Argument(help: "The OCN, such as 9104 or 073H.")
     var ocn: String
 
     @OptionGroup(title: "Output") var output: OutputOptions
@@ -96,10 +97,10 @@ struct OCNCertificateShow: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "The OCN, as 9104 or 073H.")
+    @Argument(help: "The OCN, such as 9104 or 073H.")
     var ocn: String
 
-    @Argument(help: "The certificate's fingerprint, or its first 8 digits or more.")
+    @Argument(help: "The certificate's fingerprint, or at least its first 8 digits.")
     var fingerprint: String
 
     @OptionGroup(title: "Output") var output: OutputOptions
@@ -116,17 +117,17 @@ struct OCNCertificateShow: AsyncParsableCommand {
 struct OCNCertificateRemove: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "remove",
-        abstract: "End the use of a certificate, for good: the list of revoked ones names it.",
+        abstract: "Permanently remove a certificate and add it to the revocation list.",
         discussion: """
             Example:
               e164 ocn certificate remove 9104 7f0c2a91
             """
     )
 
-    @Argument(help: "The OCN, as 9104 or 073H.")
+    @Argument(help: "The OCN, such as 9104 or 073H.")
     var ocn: String
 
-    @Argument(help: "The certificate's fingerprint, or its first 8 digits or more.")
+    @Argument(help: "The certificate's fingerprint, or at least its first 8 digits.")
     var fingerprint: String
 
     @OptionGroup var confirmation: Confirmation
@@ -136,7 +137,7 @@ struct OCNCertificateRemove: AsyncParsableCommand {
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
     func run() async throws {
-        try confirmation.ask("Remove the certificate? Calls that are signed with it are refused.", unless: rehearsal)
+        try confirmation.ask("Remove the certificate? Calls signed with it will be rejected.", unless: rehearsal)
         try await client.run(change: rehearsal.apply) { client in
             let removed = try await client.removeCertificate(fingerprint, of: ocn, id: request.id)
             OCNCertificateCommand.show(removed, output)
@@ -151,10 +152,10 @@ struct OCNCertificateHistory: AsyncParsableCommand {
         example: "e164 ocn certificate history 9104 7f0c2a91"
     )
 
-    @Argument(help: "The OCN, as 9104 or 073H.")
+    @Argument(help: "The OCN, such as 9104 or 073H.")
     var ocn: String
 
-    @Argument(help: "The certificate's fingerprint, or its first 8 digits or more.")
+    @Argument(help: "The certificate's fingerprint, or at least its first 8 digits.")
     var fingerprint: String
 
     @OptionGroup var table: TableHistoryOptions

@@ -5,24 +5,27 @@ import Formats
 struct OCNDeactivate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "deactivate",
-        abstract: "Let an OCN get no more numbers; it keeps those that it has.",
+        abstract: "Deactivate an OCN. It keeps its numbers but can't receive new ones.",
         discussion: """
-            The status is closing until every node has confirmed that none of its allocations is under way, and inactive
-            then. Ports out go on.
+            The status is closing until every node confirms that it has no allocation in progress for the OCN. Then \
+            it becomes inactive. Port-outs continue to work.
 
             Example:
               e164 ocn deactivate 9104
             """
     )
 
-    @Argument(help: "The OCN, as 9104 or 073H.")
+    @Argument(help: "The OCN, such as 9104 or 073H.")
     var ocn: String
 
     @OptionGroup var confirmation: Confirmation
     @OptionGroup var options: ChangeOptions
 
     func run() async throws {
-        try confirmation.ask("Deactivate \(ocn)? It gets no more numbers.", unless: options.rehearsal)
+        try confirmation.ask(
+            "Deactivate \(ocn)? It will not be able to receive new numbers.",
+            unless: options.rehearsal
+        )
         try await OCNCommand.change(ocn, ["status": "inactive"], options)
     }
 }

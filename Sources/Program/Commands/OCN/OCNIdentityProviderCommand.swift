@@ -6,7 +6,7 @@ import RegistryClient
 struct OCNIdentityProviderCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "identity-provider",
-        abstract: "Let a carrier's people log in with their company's account (OpenID Connect).",
+        abstract: "Manage single sign-on (OpenID Connect) for a carrier's users.",
         subcommands: [
             OCNIdentityProviderSet.self, OCNIdentityProviderShow.self, OCNIdentityProviderTest.self,
             OCNIdentityProviderRemove.self, OCNIdentityProviderHistory.self,
@@ -22,30 +22,30 @@ struct OCNIdentityProviderCommand: AsyncParsableCommand {
 struct OCNIdentityProviderSet: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "set",
-        abstract: "Set a carrier's identity provider, or something about it. What is not said stays.",
+        abstract: "Configure a carrier's identity provider. Omitted settings stay unchanged.",
         discussion: """
-            A system administrator says which mail domains are the carrier's, an OCN manager the rest. The client's secret is asked
-            for, or read from a file; the answer shows the redirect URIs that the provider has to know.
+            A system administrator sets the carrier's email domains, and an OCN manager sets everything else. The \
+            client secret is read from a prompt or a file. The output shows the redirect URIs to add at the provider.
 
             Examples:
-              e164 ocn identity-provider set 9104 --mail-domain carrier-a.example
-              e164 ocn identity-provider set 9104 --issuer https://login.carrier-a.example --client-id registry --secret -
+              e164 ocn identity-provider set 9104 --email-domain carrier-a.example
+              e164 ocn identity-provider set 9104 --issuer https://sso.carrier-a.example --client-id registry --secret -
               e164 ocn identity-provider set 9104 --required
             """
     )
 
-    @Argument(help: "The OCN, as 9104 or 073H.")
+    @Argument(help: "The OCN, such as 9104 or 073H.")
     var ocn: String
 
-    @Option(help: ArgumentHelp("The provider's name, exactly as it writes it.", valueName: "url"))
+    @Option(help: ArgumentHelp("The provider's issuer URL, exactly as the provider publishes it.", valueName: "url"))
     var issuer: String?
 
-    @Option(help: ArgumentHelp("What the provider calls the registry.", valueName: "id"))
+    @Option(help: ArgumentHelp("The registry's client ID at the provider.", valueName: "id"))
     var clientID: String?
 
     @Option(
         help: ArgumentHelp(
-            "The client's secret is the first line of this file; - for standard input.",
+            "Read the client secret from the first line of this file. Use - for standard input.",
             valueName: "file"
         ),
         completion: .file()
@@ -56,17 +56,30 @@ struct OCNIdentityProviderSet: AsyncParsableCommand {
     var withoutSecret = false
 
     @Option(
-        name: .customLong("mail-domain"),
-        help: ArgumentHelp("The carrier's mail domains, in place of those of before. Repeat it.", valueName: "domain")
+        name: .customLong("email-domain"),
+        help: ArgumentHelp(
+            "An email domain of the carrier. Can be repeated. Replaces the current list.",
+            valueName: "domain"
+        )
     )
-    var mailDomains: [String] = []
+    var emailDomains: [String] = []
 
-    @Flag(help: "Take all mail domains away.")
-    var withoutMailDomains = false
+    @Option(name: .customLong("mail-domain"), help: .hidden)
+    var oldEmailDomains: [String] = []
+
+    var mailDomains: [String] { emailDomains + oldEmailDomains }
+
+    @Flag(help: "Remove all email domains.")
+    var withoutEmailDomains = false
+
+    @Flag(name: .customLong("without-mail-domains"), help: .hidden)
+    var oldWithoutEmailDomains = false
+
+    var withoutMailDomains: Bool { withoutEmailDomains || oldWithoutEmailDomains }
 
     @Flag(
         inversion: .prefixedNo,
-        help: "Whether people with an address in these domains can log in in no other way."
+        help: "Whether users in these domains must log in through the provider."
     )
     var required: Bool?
 
@@ -74,12 +87,12 @@ struct OCNIdentityProviderSet: AsyncParsableCommand {
 
     func validate() throws {
         guard secret == nil || !withoutSecret, mailDomains.isEmpty || !withoutMailDomains else {
-            throw ValidationError("Say either what it is, or that there is none")
+            throw ValidationError("An option can't be combined with its --without form.")
         }
         guard
             issuer != nil || clientID != nil || secret != nil || withoutSecret || !mailDomains.isEmpty
                 || withoutMailDomains || required != nil
-        else { throw ValidationError("Say what to set") }
+        else { throw ValidationError("Specify at least one option to set.") }
     }
 
     func run() async throws {
@@ -106,14 +119,14 @@ struct OCNIdentityProviderSet: AsyncParsableCommand {
 struct OCNIdentityProviderShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
-        abstract: "Show a carrier's identity provider, and the redirect URIs that it has to know.",
+        abstract: "Show a carrier's identity provider and the redirect URIs that it needs.",
         discussion: """
             Example:
               e164 ocn identity-provider show 9104
             """
     )
 
-    @Argument(help: "The OCN, as 9104 or 073H.")
+    @Argument(help: "The OCN, such as 9104 or 073H.")
     var ocn: String
 
     @OptionGroup(title: "Output") var output: OutputOptions
@@ -130,16 +143,16 @@ struct OCNIdentityProviderShow: AsyncParsableCommand {
 struct OCNIdentityProviderTest: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "test",
-        abstract: "Ask a carrier's identity provider whether people could log in.",
+        abstract: "Test the connection to a carrier's identity provider.",
         discussion: """
-            Exit code 1 when something is wrong.
+            The exit status is 1 if the test fails.
 
             Example:
               e164 ocn identity-provider test 9104
             """
     )
 
-    @Argument(help: "The OCN, as 9104 or 073H.")
+    @Argument(help: "The OCN, such as 9104 or 073H.")
     var ocn: String
 
     @OptionGroup(title: "Cluster") var client: ClientOptions
@@ -150,7 +163,7 @@ struct OCNIdentityProviderTest: AsyncParsableCommand {
                 Terminal.complain(problem)
                 throw ExitCode.failure
             }
-            StandardOutput.write(line: "The provider answers, and knows the registry.")
+            StandardOutput.write(line: "The provider is reachable and recognizes the registry.")
         }
     }
 }
@@ -160,14 +173,14 @@ struct OCNIdentityProviderRemove: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "remove",
         abstract:
-            "Remove a carrier's identity provider. Sessions that it opened end; the mail domains stay the carrier's.",
+            "Remove a carrier's identity provider and end its sessions. The carrier keeps its email domains.",
         discussion: """
             Example:
               e164 ocn identity-provider remove 9104
             """
     )
 
-    @Argument(help: "The OCN, as 9104 or 073H.")
+    @Argument(help: "The OCN, such as 9104 or 073H.")
     var ocn: String
 
     @OptionGroup var confirmation: Confirmation
@@ -177,7 +190,10 @@ struct OCNIdentityProviderRemove: AsyncParsableCommand {
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
     func run() async throws {
-        try confirmation.ask("Remove the identity provider? Its people need their passwords again.", unless: rehearsal)
+        try confirmation.ask(
+            "Remove the identity provider? Its users will need their passwords to log in.",
+            unless: rehearsal
+        )
         try await client.run(change: rehearsal.apply) { client in
             let record = try await client.removeIdentityProvider(of: ocn, id: request.id)
             OCNIdentityProviderCommand.printer(output).show(record)
@@ -188,11 +204,11 @@ struct OCNIdentityProviderRemove: AsyncParsableCommand {
 /// `e164 ocn identity-provider history`.
 struct OCNIdentityProviderHistory: AsyncParsableCommand {
     static let configuration = TableHistoryOptions.configuration(
-        "Show who set a carrier's identity provider, and its mail domains.",
+        "Show the history of a carrier's identity provider and email domains.",
         example: "e164 ocn identity-provider history 9104"
     )
 
-    @Argument(help: "The OCN, as 9104 or 073H.")
+    @Argument(help: "The OCN, such as 9104 or 073H.")
     var ocn: String
 
     @OptionGroup var table: TableHistoryOptions

@@ -5,10 +5,10 @@ import RegistryClient
 struct OCNImport: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "import",
-        abstract: "Add OCNs from a file.",
+        abstract: "Import OCNs from a file.",
         discussion: """
-            The columns are ocn, company, state, company_type, status, routing_number; the first two must be there. NANPA's \
-            assignment records of office codes will do, too: they name the holder of each code.
+            The columns are ocn, company, state, company_type, status and routing_number. The first two are required. \
+            You can also import NANPA's CO code assignment records, which name the holder of each code.
 
             \(ImportRun.files)
 
@@ -19,7 +19,7 @@ struct OCNImport: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: ArgumentHelp("The list.", valueName: "file"))
+    @Argument(help: ArgumentHelp("The file to import.", valueName: "file"))
     var path: String
 
     @OptionGroup var replacement: ReplacementOptions

@@ -2,9 +2,9 @@ import ArgumentParser
 import Formats
 import RegistryClient
 
-/// The options of every command that changes one record.
+/// Options shared by commands that change one record.
 struct ChangeOptions: ParsableArguments {
-    @Option(help: ArgumentHelp("Change this version and no other.", valueName: "version"))
+    @Option(help: ArgumentHelp("Make the change only if this is the record's current version.", valueName: "version"))
     var ifVersion: Int?
 
     @OptionGroup var request: RequestOptions
@@ -14,16 +14,14 @@ struct ChangeOptions: ParsableArguments {
 }
 
 extension ChangeOptions {
-    /// Changes members of a record, and shows it.
-    ///
-    /// * `path` and `key`: where the record is, as `/v1/ocns` and `9104`.
+    /// Updates fields of the record `key` (such as `9104`) in the table at `path` (such as `/v1/ocns`), and prints it.
     func change(_ path: String, _ key: String, _ members: JSONValue, show printer: RecordPrinter) async throws {
         try await run(path, key, show: printer) { client in
             try await client.change(path, key, members, version: ifVersion, id: request.id)
         }
     }
 
-    /// Makes a change, waits until what it closes is closed, and shows the record.
+    /// Makes a change, waits for any two-phase deactivation to finish, and prints the record.
     func run(
         _ path: String,
         _ key: String,

@@ -3,14 +3,15 @@ import Formats
 import Foundation
 import RegistryClient
 
-/// The options of every command that talks to a cluster.
+/// Options shared by commands that connect to a cluster.
 package struct ClientOptions: ParsableArguments, Sendable {
     @Option(
         name: .customLong("node"),
         help: ArgumentHelp(
-            "A node's address. Repeat it to name several: the next one is tried when one does not answer. "
-                + "[environment: E164_NODES, separated by commas; else the demo's or the profile's nodes; "
-                + "else \(ClientOptions.defaultNode)]",
+            """
+            A node's URL. Repeat to add nodes to try when one doesn't respond. [default: E164_NODES \
+            (comma-separated), then the profile's or demo's nodes, then \(ClientOptions.defaultNode)]
+            """,
             valueName: "url"
         )
     )
@@ -18,8 +19,11 @@ package struct ClientOptions: ParsableArguments, Sendable {
 
     @Option(
         help: ArgumentHelp(
-            "The API key. Better not here, where others on the machine can see it. "
-                + "[environment: E164_API_KEY; else the key of whatever names the nodes]",
+            """
+            The API key. Other users of this machine can see command-line options, so prefer the \
+            environment variable. [default: E164_API_KEY, then the key of the profile or demo that \
+            supplies the nodes]
+            """,
             valueName: "key"
         )
     )
@@ -27,7 +31,10 @@ package struct ClientOptions: ParsableArguments, Sendable {
 
     @Option(
         help: ArgumentHelp(
-            "A demo's directory: its nodes, and the system administrator's key. [default: ./e164-demo if it is there]",
+            """
+            Use the nodes and system administrator key of the demo in this directory. [default: \
+            ./e164-demo if it exists]
+            """,
             valueName: "directory"
         )
     )
@@ -35,14 +42,14 @@ package struct ClientOptions: ParsableArguments, Sendable {
 
     @Option(
         name: .customLong("as"),
-        help: ArgumentHelp("With a demo: act as this carrier.", valueName: "ocn")
+        help: ArgumentHelp("Act as this carrier. Works only with a demo.", valueName: "ocn")
     )
     package var carrier: String?
 
-    @Option(help: ArgumentHelp("Certificates to trust beside the system's, as a cluster's ca.pem.", valueName: "file"))
+    @Option(help: ArgumentHelp("Additional CA certificates to trust, such as the cluster's ca.pem.", valueName: "file"))
     var ca: String?
 
-    @Option(help: ArgumentHelp("How long to try.", valueName: "seconds"))
+    @Option(help: ArgumentHelp("How long to keep trying.", valueName: "seconds"))
     var timeout = 15.0
 
     static let defaultNode = "http://127.0.0.1:8441"
@@ -53,12 +60,12 @@ package struct ClientOptions: ParsableArguments, Sendable {
         guard timeout > 0, timeout <= 86_400 else { throw ValidationError("--timeout must be more than 0 seconds") }
     }
 
-    /// What to talk to, and who to be there. A key is never sent to nodes that another source names.
+    /// Builds the client configuration. A saved key is never sent to nodes that come from a different source.
     private func configuration(_ source: Source, _ environment: [String: String]) throws -> ClientConfiguration {
         var configuration = ClientConfiguration(nodes: try source.nodes.map(ClientOptions.address))
         if let key = apiKey ?? environment["E164_API_KEY"] ?? source.key {
             guard let key = APIKey(ForeignText.trimmed(key)) else {
-                throw UsageProblem("the API key has characters that no key has")
+                throw UsageProblem("The API key contains invalid characters.")
             }
             configuration.apiKey = key
         }
@@ -70,14 +77,14 @@ package struct ClientOptions: ParsableArguments, Sendable {
         return configuration
     }
 
-    /// What names the nodes and the key.
+    /// The nodes and key from one source: options, the environment, the profile or a demo.
     private struct Source {
         var nodes: [String]
         var key: String?
         var authorityFile: String?
-        /// Said before a command runs: that it may go elsewhere than its user thinks.
+        /// A warning printed before the command runs, when it may use a different cluster than the user expects.
         var notice: String?
-        /// Said when no node answers.
+        /// Advice printed when no node responds.
         var advice: String?
     }
 
@@ -93,8 +100,10 @@ package struct ClientOptions: ParsableArguments, Sendable {
                 Set(demo.nodes.map(\.api)).isDisjoint(with: profile.nodes)
             {
                 source.notice =
-                    "This goes to \(profile.nodes.first ?? "nobody"), where you logged in. For the demo in this folder add "
-                    + "--demo \(DemoFile.defaultDirectory)."
+                    """
+                    Using \(profile.nodes.first ?? "no node"), where you logged in. To use the demo in \
+                    this directory, add --demo \(DemoFile.defaultDirectory).
+                    """
             }
             return source
         }
@@ -106,37 +115,36 @@ package struct ClientOptions: ParsableArguments, Sendable {
             guard isNamed else {
                 var source = Source(nodes: [ClientOptions.defaultNode])
                 source.advice = """
-                    No cluster was named. Log in to yours: e164 login --node https://a.example.net:8441
-                    Or start one here to try things: e164 demo
+                    No cluster is configured. Log in to yours: e164 login --node https://a.example.net:8441
+                    Or start a local demo: e164 demo
                     """
                 return source
             }
-            throw UsageProblem("\(directory) holds no running demo: there is no demo.json")
+            throw UsageProblem("No demo is running in \(directory): demo.json is missing.")
         }
         let nodes = file.nodes.map(\.api)
         guard let carrier else { return Source(nodes: nodes, key: file.apiKeys.systemAdministrator) }
         guard let key = file.carriers.first(where: { $0.ocn == carrier.uppercased() })?.apiKey else {
             let known = file.carriers.map(\.ocn).joined(separator: ", ")
-            throw UsageProblem("the demo has no key of \(carrier); it has keys of \(known)")
+            throw UsageProblem("The demo has no API key for \(carrier). It has keys for \(known).")
         }
         return Source(nodes: nodes, key: key)
     }
 
-    /// An address without a slash at its end.
+    /// Validates a node URL, defaulting to HTTPS and removing trailing slashes.
     private static func address(_ text: String) throws -> String {
         var address = text.contains("://") ? text : "https://" + text
         while address.hasSuffix("/") { address.removeLast() }
         guard let components = URLComponents(string: address), components.host?.isEmpty == false,
             ["http", "https"].contains(components.scheme ?? ""), components.path.isEmpty
-        else { throw UsageProblem("'\(text)' is no node's address, as https://a.example.net:8441") }
+        else { throw UsageProblem("'\(text)' is not a valid node URL. Use the form https://a.example.net:8441.") }
         return address
     }
 
     // MARK: - Running
 
-    /// Runs `body` with a client, says what went wrong, and ends with the status that stands for it.
-    ///
-    /// * `change`: what a command wants to be different.
+    /// Runs `body` with a client whose configuration `change` can adjust. On failure, prints the error and exits with
+    /// the matching status.
     package func run(
         change: (inout ClientConfiguration) -> Void = { _ in },
         _ body: (RegistryClient) async throws -> Void
@@ -168,13 +176,13 @@ package struct ClientOptions: ParsableArguments, Sendable {
         }
         await client.shutdown()
         guard case .failure(let error) = result else {
-            if configuration.isDryRun { Terminal.say("Nothing was written: this is what would be.") }
+            if configuration.isDryRun { Terminal.say("Dry run: nothing was written.") }
             return
         }
-        // Who threw a status has said what there is to say.
+        // Code that throws an exit status has already printed its message.
         if error is ExitCode { throw error }
         if case .refused(let problem)? = error as? ClientError, problem.code == "unauthorised" {
-            // The detail is for programs: it speaks of headers.
+            // The server's detail is about HTTP headers, which doesn't help a command-line user.
             Terminal.complain(configuration.apiKey == nil ? "You are not logged in." : "\(problem)")
             Terminal.say("Log in: e164 login --node \(configuration.nodes[0])")
         } else {

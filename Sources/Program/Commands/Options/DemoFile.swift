@@ -1,7 +1,7 @@
 import Foundation
 
-/// `demo.json`: what runs where, for people and for programs. Written once everything is ready, and again whenever a
-/// node is started.
+/// `demo.json`, which lists the demo's nodes and credentials. It is written when the demo is ready, and again whenever
+/// a node starts.
 package struct DemoFile: Codable, Sendable {
     package struct Node: Codable, Sendable {
         package var id: Int
@@ -37,7 +37,7 @@ package struct DemoFile: Codable, Sendable {
         }
     }
 
-    /// Somebody who can log in: a person with a mail address, or a subscriber with a number.
+    /// A demo login: a user with an email address, or a subscriber with a number.
     package struct Account: Codable, Sendable {
         package var role: String
         package var mail: String?
@@ -54,13 +54,13 @@ package struct DemoFile: Codable, Sendable {
         }
     }
 
-    /// Where a demo lives unless told otherwise.
+    /// The default directory of a demo.
     package static let defaultDirectory = "e164-demo"
 
     package var nodes: [Node]
     package var apiKeys: APIKeys
     package var carriers: [Carrier]
-    /// One of each role; `nil` in a demo of an earlier version.
+    /// One account per role. `nil` in a demo created by an earlier version.
     package var accounts: [Account]?
 
     package init(nodes: [Node], apiKeys: APIKeys, carriers: [Carrier]) {
@@ -71,13 +71,13 @@ package struct DemoFile: Codable, Sendable {
 
     static func path(in directory: String) -> String { directory + "/demo.json" }
 
-    /// `nil` if there is none.
+    /// Reads the file, or returns `nil` if it doesn't exist.
     package static func load(from directory: String) throws -> DemoFile? {
         guard let data = FileManager.default.contents(atPath: path(in: directory)) else { return nil }
         return try JSONDecoder().decode(DemoFile.self, from: data)
     }
 
-    /// Replaces the file as a whole, readable by its owner only: it holds keys.
+    /// Replaces the file atomically. Only its owner can read it, because it contains keys.
     package func save(in directory: String) throws {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]

@@ -8,22 +8,22 @@ struct FieldOptions: ParsableArguments {
     @Option(
         name: .customLong("set"),
         help: ArgumentHelp(
-            "A field's value, as cnam=\"JANE DOE\". Repeat it for several fields. There are "
+            "Set a field, such as cnam=\"JANE DOE\". Can be repeated. The fields are "
                 + FieldOptions.names.joined(separator: ", ") + ".",
             valueName: "field=value"
         )
     )
     var assignments: [String] = []
 
-    /// A certificate comes from a file.
+    /// Excludes the certificate, which is read from a file.
     private static let names = NumberField.settableNames.filter { $0 != NumberField.certificate.name }
 
-    /// The fields with their values.
+    /// Parses the assignments into JSON members.
     func members() throws -> [JSONValue.Member] {
         try assignments.map { text in
             let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
             guard parts.count == 2, !parts[0].isEmpty else {
-                throw ValidationError("'\(text)' is not field=value")
+                throw ValidationError("'\(text)' is not in the form field=value.")
             }
             return JSONValue.Member(String(parts[0]), .string(String(parts[1])))
         }

@@ -2,19 +2,21 @@ import ArgumentParser
 import Formats
 import RegistryClient
 
-/// Which locks of a number.
+/// Selects which of a number's locks to set or remove.
 struct LockOptions: ParsableArguments {
     @Option(
         name: .customLong("lock"),
         help: ArgumentHelp(
-            "subscriber_port, carrier_port, registry_port, registry_update or registry_release; the caller's own if "
-                + "missing. Repeat it for several.",
+            """
+            The lock: subscriber_port, carrier_port, registry_port, registry_update or registry_release. \
+            Defaults to your own. Can be repeated.
+            """,
             valueName: "lock"
         )
     )
     var names: [String] = []
 
-    /// The member of a request's body; absent when none is named.
+    /// The request body's `locks` member, omitted when no lock is specified.
     var member: (String, JSONValue?) {
         ("locks", names.isEmpty ? nil : .array(names.map { .string($0) }))
     }

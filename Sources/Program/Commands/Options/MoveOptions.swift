@@ -2,14 +2,14 @@ import ArgumentParser
 import Formats
 import RegistryClient
 
-/// The options of every command that moves one number through its life.
+/// Options shared by commands that change one number's lifecycle state.
 struct MoveOptions: ParsableArguments {
-    @Argument(help: "The number, as people write it.")
+    @Argument(help: "The phone number, in any common format.")
     var number: String
 
     @OptionGroup var options: ChangeOptions
 
-    /// Does it, and shows the number.
+    /// Performs the transition and prints the number.
     func run(_ move: NumberMove, _ details: [(String, JSONValue?)] = []) async throws {
         let members = details.compactMap { name, value in value.map { JSONValue.Member(name, $0) } }
         try await options.client.run(change: options.rehearsal.apply) { client in

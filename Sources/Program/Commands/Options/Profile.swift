@@ -1,33 +1,33 @@
 import Foundation
 import Yams
 
-/// What `e164 login` remembers: where the cluster is and who one is there. The file is readable by its owner only.
+/// The cluster and credentials that `e164 login` saves. Only the file's owner can read it.
 struct Profile: Codable {
     var nodes: [String]
-    /// An API key's or a session's token; `nil` after logging out.
+    /// An API key or session token. `nil` after logout.
     var apiKey: String?
-    /// The file of the cluster's authority; `nil` where the system's authorities are enough.
+    /// The path of the cluster's CA certificate. `nil` if the system's CAs are sufficient.
     var ca: String?
 
-    /// `~/.config/e164/profile.yaml`, or below `XDG_CONFIG_HOME`.
+    /// `~/.config/e164/profile.yaml`, or the same file under `XDG_CONFIG_HOME`.
     static var path: String {
         let environment = ProcessInfo.processInfo.environment
         if let folder = environment["XDG_CONFIG_HOME"], !folder.isEmpty { return folder + "/e164/profile.yaml" }
-        // The system's answer is the account's home, whatever HOME says.
+        // Check HOME first, because `NSHomeDirectory()` ignores it.
         return (environment["HOME"] ?? NSHomeDirectory()) + "/.config/e164/profile.yaml"
     }
 
-    /// `nil` if there is none.
+    /// Reads the file, or returns `nil` if it doesn't exist.
     static func load() throws -> Profile? {
         guard let data = FileManager.default.contents(atPath: path) else { return nil }
         do {
             return try YAMLDecoder().decode(Profile.self, from: data)
         } catch {
-            throw UsageProblem("\(path) is damaged: log in again, or remove it")
+            throw UsageProblem("\(path) is damaged. Remove it or log in again.")
         }
     }
 
-    /// Forgets everything. Whether there was anything.
+    /// Deletes the profile and returns whether it existed.
     static func remove() -> Bool { unlink(path) == 0 }
 
     func save() throws {

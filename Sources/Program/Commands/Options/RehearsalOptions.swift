@@ -1,9 +1,9 @@
 import ArgumentParser
 import RegistryClient
 
-/// The option of every command that changes one record.
+/// The `--dry-run` option of commands that change one record.
 struct RehearsalOptions: ParsableArguments {
-    @Flag(help: "Say what would happen, and write nothing.")
+    @Flag(help: "Show what would happen without making changes.")
     var dryRun = false
 
     func apply(to configuration: inout ClientConfiguration) {

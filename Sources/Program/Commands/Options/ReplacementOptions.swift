@@ -2,17 +2,17 @@ import ArgumentParser
 import Formats
 import RegistryClient
 
-/// The option of commands that add what may be there already.
+/// The `--replace` option of commands that add a record that may already exist.
 struct ReplacementOptions: ParsableArguments {
-    @Flag(help: "Change what is there already, instead of leaving it as it is.")
+    @Flag(help: "Overwrite existing records instead of leaving them unchanged.")
     var replace = false
 
-    /// The version that a new record follows; `nil` when any will do.
+    /// The expected version: 0 for a new record, or `nil` for any version.
     var version: Int? { replace ? nil : 0 }
 
-    /// Says what is there when it was not to be replaced.
+    /// Adds a record. If it already exists and `--replace` is off, throws an error that describes the existing record.
     ///
-    /// * `name`: what was to be added, as "OCN 9104"; `edit`: the command that changes it.
+    /// `name` identifies the record, such as "OCN 9104", and `edit` is the command that changes it.
     func adding(
         _ name: String,
         edit: String,
@@ -28,13 +28,13 @@ struct ReplacementOptions: ParsableArguments {
             let facts = (present.members ?? []).dropFirst().map { ($0.name, RecordPrinter.text($0.value)) }
             let text = facts.filter { !$0.1.isEmpty }.map { "\($0.0) \($0.1)" }.joined(separator: ", ")
             throw ExistingRecord(
-                description: "\(name) is there already: \(text). \(edit) changes it, as does --replace."
+                description: "\(name) already exists: \(text). To change it, use \(edit) or --replace."
             )
         }
     }
 }
 
-/// Nothing was added, because there is such a record.
+/// The record was not added because it already exists.
 struct ExistingRecord: Error, CustomStringConvertible {
     let description: String
 }

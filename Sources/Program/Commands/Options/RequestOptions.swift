@@ -1,19 +1,21 @@
 import ArgumentParser
 import Numbering
 
-/// The options of every command that writes.
+/// Options shared by commands that write.
 struct RequestOptions: ParsableArguments {
     @Option(
         name: .customLong("request-id"),
         help: ArgumentHelp(
-            "Names the request, so that asking again is not a second request. Made up if missing, and told when the "
-                + "outcome is unknown.",
+            """
+            An idempotency key that makes it safe to retry the request. If omitted, one is generated, and \
+            it is printed if the outcome is unknown.
+            """,
             valueName: "id"
         )
     )
     var requestID: String?
 
-    /// `nil` for a new one.
+    /// `nil` to generate one.
     var id: RequestID? { requestID.flatMap { RequestID($0) } }
 
     func validate() throws {

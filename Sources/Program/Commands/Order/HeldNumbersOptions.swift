@@ -1,23 +1,24 @@
 import ArgumentParser
 
-/// Which of the numbers that somebody has an order is about; `--area-code`, `--block` and `--ocn` narrow it, too.
+/// Selects an order's numbers from a carrier's inventory. `--area-code`, `--block` and `--ocn` also narrow the
+/// selection.
 struct HeldNumbersOptions: ParsableArguments {
-    @Flag(help: "All numbers that the carrier has.")
+    @Flag(help: "All of the carrier's numbers.")
     var all = false
 
-    @Option(help: ArgumentHelp("Those in this state, as assigned.", valueName: "state"))
+    @Option(help: ArgumentHelp("Numbers in this state, such as assigned.", valueName: "state"))
     var state: String?
 
-    @Option(help: ArgumentHelp("Those of this type, as mobile.", valueName: "type"))
+    @Option(help: ArgumentHelp("Numbers of this type, such as mobile.", valueName: "type"))
     var type: String?
 
-    @Option(help: ArgumentHelp("Those that a search for this text finds.", valueName: "text"))
+    @Option(help: ArgumentHelp("Numbers that match this search text.", valueName: "text"))
     var text: String?
 
-    @Option(help: ArgumentHelp("Those with this reference of the carrier's own.", valueName: "id"))
+    @Option(help: ArgumentHelp("Numbers with this carrier-assigned reference.", valueName: "id"))
     var reference: String?
 
-    @Option(help: ArgumentHelp("Those of this customer, by id or reference.", valueName: "customer"))
+    @Option(help: ArgumentHelp("Numbers of this customer, by ID or reference.", valueName: "customer"))
     var customer: String?
 
     var isGiven: Bool { all || filters.contains { $0.value != nil } }

@@ -4,7 +4,7 @@ import ArgumentParser
 struct OrderCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "order",
-        abstract: "Take, change or give back many numbers at once, and look after large orders.",
+        abstract: "Allocate, update or release numbers in bulk, and manage large orders.",
         subcommands: [OrderPlace.self, OrderShow.self, OrderCancel.self]
     )
 }

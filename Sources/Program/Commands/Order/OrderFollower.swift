@@ -2,14 +2,14 @@ import ArgumentParser
 import Formats
 import RegistryClient
 
-/// Shows how far a large order is, until it ends.
+/// Shows a large order's progress until it finishes.
 struct OrderFollower {
     let client: RegistryClient
     let output: OutputOptions
 
     static let columns = ["id", "state", "position", "total", "counts", "node", "createdAt", "updatedAt"]
 
-    /// Ends with a status that says whether all of it was done.
+    /// Follows the order, and exits with a failure status unless every number succeeded.
     func follow(_ id: String) async throws {
         var bar = ProgressBar(noun: "numbers", isQuiet: output.quiet)
         var first: Int?
@@ -38,7 +38,7 @@ struct OrderFollower {
     private func end(_ job: JSONValue) throws {
         RecordPrinter("id", columns: OrderFollower.columns, output).show(OrderFollower.summary(job))
         let rejected = job["counts"]?["rejected"]?.integer ?? 0
-        // A dry run ends as not done; so does an order for all or nothing, which then has numbers that were refused.
+        // A dry run ends as `not-done`. So does a failed all-or-nothing order, but that one has rejected numbers.
         guard ["done", "not-done"].contains(job["state"]?.text ?? ""), rejected == 0 else {
             throw ExitStatus.refused.code
         }

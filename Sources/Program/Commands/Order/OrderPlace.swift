@@ -7,10 +7,11 @@ import RegistryClient
 struct OrderPlace: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "place",
-        abstract: "Take, change or give back many numbers.",
+        abstract: "Allocate, update or release numbers in bulk.",
         discussion: """
-            More than 10000 numbers, and those that filters pick, are worked on in the background: the progress is shown \
-            until the end, and Ctrl-C only stops looking. Any node goes on with an order whose node is gone.
+            Orders with more than 10,000 numbers, and orders that select by filter, run in the background. The \
+            command shows their progress, and Ctrl-C stops only the display. If the node running an order fails, \
+            another node continues it.
 
             Examples:
               e164 order place allocate --range +12127360000 --count 5000 --dry-run
@@ -21,38 +22,38 @@ struct OrderPlace: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "allocate, release, update, lock, unlock, suspend or resume.")
+    @Argument(help: "The operation: allocate, release, update, lock, unlock, suspend or resume.")
     var operation: String
 
-    @Option(help: ArgumentHelp("So many numbers from this one on.", valueName: "number"))
+    @Option(help: ArgumentHelp("The first number of a consecutive range. Use with --count.", valueName: "number"))
     var range: String?
 
-    @Option(help: "How many numbers.")
+    @Option(help: "How many numbers to include.")
     var count: Int?
 
-    @OptionGroup(title: "Which free numbers, with --count and without --range") var search: SearchOptions
+    @OptionGroup(title: "Search (with --count, without --range)") var search: SearchOptions
 
-    @OptionGroup(title: "Which numbers that somebody has") var held: HeldNumbersOptions
+    @OptionGroup(title: "Select from inventory") var held: HeldNumbersOptions
 
     @Option(
-        help: ArgumentHelp("The numbers in this file: a table, or a plain list.", valueName: "file"),
+        help: ArgumentHelp("Read the numbers from this file, which can be a table or a plain list.", valueName: "file"),
         completion: .file()
     )
     var file: String?
 
-    @Option(help: ArgumentHelp("For this carrier. For the API key's carrier if missing.", valueName: "ocn"))
+    @Option(help: ArgumentHelp("The carrier to act for. Defaults to the API key's carrier.", valueName: "ocn"))
     var ocn: String?
 
     @OptionGroup var fields: FieldOptions
     @OptionGroup(title: "With lock and unlock") var locks: LockOptions
 
-    @Flag(help: "Say what would happen, and write nothing.")
+    @Flag(help: "Show what would happen without making changes.")
     var dryRun = false
 
-    @Flag(help: "Take all or none.")
+    @Flag(help: "If any number can't be allocated, allocate none.")
     var allOrNothing = false
 
-    @Flag(help: "Work in the background also on a small order.")
+    @Flag(help: "Run in the background even if the order is small.")
     var job = false
 
     @OptionGroup var request: RequestOptions
@@ -61,19 +62,24 @@ struct OrderPlace: AsyncParsableCommand {
 
     func validate() throws {
         guard OrderPlace.operations.contains(operation) else {
-            throw ValidationError("The operation is one of " + OrderPlace.operations.joined(separator: ", "))
+            throw ValidationError("The operation must be one of " + OrderPlace.operations.joined(separator: ", "))
         }
-        guard range == nil || count != nil else { throw ValidationError("With --range, say --count") }
+        guard range == nil || count != nil else { throw ValidationError("--range requires --count.") }
         guard file == nil || (range == nil && count == nil && !isByFilters && search.block == nil) else {
-            throw ValidationError("Say --file or which numbers, not both")
+            throw ValidationError("--file can't be combined with other ways to select numbers.")
         }
         guard !isByFilters || (operation != "allocate" && range == nil && count == nil) else {
             throw ValidationError(
-                "--all, --state, --type, --text, --reference and --customer are for numbers that somebody has"
+                """
+                --all, --state, --type, --text, --reference and --customer select numbers that a carrier \
+                already holds. They can't be used with allocate, --range or --count.
+                """
             )
         }
         guard file != nil || isByFilters || range != nil || count != nil || search.block != nil else {
-            throw ValidationError("Say --range and --count, --block, --file, or --count and where to look")
+            throw ValidationError(
+                "Select numbers with --range and --count, --block, --file, or --count and a search option."
+            )
         }
     }
 
@@ -91,17 +97,17 @@ struct OrderPlace: AsyncParsableCommand {
 
     private static let operations = ["allocate", "release", "update", "lock", "unlock", "suspend", "resume"]
 
-    /// Whether the numbers are picked among those that somebody has.
+    /// Whether the numbers are selected by filtering a carrier's inventory.
     private var isByFilters: Bool {
         switch operation {
         case "allocate": held.isGiven
-        // A block that is given back is all of its numbers, as ever.
+        // Releasing with `--block` alone means every number in the block, so it is not a filter.
         case "release": held.isGiven || search.areaCode != nil
         default: held.isGiven || search.areaCode != nil || search.block != nil
         }
     }
 
-    /// What all orders say, whichever numbers they are about.
+    /// The members common to all orders, however their numbers are selected.
     private func members() throws -> [(String, JSONValue?)] {
         [
             ("operation", .string(operation)), ("ocn", isByFilters ? nil : .string(ifPresent: ocn)),
@@ -127,21 +133,23 @@ struct OrderPlace: AsyncParsableCommand {
         return .object(omittingNil: members)
     }
 
-    /// Places a list as one order after the other, and shows all results together.
+    /// Places a file's numbers as consecutive orders and prints the combined results.
     private func placeList(_ file: NumberFile, _ client: RegistryClient) async throws {
         var file = file
         let id = request.id ?? .random()
         var results: [JSONValue] = []
         var part = 0
         var texts = try file.next(atMost: RegistryClient.lookUpSize)
-        guard !texts.isEmpty else { throw UsageProblem("the file has no telephone number") }
+        guard !texts.isEmpty else { throw UsageProblem("The file contains no phone numbers.") }
         while !texts.isEmpty {
             let following = try file.next(atMost: RegistryClient.lookUpSize)
             guard !allOrNothing || following.isEmpty else {
-                throw UsageProblem("all or nothing is for \(RegistryClient.lookUpSize) numbers at most")
+                throw UsageProblem(
+                    "--all-or-nothing supports at most \(RegistryClient.lookUpSize) numbers from a file."
+                )
             }
             let order = JSONValue.object(omittingNil: try members() + [("numbers", .array(texts.map { .string($0) }))])
-            // The first part has the id itself: a short list is an order like any other.
+            // The first part uses the ID unchanged, so a short file behaves like any other order.
             let partID = part == 0 ? id : RequestID(id.text.prefix(RequestID.maximumLength - 8) + ".\(part)")
             results += try await client.order(order, id: partID)["results"]?.elements ?? []
             texts = following

@@ -6,7 +6,7 @@ import RegistryClient
 struct OrderShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
-        abstract: "Show how far a large order is, or what became of its numbers.",
+        abstract: "Show a large order's progress or results.",
         discussion: """
             Examples:
               e164 order show 7f0c2a31
@@ -15,13 +15,13 @@ struct OrderShow: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "The order's id: its request id.")
+    @Argument(help: "The order's ID, which is its request ID.")
     var id: String
 
-    @Flag(help: "Print what became of each number.")
+    @Flag(help: "Print the result for each number.")
     var results = false
 
-    @Flag(help: "Show the progress until it ends.")
+    @Flag(help: "Show progress until the order finishes.")
     var follow = false
 
     @OptionGroup(title: "Output") var output: OutputOptions
@@ -51,14 +51,14 @@ struct OrderShow: AsyncParsableCommand {
 struct OrderCancel: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "cancel",
-        abstract: "Stop a large order. What it took until then stays; with all or nothing it is given back.",
+        abstract: "Cancel a large order. Numbers already allocated are kept, unless the order is all-or-nothing.",
         discussion: """
             Example:
               e164 order cancel 7f0c2a31
             """
     )
 
-    @Argument(help: "The order's id: its request id.")
+    @Argument(help: "The order's ID, which is its request ID.")
     var id: String
 
     @OptionGroup(title: "Output") var output: OutputOptions

@@ -1,14 +1,12 @@
 import Formats
 import RegistryClient
 
-/// Waits until what a command closes is closed, and says on standard error for whom.
+/// Waits for a two-phase deactivation to finish, and reports the pending nodes on standard error.
 struct ClosingWait {
     let client: RegistryClient
     let output: OutputOptions
 
-    /// The record as it is in the end.
-    ///
-    /// * `path` and `key`: where the record is, as `/v1/ocns` and `9104`.
+    /// Returns the final state of the record `key` (such as `9104`) in the table at `path` (such as `/v1/ocns`).
     func settled(_ record: JSONValue, _ path: String, _ key: String) async -> JSONValue {
         let settled = await client.settled(record, path, key) { nodes in
             guard !output.quiet else { return }
@@ -16,7 +14,7 @@ struct ClosingWait {
             Terminal.say("Waiting for node\(nodes.count == 1 ? "" : "s") \(list) to confirm.")
         }
         if settled["waitingFor"] != nil, !output.quiet {
-            Terminal.say("Not over yet; the nodes go on with it by themselves.")
+            Terminal.say("The change is still in progress. The nodes will finish it automatically.")
         }
         return settled
     }

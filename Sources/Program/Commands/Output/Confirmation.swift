@@ -1,21 +1,21 @@
 import ArgumentParser
 import Foundation
 
-/// Asks before something that can't be undone.
+/// Asks for confirmation before an irreversible action.
 struct Confirmation: ParsableArguments {
-    @Flag(help: "Do not ask.")
+    @Flag(help: "Skip the confirmation prompt.")
     var yes = false
 
-    /// Goes on only when the user says yes, or when nothing will be written.
+    /// Returns only if the user confirms or this is a dry run.
     func ask(_ question: String, unless rehearsal: RehearsalOptions? = nil) throws {
         guard !yes, !(rehearsal?.dryRun ?? false) else { return }
         guard isatty(STDIN_FILENO) == 1 else {
-            Terminal.complain("\(question) Nobody can be asked here: say --yes if that is meant.")
+            Terminal.complain("\(question) Standard input is not a terminal, so pass --yes to confirm.")
             throw ExitStatus.usage.code
         }
         FileHandle.standardError.write(Data("\(question) [y/N] ".utf8))
         guard let answer = readLine()?.lowercased(), answer == "y" || answer == "yes" else {
-            Terminal.say("Nothing was done.")
+            Terminal.say("Canceled. Nothing was changed.")
             throw ExitStatus.refused.code
         }
     }

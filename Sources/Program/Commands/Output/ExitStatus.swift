@@ -1,21 +1,21 @@
 import ArgumentParser
 import RegistryClient
 
-/// How the program ends. The numbers above 63 are those of `sysexits.h`.
+/// The program's exit status. Values above 63 come from `sysexits.h`.
 package enum ExitStatus: Int32 {
     case done = 0
-    /// The registry refused, or there is no such record.
+    /// The registry rejected the request, or the record doesn't exist.
     case refused = 1
-    /// It may have taken effect; the same request id tells.
+    /// The request may have taken effect. Retry with the same request ID to find out.
     case unknown = 2
     case usage = 64
-    /// No node can serve this now.
+    /// No node is available.
     case unavailable = 69
     case bug = 70
-    /// The caller may not do this.
+    /// The caller lacks permission.
     case notAllowed = 77
 
-    /// The status of an error that was said to the user.
+    /// The status for an error that has already been printed.
     package init(_ error: any Error) {
         switch error {
         case let error as ClientError: self.init(error)

@@ -9,23 +9,23 @@ package enum OutputFormat: String, CaseIterable, ExpressibleByArgument, Sendable
     case csv
 }
 
-/// The options of every command that prints records.
+/// Options shared by commands that print records.
 package struct OutputOptions: ParsableArguments, Sendable {
-    @Option(help: "How results are printed: table, json or csv.")
+    @Option(help: "The output format: table, json or csv.")
     package var format: OutputFormat = .table
 
-    @Flag(name: .shortAndLong, help: "Print identifiers only, one a line.")
+    @Flag(name: .shortAndLong, help: "Print only identifiers, one per line.")
     package var quiet = false
 
     package init() {}
 }
 
-/// The options of every command that prints a list.
+/// Options shared by commands that print a list.
 struct ListOptions: ParsableArguments {
-    @Option(help: "The most entries to print.")
+    @Option(help: "The maximum number of results.")
     var limit = 100
 
-    @Flag(help: "Print the whole list, however long.")
+    @Flag(help: "Print all results.")
     var all = false
 
     /// `nil` for no limit.

@@ -1,11 +1,11 @@
 import Formats
 import RegistryClient
 
-/// Rows of texts on standard output: aligned, or as CSV, or what they were made from as JSON.
+/// Prints rows to standard output as a table or CSV, or prints their source data as JSON.
 package struct PrintedRows: Sendable {
     let columns: [String]
     let rows: [[String]]
-    /// Whether the columns' names come first.
+    /// Whether to print a header row.
     let withHeader: Bool
 
     package init(columns: [String], rows: [[String]], withHeader: Bool = true) {

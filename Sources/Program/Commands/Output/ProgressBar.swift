@@ -1,7 +1,7 @@
 import Foundation
 import RegistryClient
 
-/// Shows long work on standard error: a bar on a terminal, a line every few seconds elsewhere.
+/// Shows progress on standard error: a bar on a terminal, otherwise a line every few seconds.
 package struct ProgressBar: Sendable {
     private let noun: String
     private let start = ContinuousClock.now
@@ -18,7 +18,7 @@ package struct ProgressBar: Sendable {
 
     package var elapsed: Duration { .now - start }
 
-    /// * `count`: all that is done; `countHere`: what this run did of it.
+    /// Updates the display. `count` is the total done, and `countHere` is the part done in this run.
     package mutating func show(count: Int, countHere: Int, fraction: Double) {
         let now = ContinuousClock.now
         let interval = Terminal.isInteractive ? ProgressBar.interval : ProgressBar.plainInterval
@@ -38,7 +38,7 @@ package struct ProgressBar: Sendable {
         }
     }
 
-    /// Takes the bar away.
+    /// Erases the bar.
     package func end() {
         guard !isQuiet, last != nil, Terminal.isInteractive else { return }
         FileHandle.standardError.write(Data("\r\u{1B}[K".utf8))

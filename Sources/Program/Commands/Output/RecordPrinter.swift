@@ -2,9 +2,9 @@ import Formats
 import Foundation
 import RegistryClient
 
-/// Prints records of one kind to standard output, in the format that was asked for.
+/// Prints records of one kind to standard output in the requested format.
 package struct RecordPrinter: Sendable {
-    /// The member that names a record, as `number`.
+    /// The member that identifies a record, such as `number`.
     let identifier: String
     /// The members that a table of several records shows, in order.
     let columns: [String]
@@ -16,7 +16,7 @@ package struct RecordPrinter: Sendable {
         self.options = options
     }
 
-    /// One record: everything that was said about it.
+    /// Prints all fields of one record.
     func show(_ record: JSONValue) {
         if options.quiet {
             StandardOutput.write(line: record[identifier]?.text ?? "")
@@ -34,7 +34,7 @@ package struct RecordPrinter: Sendable {
             for line in table.lines(withHeader: false) { StandardOutput.write(line: line) }
         case .csv:
             let members = record.members ?? []
-            // What has parts is there as a text, and each part by itself.
+            // A nested object gets one column for its text, plus a column for each of its members.
             let parts = members.flatMap { member in
                 (member.value.members ?? []).map { JSONValue.Member("\(member.name).\($0.name)", $0.value) }
             }
@@ -45,7 +45,7 @@ package struct RecordPrinter: Sendable {
         }
     }
 
-    /// A list, page by page as it comes.
+    /// Prints a list as its pages arrive.
     func list(_ pages: ((RegistryPage) throws -> Void) async throws -> Void) async throws {
         var count = 0
         var isCut = false
@@ -56,11 +56,11 @@ package struct RecordPrinter: Sendable {
             isCut = page.next != nil
         }
         if !options.quiet, options.format == .json { StandardOutput.write(line: count == 0 ? "]" : "\n]") }
-        if isCut, !options.quiet { Terminal.say("\(count) shown; there are more: raise --limit to see them.") }
-        if count == 0, !options.quiet, options.format == .table { Terminal.say("There are none.") }
+        if isCut, !options.quiet { Terminal.say("Showing the first \(count) results. Increase --limit to see more.") }
+        if count == 0, !options.quiet, options.format == .table { Terminal.say("No results.") }
     }
 
-    /// A list that is here already.
+    /// Prints a list that is already in memory.
     func show(list items: [JSONValue]) {
         if !options.quiet { begin() }
         write(items, after: 0)
@@ -107,7 +107,7 @@ package struct RecordPrinter: Sendable {
         columns.map { RecordPrinter.text(item[$0] ?? .null) }
     }
 
-    /// A value on one line.
+    /// Formats a value on one line.
     package static func text(_ value: JSONValue) -> String {
         switch value {
         case .null: ""
@@ -120,13 +120,13 @@ package struct RecordPrinter: Sendable {
     }
 }
 
-/// Standard output: results and nothing else.
+/// Standard output, which is reserved for results.
 package enum StandardOutput {
     package static func write(line: String) {
         write(Array(line.utf8) + [0x0A])
     }
 
-    /// Ends the program quietly when nobody reads any more, as `head` does not.
+    /// Writes the bytes. Exits quietly if the reader, such as `head`, has closed the pipe.
     package static func write(_ bytes: [UInt8]) {
         do {
             try FileHandle.standardOutput.write(contentsOf: Data(bytes))

@@ -13,7 +13,7 @@ package struct TextTable: Sendable {
 
     var isEmpty: Bool { rows.isEmpty }
 
-    /// Lines without spaces at their ends. Columns that are empty in every row are left out.
+    /// Returns the lines without trailing spaces. Columns that are empty in every row are omitted.
     package func lines(withHeader: Bool = true) -> [String] {
         let columns = header.indices.filter { column in rows.contains { !$0[column].isEmpty } || rows.isEmpty }
         let all = (withHeader ? [header] : []) + rows
@@ -29,7 +29,7 @@ package struct TextTable: Sendable {
         }
     }
 
-    /// The text without what moves a terminal's cursor: values come from other people.
+    /// Escapes control characters, because values come from other users and could manipulate the terminal.
     static func printable(_ text: String) -> String {
         guard text.unicodeScalars.contains(where: { isControl($0) }) else { return text }
         var printable = ""

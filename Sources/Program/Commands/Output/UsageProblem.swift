@@ -1,4 +1,4 @@
-/// What is wrong with what the user gave, in a sentence.
+/// A problem with the user's input.
 package struct UsageProblem: Error, CustomStringConvertible {
     package let description: String
 

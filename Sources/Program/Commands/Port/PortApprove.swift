@@ -6,7 +6,7 @@ import RegistryClient
 struct PortApprove: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "approve",
-        abstract: "Let a number go, as its losing carrier, when it is due or sooner.",
+        abstract: "Approve a port-out as the losing carrier (the FOC).",
         discussion: """
             Example:
               e164 port approve +12125550123 --due 2026-02-01T12:00:00Z
@@ -15,13 +15,18 @@ struct PortApprove: AsyncParsableCommand {
 
     @OptionGroup var port: PortOptions
 
-    @Option(help: ArgumentHelp("When it moves; a time that has passed is at once.", valueName: "time"))
+    @Option(
+        help: ArgumentHelp(
+            "An earlier due date. If it is in the past, the number ports immediately.",
+            valueName: "time"
+        )
+    )
     var due: String?
 
     @OptionGroup var confirmation: Confirmation
 
     func run() async throws {
-        try confirmation.ask("Let \(port.number) go?", unless: port.options.rehearsal)
+        try confirmation.ask("Approve the port-out of \(port.number)?", unless: port.options.rehearsal)
         try await port.run(.approve, [("dueAt", due.map { .string($0) })])
     }
 }

@@ -5,7 +5,7 @@ import RegistryClient
 struct PortCancel: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "cancel",
-        abstract: "Take a port back, or stop it as the subscriber.",
+        abstract: "Cancel a port request, or stop a port as the subscriber.",
         discussion: """
             Example:
               e164 port cancel +12125550123

@@ -6,19 +6,19 @@ import RegistryClient
 struct PortCheck: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "check",
-        abstract: "Say what keeps a number from being ported; change nothing.",
+        abstract: "Check whether a number is portable, and why not.",
         discussion: """
-            Ends with status 1 when something does.
+            Changes nothing. The exit status is 1 if the number is not portable.
 
             Example:
               e164 port check +12125550123 --ocn 073H
             """
     )
 
-    @Argument(help: "The number, as people write it.")
+    @Argument(help: "The phone number, in any common format.")
     var number: String
 
-    @Option(help: ArgumentHelp("The carrier it is to go to; the API key's own if missing.", valueName: "ocn"))
+    @Option(help: ArgumentHelp("The gaining carrier. Defaults to the API key's carrier.", valueName: "ocn"))
     var ocn: String?
 
     @OptionGroup(title: "Output") var output: OutputOptions
@@ -30,7 +30,7 @@ struct PortCheck: AsyncParsableCommand {
         }
     }
 
-    /// Shows the answer, and ends the program when the number can't be ported.
+    /// Prints the result, and exits with status 1 if the number is not portable.
     static func show(_ answer: JSONValue, _ output: OutputOptions) throws {
         let isForPeople = output.format == .table
         let shown = isForPeople ? answer.setting("obstacles", .string(PortOrderPrinter.obstacles(answer))) : answer

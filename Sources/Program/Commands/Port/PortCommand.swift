@@ -4,10 +4,11 @@ import ArgumentParser
 struct PortCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "port",
-        abstract: "Move numbers between carriers.",
+        abstract: "Port numbers between carriers (local number portability, LNP).",
         discussion: """
-            With the subscriber's PIN a number moves at once, or after a day in which the subscriber can stop it. Without one
-            the losing carrier is asked, and answers until a deadline.
+            With the subscriber's PIN, a number ports immediately, or after a one-day hold period in which the \
+            subscriber can stop it. Without a PIN, the gaining carrier sends a port request (LSR), and the losing \
+            carrier has until a deadline to confirm (FOC) or reject it.
             """,
         subcommands: [
             PortPIN.self, PortCheck.self, PortRequest.self, PortHandOver.self, PortApprove.self, PortReject.self,
@@ -16,6 +17,6 @@ struct PortCommand: AsyncParsableCommand {
         ]
     )
 
-    /// What lists of ports show.
+    /// The columns of port lists.
     static let columns = ["number", "state", "gaining", "losing", "hasPIN", "respondBy", "dueAt", "cause", "changedAt"]
 }

@@ -7,7 +7,7 @@ import RegistryClient
 struct PortDispute: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "dispute",
-        abstract: "Put a port into conflict, as the losing carrier.",
+        abstract: "Put a port into conflict as the losing carrier.",
         discussion: """
             Example:
               e164 port dispute +12125550123 --cause general
@@ -19,10 +19,10 @@ struct PortDispute: AsyncParsableCommand {
     @Option(help: ArgumentHelp(PortDispute.causes, valueName: "cause"))
     var cause: String
 
-    /// One of these, in letters of any case.
+    /// The allowed causes, which are case-insensitive.
     static let causes = PortCause.sentence(of: PortCause.allCases.filter(\.permitsConflict))
 
     func run() async throws {
-        try await port.run(.dispute, [("cause", .string(cause))])
+        try await port.run(.dispute, [("cause", .string(PortCause.apiName(cause)))])
     }
 }

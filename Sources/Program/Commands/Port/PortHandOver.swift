@@ -6,7 +6,7 @@ import RegistryClient
 struct PortHandOver: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "hand-over",
-        abstract: "Give a number to another carrier at once, as its present one.",
+        abstract: "Transfer one of your numbers to another carrier immediately.",
         discussion: """
             Example:
               e164 port hand-over +12125550123 --to 073H
@@ -15,14 +15,14 @@ struct PortHandOver: AsyncParsableCommand {
 
     @OptionGroup var port: PortOptions
 
-    @Option(help: ArgumentHelp("The carrier that gets it.", valueName: "ocn"))
+    @Option(help: ArgumentHelp("The gaining carrier.", valueName: "ocn"))
     var to: String
 
     @OptionGroup var confirmation: Confirmation
 
     func run() async throws {
         try confirmation.ask(
-            "Give \(port.number) to \(to)? Its present carrier loses it.",
+            "Transfer \(port.number) to \(to)? Its current carrier will lose it.",
             unless: port.options.rehearsal
         )
         try await port.run(.handOver, [("ocn", .string(to))])

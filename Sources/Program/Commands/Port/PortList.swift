@@ -5,9 +5,9 @@ import RegistryClient
 struct PortList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
-        abstract: "List a carrier's ports, the next deadline first.",
+        abstract: "List a carrier's port-ins or port-outs, earliest deadline first.",
         discussion: """
-            What one node knows; it may be a moment behind.
+            The list comes from one node and may be slightly out of date.
 
             Examples:
               e164 port list --losing
@@ -15,16 +15,16 @@ struct PortList: AsyncParsableCommand {
             """
     )
 
-    @Flag(help: "Numbers that the carrier is to lose: its inbox.")
+    @Flag(help: "List port-outs instead of port-ins.")
     var losing = false
 
-    @Flag(help: "Ports that ended, the last first.")
+    @Flag(help: "List finished ports, newest first.")
     var ended = false
 
-    @Option(help: ArgumentHelp("Of this carrier; of the API key's own if missing.", valueName: "ocn"))
+    @Option(help: ArgumentHelp("Filter by carrier. Defaults to the API key's carrier.", valueName: "ocn"))
     var ocn: String?
 
-    @Option(help: ArgumentHelp("In this state, as requested.", valueName: "state"))
+    @Option(help: ArgumentHelp("In this state, such as requested.", valueName: "state"))
     var state: String?
 
     @OptionGroup var list: ListOptions

@@ -2,14 +2,14 @@ import ArgumentParser
 import Formats
 import RegistryClient
 
-/// The options of every command that takes one port a step further.
+/// Options shared by commands that act on one port.
 struct PortOptions: ParsableArguments {
-    @Argument(help: "The number, as people write it.")
+    @Argument(help: "The phone number, in any common format.")
     var number: String
 
     @OptionGroup var options: ChangeOptions
 
-    /// Does it, and shows the port.
+    /// Performs the step and prints the port.
     func run(_ step: PortStep, _ details: [(String, JSONValue?)] = []) async throws {
         let members = details.compactMap { name, value in value.map { JSONValue.Member(name, $0) } }
         try await options.client.run(change: options.rehearsal.apply) { client in
@@ -24,16 +24,16 @@ struct PortOptions: ParsableArguments {
         }
     }
 
-    /// The port with its number; the whole answer as JSON.
+    /// Prints the port and its number, or the full response in JSON format.
     static func show(_ status: JSONValue, _ output: OutputOptions) {
         let printer = RecordPrinter("number", columns: PortCommand.columns, output)
         guard output.format != .json else { return printer.show(status) }
-        // Whoever reads a deadline wants to know by whose clocks.
+        // Include the local times, so the reader can see which time zone a deadline is in.
         let local = (status.members ?? []).filter { $0.name.hasSuffix("Local") }
         printer.show(.object((row(status["number"] ?? status).members ?? []) + local))
     }
 
-    /// A number's port in one flat record.
+    /// Flattens a number and its port into one record.
     static func row(_ number: JSONValue) -> JSONValue {
         let port = number["port"]?.members ?? []
         return .object([.init("number", number["number"] ?? .null), .init("ocn", number["ocn"] ?? .null)] + port)

@@ -6,9 +6,9 @@ import RegistryClient
 struct PortPIN: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "pin",
-        abstract: "Get a porting PIN, or set, clear or look at one.",
+        abstract: "Generate, set, clear or check a porting PIN.",
         discussion: """
-            Whoever has the PIN can move the number, once, within a week. It is shown this once.
+            Anyone with the PIN can port the number once, within a week. The PIN is shown only once.
 
             Examples:
               e164 port pin +12125550123
@@ -18,20 +18,23 @@ struct PortPIN: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "The number, as people write it.")
+    @Argument(help: "The phone number, in any common format.")
     var number: String
 
-    @Flag(help: "Set a PIN of your own, 6 to 12 digits, where the registry allows it; it is asked for.")
+    @Flag(help: "Prompt for a PIN of your choice (6 to 12 digits), if the registry allows it.")
     var set = false
 
     @Flag(help: "Clear the PIN.")
     var clear = false
 
-    @Flag(help: "Say how the PIN stands, and change nothing.")
+    @Flag(help: "Show the PIN's status without changing it.")
     var status = false
 
     @Option(
-        help: ArgumentHelp("Read the PIN from this file instead of asking; - for standard input.", valueName: "file")
+        help: ArgumentHelp(
+            "Read the PIN from this file instead of prompting. Use - for standard input.",
+            valueName: "file"
+        )
     )
     var pinFile: String?
 
@@ -42,9 +45,9 @@ struct PortPIN: AsyncParsableCommand {
 
     func validate() throws {
         guard [set, clear, status].count(where: \.self) <= 1 else {
-            throw ValidationError("--set, --clear and --status exclude each other")
+            throw ValidationError("Use only one of --set, --clear and --status.")
         }
-        guard set || pinFile == nil else { throw ValidationError("--pin-file goes with --set") }
+        guard set || pinFile == nil else { throw ValidationError("--pin-file requires --set") }
     }
 
     func run() async throws {
@@ -60,7 +63,9 @@ struct PortPIN: AsyncParsableCommand {
                 let issued = try await client.setPIN(number, chosen: chosen, id: request.id)
                 if let warning = issued["warning"]?.text, !warning.isEmpty { Terminal.say(warning) }
                 if chosen == nil, issued["pin"]?.text == nil {
-                    Terminal.say("A PIN is shown once. If that answer got lost, ask again without --request-id.")
+                    Terminal.say(
+                        "A PIN is shown only once. To get a new one, run the command again without --request-id."
+                    )
                 }
                 print(issued, columns: ["pin", "kind", "expires_at"])
             }
@@ -71,7 +76,7 @@ struct PortPIN: AsyncParsableCommand {
         RecordPrinter(columns[0], columns: columns, output).show(value)
     }
 
-    /// A PIN from a file or from whoever sits there.
+    /// Reads a PIN from a file or prompts for it.
     static func read(_ file: String?) throws -> String {
         do {
             return try SecretInput.read("PIN", file: file)

@@ -7,10 +7,10 @@ import RegistryClient
 struct PortReject: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "reject",
-        abstract: "Refuse a port, as the losing carrier, for a permitted cause.",
+        abstract: "Reject a port-out as the losing carrier, for a permitted cause.",
         discussion: """
             Example:
-              e164 port reject +12125550123 --cause not-authorised
+              e164 port reject +12125550123 --cause not-authorized
             """
     )
 
@@ -19,18 +19,26 @@ struct PortReject: AsyncParsableCommand {
     @Option(help: ArgumentHelp(PortReject.causes, valueName: "cause"))
     var cause: String
 
-    /// One of these, in letters of any case.
+    /// The allowed causes, which are case-insensitive.
     static let causes = PortCause.sentence(of: PortCause.allCases.filter(\.permitsRejection))
 
     func run() async throws {
-        try await port.run(.reject, [("cause", .string(cause))])
+        try await port.run(.reject, [("cause", .string(PortCause.apiName(cause)))])
     }
 }
 
 extension PortCause {
-    /// Causes in a sentence: `general or not-authorised.`
+    /// The command line's spelling of `notAuthorised`.
+    private static let notAuthorizedName = "not-authorized"
+
+    /// Converts a cause from the command line to the API's spelling.
+    static func apiName(_ cause: String) -> String {
+        cause.lowercased() == notAuthorizedName ? PortCause.notAuthorised.rawValue : cause
+    }
+
+    /// Lists causes for help text, such as `general or not-authorized.`
     static func sentence(of causes: [PortCause]) -> String {
-        let names = causes.map(\.rawValue)
+        let names = causes.map { $0 == .notAuthorised ? notAuthorizedName : $0.rawValue }
         return names.dropLast().joined(separator: ", ") + " or " + (names.last ?? "") + "."
     }
 }

@@ -6,9 +6,9 @@ import RegistryClient
 struct PortRequest: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "request",
-        abstract: "Port a number to a carrier, with its PIN or by the losing carrier's leave.",
+        abstract: "Request a port-in, with the subscriber's PIN or the losing carrier's approval.",
         discussion: """
-            The PIN is asked for, or read from a file: never from the command line, which others can see.
+            The PIN is read from a prompt or a file, never from the command line, where other users could see it.
 
             Examples:
               e164 port request +12125550123
@@ -17,26 +17,29 @@ struct PortRequest: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "The number, as people write it.")
+    @Argument(help: "The phone number, in any common format.")
     var number: String
 
-    @Option(help: ArgumentHelp("The gaining carrier; the API key's own if missing.", valueName: "ocn"))
+    @Option(help: ArgumentHelp("The gaining carrier. Defaults to the API key's carrier.", valueName: "ocn"))
     var ocn: String?
 
-    @Flag(name: .customLong("without-pin"), help: "Ask the losing carrier.")
+    @Flag(name: .customLong("without-pin"), help: "Send the losing carrier a port request (LSR) to approve.")
     var withoutPIN = false
 
     @Option(
-        help: ArgumentHelp("Read the PIN from this file instead of asking; - for standard input.", valueName: "file")
+        help: ArgumentHelp(
+            "Read the PIN from this file instead of prompting. Use - for standard input.",
+            valueName: "file"
+        )
     )
     var pinFile: String?
 
-    @Flag(help: "It is not a simple port: four business days instead of one.")
+    @Flag(help: "Mark the port as non-simple, which takes four business days instead of one.")
     var complex = false
 
-    @OptionGroup(title: "What the losing carrier compares, without a PIN") var details: PortDetailsOptions
+    @OptionGroup(title: "Customer service record (CSR) validation, without a PIN") var details: PortDetailsOptions
 
-    @Flag(help: "Say what keeps the number from being ported, and try no PIN.")
+    @Flag(help: "Check whether the number is portable, without trying a PIN.")
     var dryRun = false
 
     @OptionGroup var confirmation: Confirmation
@@ -46,7 +49,7 @@ struct PortRequest: AsyncParsableCommand {
 
     func validate() throws {
         guard !withoutPIN || pinFile == nil else {
-            throw ValidationError("--without-pin and --pin-file exclude each other")
+            throw ValidationError("--without-pin can't be used with --pin-file.")
         }
     }
 
@@ -58,7 +61,7 @@ struct PortRequest: AsyncParsableCommand {
             return
         }
         let pin = withoutPIN ? nil : try PortPIN.read(pinFile)
-        if pinFile != "-" { try confirmation.ask("Port \(number)? Its carrier loses it.") }
+        if pinFile != "-" { try confirmation.ask("Port \(number)? Its current carrier will lose it.") }
         try await client.run { client in
             let status = try await client.requestPort(
                 number,
@@ -72,8 +75,11 @@ struct PortRequest: AsyncParsableCommand {
             let port = status["number"]?["port"] ?? status["port"]
             if port?["state"]?.text == "cooling", let due = port?["dueAt"]?.text {
                 Terminal.say(
-                    "The PIN is right. As PIN or contact were changed lately, or the PIN was thought up, the number moves at "
-                        + "\(Problem.plainTime(due)), unless its subscriber stops it."
+                    """
+                    PIN accepted. A hold period applies because the PIN or a contact changed recently, or \
+                    the PIN was user-chosen. The number will port at \(Problem.plainTime(due)) unless the \
+                    subscriber stops it.
+                    """
                 )
             }
         }

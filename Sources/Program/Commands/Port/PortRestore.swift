@@ -5,7 +5,7 @@ import RegistryClient
 struct PortRestore: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "restore",
-        abstract: "Undo the cancellation of a port, within a day.",
+        abstract: "Restore a port that was canceled within the last day.",
         discussion: """
             Example:
               e164 port restore +12125550123

@@ -5,7 +5,7 @@ import RegistryClient
 struct PortResubmit: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "resubmit",
-        abstract: "Ask again after a rejection, or go on after a conflict.",
+        abstract: "Resubmit a port request (LSR) after a rejection or conflict.",
         discussion: """
             Examples:
               e164 port resubmit +12125550123
@@ -14,7 +14,7 @@ struct PortResubmit: AsyncParsableCommand {
     )
 
     @OptionGroup var port: PortOptions
-    @OptionGroup(title: "What the losing carrier compares, corrected") var details: PortDetailsOptions
+    @OptionGroup(title: "Corrected customer service record (CSR) details") var details: PortDetailsOptions
 
     func run() async throws {
         try await port.run(.resubmit, details.members)

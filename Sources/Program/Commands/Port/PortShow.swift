@@ -5,14 +5,14 @@ import RegistryClient
 struct PortShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
-        abstract: "Show the port of a number.",
+        abstract: "Show a number's port status.",
         discussion: """
             Example:
               e164 port show +12125550123
             """
     )
 
-    @Argument(help: "The number, as people write it.")
+    @Argument(help: "The phone number, in any common format.")
     var number: String
 
     @OptionGroup(title: "Output") var output: OutputOptions

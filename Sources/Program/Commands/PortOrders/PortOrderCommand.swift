@@ -4,10 +4,11 @@ import ArgumentParser
 struct PortOrderCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "order",
-        abstract: "Move many numbers at one instant.",
+        abstract: "Port many numbers at the same time.",
         discussion: """
-            The gaining carrier places an order for a day and a minute; the losing one answers for all numbers or for some. A
-            minute before its time the order is closed, and then all that are in it move at once, on all nodes.
+            The gaining carrier places an order (LSR) with a due date and time. The losing carrier confirms (FOC) or \
+            rejects some or all of the numbers. The order closes one minute before it is due, and then all its \
+            remaining numbers port at once on all nodes.
             """,
         subcommands: [
             PortOrderPlace.self, PortOrderShow.self, PortOrderList.self, PortOrderApprove.self, PortOrderReject.self,
@@ -15,6 +16,6 @@ struct PortOrderCommand: AsyncParsableCommand {
         ]
     )
 
-    /// What lists of orders show.
+    /// The columns of port order lists.
     static let columns = ["id", "state", "gaining", "losing", "numbers", "dueAtLocal", "reference"]
 }

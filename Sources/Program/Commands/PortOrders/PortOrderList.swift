@@ -5,16 +5,16 @@ import RegistryClient
 struct PortOrderShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
-        abstract: "Show a port order, and the numbers that were taken out.",
+        abstract: "Show a port order and any numbers that were removed from it.",
         discussion: """
-            With --format csv or json: all its numbers.
+            Use --format csv or json to list all of its numbers.
 
             Example:
               e164 port order show 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10
             """
     )
 
-    @Argument(help: "The order's id.")
+    @Argument(help: "The order's ID.")
     var id: String
 
     @OptionGroup(title: "Output") var output: OutputOptions
@@ -29,9 +29,9 @@ struct PortOrderShow: AsyncParsableCommand {
 struct PortOrderList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
-        abstract: "List a carrier's port orders, the next one first.",
+        abstract: "List a carrier's port orders, earliest due date first.",
         discussion: """
-            What one node knows; it may be a moment behind.
+            The list comes from one node and may be slightly out of date.
 
             Examples:
               e164 port order list --losing
@@ -39,13 +39,13 @@ struct PortOrderList: AsyncParsableCommand {
             """
     )
 
-    @Flag(help: "Orders by which the carrier loses numbers: its inbox.")
+    @Flag(help: "List port-out orders instead of port-in orders.")
     var losing = false
 
-    @Flag(help: "Orders that ended, the last first.")
+    @Flag(help: "List finished orders, newest first.")
     var ended = false
 
-    @Option(help: ArgumentHelp("Of this carrier; of the API key's own if missing.", valueName: "ocn"))
+    @Option(help: ArgumentHelp("Filter by carrier. Defaults to the API key's carrier.", valueName: "ocn"))
     var ocn: String?
 
     @OptionGroup var list: ListOptions

@@ -7,12 +7,14 @@ import RegistryClient
 struct PortOrderPlace: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "place",
-        abstract: "Order numbers from another carrier for one instant.",
+        abstract: "Place a port-in order (LSR) for many numbers with one due date.",
         discussion: """
-            Says all that is in the way of any number, and orders none then: mend it, or leave those numbers out. Numbers of
-            several carriers are ordered apart, for the same instant.
+            If any number is not portable, the command lists all the reasons and places no order. Fix the problems, \
+            or use --leave-out. If the numbers belong to several carriers, place a separate order for each with the \
+            same due date.
 
-            With the customer's one PIN their carrier need not answer. Without numbers all are ordered that the PIN stands for.
+            With the customer's PIN, the losing carrier's approval is not needed. If you give a PIN and no numbers, \
+            the order includes every number that the PIN covers.
 
             Examples:
               e164 port order place --file numbers.csv --due 2026-12-26T22:00-05:00 --dry-run
@@ -21,42 +23,47 @@ struct PortOrderPlace: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "The numbers, as people write them.")
+    @Argument(help: "The phone numbers, in any common format.")
     var numbers: [String] = []
 
     @Option(
-        help: ArgumentHelp("The numbers in this file: a table, or a plain list.", valueName: "file"),
+        help: ArgumentHelp("Read the numbers from this file, which can be a table or a plain list.", valueName: "file"),
         completion: .file()
     )
     var file: String?
 
-    @Option(help: ArgumentHelp("When they move, with the zone, as 2026-12-26T22:00-05:00.", valueName: "time"))
+    @Option(
+        help: ArgumentHelp(
+            "The due date and time with its UTC offset, such as 2026-12-26T22:00-05:00.",
+            valueName: "time"
+        )
+    )
     var due: String
 
-    @Flag(name: .customLong("with-pin"), help: "Ask for the PIN of the numbers.")
+    @Flag(name: .customLong("with-pin"), help: "Prompt for the customer's PIN.")
     var withPIN = false
 
     @Option(
-        help: ArgumentHelp("Read the PIN from this file; - for standard input.", valueName: "file"),
+        help: ArgumentHelp("Read the PIN from this file. Use - for standard input.", valueName: "file"),
         completion: .file()
     )
     var pinFile: String?
 
-    @Option(help: ArgumentHelp("The gaining carrier; the API key's own if missing.", valueName: "ocn"))
+    @Option(help: ArgumentHelp("The gaining carrier. Defaults to the API key's carrier.", valueName: "ocn"))
     var ocn: String?
 
-    @Option(help: ArgumentHelp("Your own reference.", valueName: "text"))
+    @Option(help: ArgumentHelp("Your own reference, such as a purchase order number.", valueName: "text"))
     var reference: String?
 
-    @OptionGroup(title: "What the losing carrier compares") var details: PortDetailsOptions
+    @OptionGroup(title: "Customer service record (CSR) validation") var details: PortDetailsOptions
 
-    @Option(help: ArgumentHelp("What the losing desk should know.", valueName: "text"))
+    @Option(help: ArgumentHelp("Remarks for the losing carrier.", valueName: "text"))
     var remarks: String?
 
-    @Flag(help: "Order the others when some numbers can't be ported.")
+    @Flag(help: "Skip numbers that are not portable and order the rest.")
     var leaveOut = false
 
-    @Flag(help: "Say what is in the way, and order nothing.")
+    @Flag(help: "Check whether the numbers are portable, without placing the order.")
     var dryRun = false
 
     @OptionGroup var confirmation: Confirmation
@@ -65,9 +72,13 @@ struct PortOrderPlace: AsyncParsableCommand {
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
     func validate() throws {
-        guard numbers.isEmpty || file == nil else { throw ValidationError("Say the numbers or --file, not both") }
+        guard numbers.isEmpty || file == nil else {
+            throw ValidationError("Specify phone numbers or --file, not both.")
+        }
         guard !numbers.isEmpty || file != nil || withPIN || pinFile != nil else {
-            throw ValidationError("Say the numbers, --file, or --with-pin for all that a customer's PIN stands for")
+            throw ValidationError(
+                "Specify phone numbers, --file, or --with-pin to order every number that a customer's PIN covers."
+            )
         }
     }
 
@@ -75,8 +86,8 @@ struct PortOrderPlace: AsyncParsableCommand {
         let numbers = try PortOrderPrinter.numbers(numbers, file)
         let pin = withPIN || pinFile != nil ? try PortPIN.read(pinFile) : nil
         if !dryRun, pinFile != "-" {
-            let count = numbers.isEmpty ? "all numbers of this PIN" : "\(numbers.count) numbers"
-            try confirmation.ask("Order \(count)? Their carrier loses them.")
+            let count = numbers.isEmpty ? "all numbers that this PIN covers" : "\(numbers.count) numbers"
+            try confirmation.ask("Port in \(count)? Their current carrier will lose them.")
         }
         let listed = numbers.isEmpty ? nil : JSONValue.array(numbers.map { .string($0) })
         let members: [(String, JSONValue?)] = [
@@ -89,27 +100,32 @@ struct PortOrderPlace: AsyncParsableCommand {
             let status = try await client.placePortOrder(order, id: request.id)
             PortOrderPrinter(output: output).show(status)
             let isFree = status["numbers"]?.elements?.allSatisfy { $0["state"]?.text != "obstructed" } ?? false
-            // Nothing was ordered, and a script should notice.
+            // No order was placed, so exit with a failure that scripts can detect.
             if status["id"]?.text == nil, !(dryRun && isFree) { throw ExitStatus.refused.code }
         }
     }
 }
 
-/// What a gaining carrier gives the losing one to compare.
+/// The details that the losing carrier validates against its customer service record (CSR).
 struct PortDetailsOptions: ParsableArguments {
-    @Option(help: ArgumentHelp("The subscriber's name there.", valueName: "text"))
+    @Option(help: ArgumentHelp("The subscriber's name at the losing carrier.", valueName: "text"))
     var name: String?
 
-    @Option(help: ArgumentHelp("The account number there.", valueName: "text"))
+    @Option(help: ArgumentHelp("The account number at the losing carrier.", valueName: "text"))
     var account: String?
 
-    @Option(help: ArgumentHelp("The postal code on the bill.", valueName: "code"))
+    @Option(help: ArgumentHelp("The billing ZIP or postal code.", valueName: "code"))
     var postalCode: String?
 
-    @Option(help: ArgumentHelp("When the subscriber authorised the port, as 2026-12-24.", valueName: "day"))
-    var authorised: String?
+    @Option(help: ArgumentHelp("The date of the letter of authorization (LOA), such as 2026-12-24.", valueName: "day"))
+    var loaDate: String?
 
-    /// As the API has them; without those that were not given.
+    @Option(name: .customLong("authorised"), help: .hidden)
+    var oldLOADate: String?
+
+    var authorised: String? { loaDate ?? oldLOADate }
+
+    /// The details under their API names, with `nil` for those not given.
     var members: [(String, JSONValue?)] {
         [
             ("name", name.map { .string($0) }), ("accountNumber", account.map { .string($0) }),

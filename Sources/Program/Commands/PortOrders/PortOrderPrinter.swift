@@ -1,7 +1,7 @@
 import Formats
 import RegistryClient
 
-/// Shows a port order: what it is, and numbers that need somebody's attention.
+/// Prints a port order and the numbers that need attention.
 struct PortOrderPrinter {
     let output: OutputOptions
 
@@ -14,7 +14,7 @@ struct PortOrderPrinter {
         let members = (order.members ?? []).filter { $0.name != "numbers" && $0.name != "counts" }
         let count = JSONValue.Member("numbers", .number("\(numbers.count)"))
         RecordPrinter("id", columns: PortOrderCommand.columns, output).show(.object(members + [count]))
-        // Of 20,000 numbers, those are of interest for which something is not as it is for all.
+        // An order can have 20,000 numbers, so list only those whose state differs from the order's.
         let others = numbers.filter { $0["state"] != order["state"] && $0["state"]?.text != "portable" }
         if !others.isEmpty { list(others) }
     }
@@ -30,7 +30,7 @@ struct PortOrderPrinter {
         printer.show(list: rows)
     }
 
-    /// What is in a number's way, for people.
+    /// Describes why a number is not portable.
     static func obstacles(_ number: JSONValue) -> String {
         let texts = (number["obstacles"]?.elements ?? []).map { obstacle in
             [obstacle["title"]?.text, obstacle["detail"]?.text].compactMap(\.self).joined(separator: ": ")
@@ -38,20 +38,22 @@ struct PortOrderPrinter {
         return texts.joined(separator: "; ")
     }
 
-    /// Numbers as they were written, on the command line or in a file.
+    /// Returns the unparsed numbers from the command line or a file.
     static func numbers(_ numbers: [String], _ file: String?) throws -> [String] {
         guard let file else { return numbers }
         var reader = try NumberFile(path: file)
         let limit = RegistryClient.portOrderSize
         let texts = try reader.next(atMost: limit + 1)
-        guard !texts.isEmpty else { throw UsageProblem("the file has no telephone number") }
+        guard !texts.isEmpty else { throw UsageProblem("The file contains no phone numbers.") }
         guard texts.count <= limit else {
-            throw UsageProblem("an order has \(limit) numbers at most: place several for the same time")
+            throw UsageProblem(
+                "An order can have at most \(limit) numbers. Place several orders with the same due date."
+            )
         }
         return texts
     }
 
-    /// An order in a list, with its count as a column.
+    /// Adds the order's number count as a list column.
     static func row(_ order: JSONValue) -> JSONValue {
         order.setting("numbers", order["counts"]?["numbers"] ?? .null)
     }

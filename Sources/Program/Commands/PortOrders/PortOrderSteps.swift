@@ -1,22 +1,23 @@
 import ArgumentParser
 import Formats
+import Numbering
 import RegistryClient
 
-/// The options of every command that takes a port order a step further.
+/// Options shared by commands that act on a port order.
 struct PortOrderOptions: ParsableArguments {
-    @Argument(help: "The order's id.")
+    @Argument(help: "The order's ID.")
     var id: String
 
     @Option(
         name: .customLong("number"),
-        help: ArgumentHelp("Only this number. Repeat it for several.", valueName: "number")
+        help: ArgumentHelp("Apply to this number only. Can be repeated.", valueName: "number")
     )
     var numbers: [String] = []
 
-    @Option(help: ArgumentHelp("Only the numbers in this file.", valueName: "file"), completion: .file())
+    @Option(help: ArgumentHelp("Apply only to the numbers in this file.", valueName: "file"), completion: .file())
     var file: String?
 
-    @Option(help: ArgumentHelp("What the other desk should know.", valueName: "text"))
+    @Option(help: ArgumentHelp("Remarks for the other carrier.", valueName: "text"))
     var remarks: String?
 
     @OptionGroup var request: RequestOptions
@@ -24,10 +25,10 @@ struct PortOrderOptions: ParsableArguments {
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
     func validate() throws {
-        guard numbers.isEmpty || file == nil else { throw ValidationError("Say --number or --file, not both") }
+        guard numbers.isEmpty || file == nil else { throw ValidationError("Specify --number or --file, not both.") }
     }
 
-    /// Does it, and shows the order.
+    /// Performs the step and prints the order.
     func run(_ step: PortOrderStep, _ members: [JSONValue.Member] = []) async throws {
         var members = members
         let chosen = try PortOrderPrinter.numbers(numbers, file)
@@ -44,7 +45,7 @@ struct PortOrderOptions: ParsableArguments {
 struct PortOrderApprove: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "approve",
-        abstract: "Let the numbers of an order go, as the losing carrier.",
+        abstract: "Approve a port-out order as the losing carrier (the FOC).",
         discussion: """
             Example:
               e164 port order approve 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10
@@ -55,7 +56,7 @@ struct PortOrderApprove: AsyncParsableCommand {
     @OptionGroup var confirmation: Confirmation
 
     func run() async throws {
-        try confirmation.ask("Let the numbers of order \(order.id) go?")
+        try confirmation.ask("Approve port-out order \(order.id)?")
         try await order.run(.approve)
     }
 }
@@ -64,12 +65,12 @@ struct PortOrderApprove: AsyncParsableCommand {
 struct PortOrderReject: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "reject",
-        abstract: "Refuse numbers of an order, as the losing carrier, for a permitted cause.",
+        abstract: "Reject some or all numbers in a port-out order, for a permitted cause.",
         discussion: """
-            Where the PIN was shown, only number-not-served and not-authorised are a cause.
+            If the order was placed with a PIN, the only permitted causes are number-not-served and not-authorized.
 
             Example:
-              e164 port order reject 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10 --cause not-authorised --number +12125550123
+              e164 port order reject 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10 --cause not-authorized --number +12125550123
             """
     )
 
@@ -77,14 +78,14 @@ struct PortOrderReject: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "\(PortReject.causes) After the order was agreed to: \(PortDispute.causes)",
+            "\(PortReject.causes) After the order is approved: \(PortDispute.causes)",
             valueName: "cause"
         )
     )
     var cause: String
 
     func run() async throws {
-        try await order.run(.reject, [.init("cause", .string(cause))])
+        try await order.run(.reject, [.init("cause", .string(PortCause.apiName(cause)))])
     }
 }
 
@@ -92,7 +93,7 @@ struct PortOrderReject: AsyncParsableCommand {
 struct PortOrderCancel: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "cancel",
-        abstract: "Take numbers out of an order, or all of it back, as the gaining carrier.",
+        abstract: "Cancel a port-in order, or remove numbers from it, as the gaining carrier.",
         discussion: """
             Example:
               e164 port order cancel 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10 --number +12125550123
@@ -106,22 +107,24 @@ struct PortOrderCancel: AsyncParsableCommand {
     }
 }
 
-/// `e164 port order move`.
+/// `e164 port order reschedule`.
 struct PortOrderMove: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "move",
-        abstract: "Give an order another time.",
+        commandName: "reschedule",
+        abstract: "Change a port order's due date.",
         discussion: """
-            The losing carrier has to agree to an earlier time anew. It can itself put an order off for some days.
+            An earlier due date needs the losing carrier's approval again. The losing carrier can also postpone an \
+            order by a few days.
 
             Example:
-              e164 port order move 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10 --due 2027-01-02T22:00-05:00
-            """
+              e164 port order reschedule 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10 --due 2027-01-02T22:00-05:00
+            """,
+        aliases: ["move"]
     )
 
     @OptionGroup var order: PortOrderOptions
 
-    @Option(help: ArgumentHelp("The new time, with its zone.", valueName: "time"))
+    @Option(help: ArgumentHelp("The new due date and time, with its UTC offset.", valueName: "time"))
     var due: String
 
     func run() async throws {

@@ -5,20 +5,20 @@ import RegistryClient
 struct ReportCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "report",
-        abstract: "Count how numbers are used, when they run out, and which were given back.",
+        abstract: "Report on utilization, months to exhaust and disconnected numbers.",
         subcommands: [ReportUtilisation.self, ReportExhaust.self, ReportDisconnected.self]
     )
 }
 
-/// What the rows of a report stand for.
+/// How a report is grouped and filtered.
 struct ReportOptions: ParsableArguments {
-    @Option(help: ArgumentHelp("A row for each ocn, areaCode or block.", valueName: "what"))
+    @Option(help: ArgumentHelp("Group rows by ocn, areaCode or block.", valueName: "what"))
     var by = "ocn"
 
-    @Option(help: ArgumentHelp("Of this carrier. Of the API key's carrier if missing.", valueName: "ocn"))
+    @Option(help: ArgumentHelp("Filter by carrier. Defaults to the API key's carrier.", valueName: "ocn"))
     var ocn: String?
 
-    @Option(help: ArgumentHelp("In this area code.", valueName: "code"))
+    @Option(help: ArgumentHelp("The area code that you need a block in.", valueName: "code"))
     var areaCode: String?
 
     var filters: [(name: String, value: String?)] { [("by", by), ("ocn", ocn), ("areaCode", areaCode)] }
@@ -30,21 +30,23 @@ struct ReportOptions: ParsableArguments {
     }
 }
 
-/// `e164 report utilisation`.
+/// `e164 report utilization`.
 struct ReportUtilisation: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "utilisation",
-        abstract: "Count numbers in the six categories of the FCC.",
+        commandName: "utilization",
+        abstract: "Count numbers in the FCC's six usage categories.",
         discussion: """
-            What one node knows. Available is what is left of the blocks; utilisationPercent is what is assigned of them.
+            The data comes from one node. The available column is the unused part of the blocks, and \
+            `utilisationPercent` is the assigned share.
 
             Examples:
-              e164 report utilisation
-              e164 report utilisation --by block --area-code 212 --format csv
-            """
+              e164 report utilization
+              e164 report utilization --by block --area-code 212 --format csv
+            """,
+        aliases: ["utilisation"]
     )
 
-    @OptionGroup(title: "Which rows") var report: ReportOptions
+    @OptionGroup(title: "Grouping and filters") var report: ReportOptions
     @OptionGroup(title: "Output") var output: OutputOptions
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
@@ -66,16 +68,17 @@ struct ReportUtilisation: AsyncParsableCommand {
 struct ReportExhaust: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "exhaust",
-        abstract: "Tell in how many months what is available will be taken.",
+        abstract: "Forecast the months until available numbers run out.",
         discussion: """
-            At the rate of the last six months. justifiesGrowth: 75 % used and six months or less to go.
+            The forecast uses the growth of the last six months. justifiesGrowth means at least 75% utilization and \
+            no more than six months to exhaust.
 
             Example:
               e164 report exhaust --by areaCode
             """
     )
 
-    @OptionGroup(title: "Which rows") var report: ReportOptions
+    @OptionGroup(title: "Grouping and filters") var report: ReportOptions
     @OptionGroup(title: "Output") var output: OutputOptions
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
@@ -97,19 +100,24 @@ struct ReportExhaust: AsyncParsableCommand {
 struct ReportDisconnected: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "disconnected",
-        abstract: "List numbers that were given back, and when last.",
+        abstract: "List disconnected numbers and their most recent disconnect dates.",
         discussion: """
-            For whoever must know whether a number still belongs to whom it once did.
+            Use this report to check whether a number may have been reassigned to a different subscriber.
 
             Example:
               e164 report disconnected --since 2026-01-01 --format csv
             """
     )
 
-    @Option(help: ArgumentHelp("That this carrier gave back. The API key's carrier if missing.", valueName: "ocn"))
+    @Option(
+        help: ArgumentHelp(
+            "The carrier that disconnected the numbers. Defaults to the API key's carrier.",
+            valueName: "ocn"
+        )
+    )
     var ocn: String?
 
-    @Option(help: ArgumentHelp("On this day or later, as 2026-01-31.", valueName: "day"))
+    @Option(help: ArgumentHelp("On this day or later, such as 2026-01-31.", valueName: "day"))
     var since: String?
 
     @Option(help: ArgumentHelp("Before this day.", valueName: "day"))

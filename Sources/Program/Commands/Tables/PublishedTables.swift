@@ -1,10 +1,10 @@
 import Formats
 
 extension PublishedTables {
-    /// The countries whose area codes are published here, by ISO 3166.
+    /// The ISO 3166 codes of the countries in the built-in area code table.
     static let countries: [String] = Set(rows(areaCodesCSV).compactMap { $0["country"] }).sorted()
 
-    /// The area codes of these countries, as CSV with a header line; with them those of services of all countries.
+    /// Returns these countries' area codes and the shared service codes, as CSV with a header row.
     static func areaCodesCSV(of countries: Set<String>) -> [UInt8] {
         let records = records(areaCodesCSV)
         var writer = CSVWriter()

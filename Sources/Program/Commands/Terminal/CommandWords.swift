@@ -1,10 +1,11 @@
 import Foundation
 
-/// The words of the command line as they were typed, in whatever character set the terminal has.
+/// The command-line arguments, decoded from the terminal's character set.
 package enum CommandWords {
-    /// Without the program's name.
+    /// Returns the arguments without the program name.
     ///
-    /// Swift's own list has a replacement character for every byte that is not UTF-8: it would be stored.
+    /// `CommandLine.arguments` substitutes a replacement character for each byte that is not UTF-8, and that character
+    /// would end up stored.
     package static func read() throws -> [String] {
         var words: [String] = []
         for argument in UnsafeBufferPointer(start: CommandLine.unsafeArgv, count: Int(CommandLine.argc)).dropFirst() {
@@ -22,14 +23,16 @@ package enum CommandWords {
         guard set.uppercased() != "UTF-8", let text = convert(bytes, from: set) else {
             let shown = String(decoding: bytes.prefix(60), as: UTF8.self)
             throw UsageProblem(
-                "'\(shown)' is not in the terminal's character set, \(set). Set LC_ALL to the one it is in, as "
-                    + "fr_CA.ISO-8859-1, or type UTF-8"
+                """
+                '\(shown)' is not valid in the terminal's character set, \(set). Use UTF-8, or set LC_ALL \
+                to the correct character set, such as fr_CA.ISO-8859-1.
+                """
             )
         }
         return text
     }
 
-    /// What the locale says, installed on this machine or not.
+    /// The locale's character set, even if that locale is not installed.
     private static var characterSet: String {
         let environment = ProcessInfo.processInfo.environment
         let names = ["LC_ALL", "LC_CTYPE", "LANG"].compactMap { environment[$0] }
@@ -41,12 +44,12 @@ package enum CommandWords {
         return String(cString: set)
     }
 
-    /// `nil` when the system does not know the character set, or the bytes are none of its characters.
+    /// Returns `nil` if the character set is unknown or the bytes are not valid in it.
     private static func convert(_ bytes: [UInt8], from set: String) -> String? {
         guard let converter = iconv_open("UTF-8", set), Int(bitPattern: converter) != -1 else { return nil }
         defer { iconv_close(converter) }
         var input = bytes.map { CChar(bitPattern: $0) }
-        // No character of one byte has more than four in UTF-8.
+        // A single-byte character needs at most four bytes in UTF-8.
         var output = [CChar](repeating: 0, count: 4 * bytes.count)
         let written = input.withUnsafeMutableBufferPointer { input in
             output.withUnsafeMutableBufferPointer { output in

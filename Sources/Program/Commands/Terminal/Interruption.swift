@@ -2,19 +2,18 @@ import Dispatch
 import Foundation
 import Synchronization
 
-/// The first SIGINT or SIGTERM asks for an end with a report, the second one kills.
+/// Handles SIGINT and SIGTERM. The first signal requests a graceful stop, and the second exits immediately.
 package final class Interruption: Sendable {
-    /// As a shell reports a process that SIGINT ended.
+    /// The status that a shell reports for a process ended by SIGINT.
     package static let status: Int32 = 130
 
     private let isWanted = Atomic(false)
     private let notice: String
     private let onCome: @Sendable () -> Void
-    // Only kept alive.
+    // Retained to keep the signal handlers active.
     private nonisolated(unsafe) let sources: [any DispatchSourceSignal]
 
-    /// * `notice`: Said at the first signal.
-    /// * `onCome`: Run then.
+    /// Installs the handlers. The first signal prints `notice` and calls `onCome`.
     package init(notice: String, onCome: @escaping @Sendable () -> Void = {}) {
         self.notice = notice
         self.onCome = onCome

@@ -1,12 +1,10 @@
 import ArgumentParser
 import Foundation
 
-/// Where a password or key comes from: never from the command line, which others on the machine can see.
+/// Reads passwords and keys. They never come from the command line, which other users of the machine can see.
 enum SecretInput {
-    /// From a file, from standard input, or from the terminal without showing it.
-    ///
-    /// `what`: what is asked for, as "Password".
-    /// `file`: its first line is the secret, whatever program wrote it; `-` or `nil` for standard input.
+    /// Reads a secret from the first line of `file`, in any common encoding. If `file` is `-` or `nil`, reads standard
+    /// input, without echo on a terminal. `what` is the prompt, such as "Password".
     static func read(_ what: String, file: String? = nil) throws -> String {
         let text: String?
         if let file, file != "-" {
@@ -19,17 +17,17 @@ enum SecretInput {
         }
         guard let secret = text?.split(whereSeparator: \.isNewline).first, !ForeignText.trimmed(String(secret)).isEmpty
         else {
-            throw UsageProblem("there is no \(what.lowercased()) in \(file ?? "standard input")")
+            throw UsageProblem("No \(what.lowercased()) found in \(file ?? "standard input").")
         }
         return String(secret)
     }
 
-    /// A new password: asked for twice where somebody types it. Nobody would see a blank around it, so it has none.
+    /// Reads a new password, prompting twice on a terminal. Surrounding whitespace is removed because it is invisible.
     static func readNew(_ what: String, file: String? = nil) throws -> String {
         let secret = ForeignText.trimmed(try read(what, file: file))
         guard file == nil, isatty(STDIN_FILENO) == 1 else { return secret }
         guard ForeignText.trimmed(try read(what + " again")) == secret else {
-            throw UsageProblem("these are two different ones")
+            throw UsageProblem("The passwords don't match.")
         }
         return secret
     }
@@ -49,7 +47,7 @@ enum SecretInput {
         return readLine()
     }
 
-    /// One line of standard input, so that the next one is left for what is asked next; `nil` at its end.
+    /// Reads exactly one line of standard input, leaving the rest for the next prompt. Returns `nil` at end of input.
     private static func readLine() -> String? {
         var line = Data()
         while let byte = try? FileHandle.standardInput.read(upToCount: 1)?.first {

@@ -1,8 +1,8 @@
 import Foundation
 
-/// Standard error: everything that is not a result.
+/// Standard error, which gets all output other than results.
 package enum Terminal {
-    /// Whether somebody looks at standard error, who wants progress bars.
+    /// Whether standard error is a terminal that can show progress bars.
     package static var isInteractive: Bool { isatty(STDERR_FILENO) == 1 }
 
     package static func say(_ text: String) {

@@ -7,11 +7,11 @@ import RegistryClient
 struct ClusterAdd: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "add",
-        abstract: "Add a node, while the cluster goes on.",
+        abstract: "Add a node to a running cluster.",
         discussion: """
-            Makes the new node's folder beside those of `e164 cluster create`, and tells the cluster of it. Move the folder \
-            to its machine and start the node there: it gets everything, and a vote as soon as it is in step. Clients \
-            notice some milliseconds.
+            Creates the new node's directory next to those from `e164 cluster create` and adds the node to the \
+            cluster. Move the directory to the node's machine and start the node there. It copies all data and \
+            becomes a voter once it has caught up. Clients see a pause of a few milliseconds.
 
             Example:
               e164 cluster add my-cluster d.example.net
@@ -30,17 +30,17 @@ struct ClusterAdd: AsyncParsableCommand {
 struct ClusterReplace: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "replace",
-        abstract: "Put a new node in the place of one whose disk is lost or in quarantine.",
+        abstract: "Replace a node that has lost its disk or is in quarantine.",
         discussion: """
-            As `add`, and the old node leaves in the same moment in which the new one gets its vote. The old one need not \
-            run, and must not come back.
+            Works like `add`, but removes the old node at the moment the new one becomes a voter. The old node \
+            doesn't need to be running, and must never be started again.
 
             Example:
               e164 cluster replace 3 my-cluster d.example.net
             """
     )
 
-    @Argument(help: "The number of the node that leaves.")
+    @Argument(help: "The number of the node to replace.")
     var node: Int
 
     @OptionGroup var arrival: ArrivalOptions
@@ -55,7 +55,7 @@ struct ClusterReplace: AsyncParsableCommand {
 struct ClusterPromote: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "promote",
-        abstract: "Give a node that was added its vote; `add` and `replace` do it by themselves.",
+        abstract: "Make an added node a voter. `add` and `replace` normally do this for you.",
         discussion: """
             Example:
               e164 cluster promote 4 --replacing 3
@@ -65,7 +65,7 @@ struct ClusterPromote: AsyncParsableCommand {
     @Argument(help: "The number of the node.")
     var node: Int
 
-    @Option(help: ArgumentHelp("A node that leaves in the same moment.", valueName: "node"))
+    @Option(help: ArgumentHelp("A node to remove in the same step.", valueName: "node"))
     var replacing: Int?
 
     @OptionGroup(title: "Cluster") var client: ClientOptions
@@ -73,7 +73,7 @@ struct ClusterPromote: AsyncParsableCommand {
     func run() async throws {
         try await client.run { client in
             let epoch = try await client.enterEpoch("promote", node: node, replacing: replacing)
-            Terminal.say("Node \(node) votes from epoch \(epoch) on.")
+            Terminal.say("Node \(node) is a voter as of epoch \(epoch).")
         }
     }
 }
@@ -82,9 +82,9 @@ struct ClusterPromote: AsyncParsableCommand {
 struct ClusterRemove: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "remove",
-        abstract: "Take a node out of the cluster, for good.",
+        abstract: "Permanently remove a node from the cluster.",
         discussion: """
-            Its number and its data directory are never used again. Stop the node afterwards.
+            The node's number and data directory can never be used again. Stop the node after the command finishes.
 
             Example:
               e164 cluster remove 5
@@ -99,7 +99,7 @@ struct ClusterRemove: AsyncParsableCommand {
     func run() async throws {
         try await client.run { client in
             let epoch = try await client.enterEpoch("remove", node: node)
-            Terminal.say("Node \(node) has left with epoch \(epoch); it can be stopped.")
+            Terminal.say("Node \(node) was removed in epoch \(epoch). You can stop it now.")
         }
     }
 }

@@ -7,15 +7,15 @@ import RegistryClient
 struct ClusterBackup: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "backup",
-        abstract: "Have a node write everything that was decided into a file on its own disk.",
+        abstract: "Write a backup of all committed data to a node's local disk.",
         discussion: """
-            The cluster goes on meanwhile. Everything that was acknowledged before the backup began is in it; of what changes \
-            while it runs, some is. The file goes to the folder that `backups` in the node's node.yaml names, else to \
-            "backups" beside it, and can be read by the node's user only: it holds the salted hashes of all secrets. Copy \
-            it to another machine. Sessions and the cluster's membership stay out.
+            The cluster keeps running. The backup includes everything acknowledged before it started, and may include \
+            some later changes. The file is written to the directory set by `backups` in node.yaml, or by default to \
+            "backups" next to node.yaml. Only the node's user can read it, because it contains the salted hashes of \
+            all secrets. Copy it to another machine. Sessions and cluster membership are not included.
 
-            A backup is for `e164 cluster restore`, when the cluster is lost. A single node whose disk is lost is never \
-            brought back from a backup, which would forget its votes: `e164 cluster replace` puts a new one in its place.
+            Use a backup with `e164 cluster restore` if the whole cluster is lost. Never restore a single node from a \
+            backup, because it would forget its votes. Use `e164 cluster replace` instead.
 
             Examples:
               e164 cluster backup
@@ -33,7 +33,7 @@ struct ClusterBackup: AsyncParsableCommand {
         }
     }
 
-    /// Asks the first node that answers, and stays with it.
+    /// Starts the job on the first node that responds, and polls that node until it finishes.
     private static func report(_ client: RegistryClient) async throws -> JSONValue {
         var bar = ProgressBar(noun: "records")
         defer { bar.end() }
@@ -53,7 +53,7 @@ struct ClusterBackup: AsyncParsableCommand {
             case .failure(let error): last = error
             }
         }
-        throw last ?? UsageProblem("no node is named")
+        throw last ?? UsageProblem("No nodes are configured.")
     }
 
     private func show(_ report: JSONValue) throws {
@@ -71,16 +71,19 @@ struct ClusterBackup: AsyncParsableCommand {
             if report["state"]?.text == "done" { StandardOutput.write(line: report["file"]?.text ?? "") }
         }
         guard report["state"]?.text == "done" else {
-            Terminal.complain("no backup was made: \(report["problem"]?.text ?? "the node knows of none")")
+            Terminal.complain("The backup failed: \(report["problem"]?.text ?? "the node has no record of it")")
             throw ExitStatus.refused.code
         }
         let count = { (name: String) in ProgressText.grouped(report[name]?.integer ?? 0) }
         Terminal.say(
-            "Node \(report["node"]?.text ?? "") wrote \(count("registers")) records with \(count("versions")) versions, "
+            "Node \(report["node"]?.text ?? "") wrote \(count("registers")) records "
+                + "with \(count("versions")) versions, "
                 + "\(count("bytes")) bytes; digest \(report["digest"]?.text ?? "")."
         )
         if report["missingVersions"]?.integer ?? 0 > 0 {
-            Terminal.complain("\(count("missingVersions")) earlier versions are missing: no node that answers has them")
+            Terminal.complain(
+                "\(count("missingVersions")) earlier versions are missing because no reachable node has them."
+            )
         }
     }
 }

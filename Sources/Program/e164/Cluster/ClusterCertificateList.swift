@@ -9,7 +9,7 @@ import RegistryClient
 struct ClusterCertificateCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "certificate",
-        abstract: "See when certificates end, and renew them.",
+        abstract: "Check when the cluster's certificates expire, and renew them.",
         subcommands: [ClusterCertificateList.self, ClusterCertificateRenew.self]
     )
 }
@@ -18,9 +18,9 @@ struct ClusterCertificateCommand: AsyncParsableCommand {
 struct ClusterCertificateList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
-        abstract: "Show when the certificates of the nodes and of their authority end.",
+        abstract: "Show when the node and CA certificates expire.",
         discussion: """
-            Asks the nodes which ones they use. With a directory it reads the files that are there and asks nobody.
+            Asks the nodes which certificates they use. If you specify a directory, reads the files in it instead.
 
             Examples:
               e164 cluster certificate list
@@ -28,7 +28,7 @@ struct ClusterCertificateList: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "The directory of `e164 cluster create`, or a node's own.")
+    @Argument(help: "The directory from `e164 cluster create`, or one node's directory.")
     var directory: String?
 
     @OptionGroup(title: "Output") var output: OutputOptions
@@ -49,7 +49,7 @@ struct ClusterCertificateList: AsyncParsableCommand {
 
     private func ask(_ client: RegistryClient) async throws {
         var views = await client.cluster()
-        // Nodes that were not named: the others know where they are.
+        // Also query members that the user didn't specify, using the addresses that the others report.
         let members = views.flatMap { (try? $0.answer.get()["members"]?.elements) ?? [] }.compactMap { $0["api"]?.text }
         let others = Set(members).subtracting(views.map(\.node)).sorted()
         views += await client.asking(others) { await $0.cluster() } ?? []

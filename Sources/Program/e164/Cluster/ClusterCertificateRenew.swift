@@ -7,41 +7,50 @@ import Node
 struct ClusterCertificateRenew: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "renew",
-        abstract: "Renew the certificates of the nodes, and of their authority.",
+        abstract: "Renew the node certificates and, optionally, the CA certificate.",
         discussion: """
-            Works on files, where ca.key is, and just as well after their end. Nodes whose folders are there take the new \
-            certificates within seconds, without a stop. From a node on another machine copy its node.pem, which is no \
-            secret; name the copy here, and copy it back.
+            Run this on the machine that has ca.key. It works on files, even if the certificates have expired. Nodes \
+            that run from this directory load the new certificates within seconds, without a restart. For a node on \
+            another machine, copy its node.pem here (it is not secret), pass the copy as an argument, and copy it \
+            back.
 
-            --authority renews the authority, too: copy its ca.pem to every node, and to clients before the old one ends. Until \
-            then both are good.
+            --root-ca also renews the certificate authority (CA). Copy the new ca.pem to every node, and to clients \
+            before the old one expires. Both are valid until then.
 
-            --authority --new-key makes another authority, for when ca.key is lost or somebody else had it. Copy ca.pem to every \
-            node and client; then renew the nodes; when all have theirs, --authority forgets the old one.
+            --root-ca --new-key creates a new CA. Use it if ca.key is lost or compromised. Copy ca.pem to every node \
+            and client, then renew the nodes. When all nodes have new certificates, run with --root-ca again to stop \
+            trusting the old CA.
 
             Examples:
               e164 cluster certificate renew my-cluster
               e164 cluster certificate renew my-cluster a.pem b.pem
-              e164 cluster certificate renew my-cluster --authority
+              e164 cluster certificate renew my-cluster --root-ca
             """
     )
 
-    @Argument(help: "The directory of `e164 cluster create`, with the authority's key.")
+    @Argument(help: "The directory from `e164 cluster create`, which contains the CA key.")
     var directory: String
 
-    @Argument(help: "Certificates of nodes. [default: of all nodes whose folders are in the directory]")
+    @Argument(help: "The node certificates to renew. [default: all nodes in the directory]")
     var files: [String] = []
 
-    @Flag(help: "Renew the authority's certificate, too.")
-    var authority = false
+    @Flag(name: .customLong("root-ca"), help: "Also renew the CA certificate.")
+    var rootCA = false
 
-    @Flag(help: "With --authority: make a new one with a key of its own, and trust both.")
+    @Flag(name: .customLong("authority"), help: .hidden)
+    var oldRootCA = false
+
+    var authority: Bool { rootCA || oldRootCA }
+
+    @Flag(help: "With --root-ca, create a new CA with a new key, and trust both CAs.")
     var newKey = false
 
     func validate() throws {
-        guard authority || !newKey else { throw ValidationError("--new-key goes with --authority") }
+        guard authority || !newKey else { throw ValidationError("--new-key requires --root-ca.") }
         guard files.isEmpty || !newKey else {
-            throw ValidationError("with --new-key only the authority changes: renew the nodes when all have its ca.pem")
+            throw ValidationError(
+                "--new-key changes only the CA. Renew the node certificates after every node has the new ca.pem."
+            )
         }
     }
 
@@ -57,11 +66,13 @@ struct ClusterCertificateRenew: ParsableCommand {
             if authority {
                 say(try certificates.renewAuthority(now: now), now)
                 Terminal.say("Copy ca.pem to nodes on other machines, and to clients.")
-                // All nodes may be on machines of their own: then there is nothing more to do here.
+                // If every node is on another machine, there is nothing more to renew here.
                 guard !files.isEmpty || certificates.hasNodes else { return }
             }
             say(try certificates.renewNodes(files, now: now), now)
-            Terminal.say("Nodes take new files within seconds; copies have to be brought back to their machines.")
+            Terminal.say(
+                "Nodes load new certificates within seconds. If you renewed copies, copy them back to their machines."
+            )
         } catch {
             Terminal.complain("\(error)")
             throw ExitStatus.refused.code

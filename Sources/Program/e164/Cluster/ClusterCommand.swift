@@ -4,7 +4,7 @@ import ArgumentParser
 struct ClusterCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "cluster",
-        abstract: "Make a cluster, and look after it.",
+        abstract: "Create and manage a cluster.",
         subcommands: [
             ClusterCreate.self, ClusterStatus.self, ClusterAdd.self, ClusterReplace.self, ClusterPromote.self,
             ClusterRemove.self, ClusterVerify.self, ClusterBackup.self, ClusterRestore.self,

@@ -6,13 +6,14 @@ import Node
 struct ClusterCreate: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "create",
-        abstract: "Make the files of a new cluster: authority, certificates, configurations, empty stores.",
+        abstract: "Create the files for a new cluster: CA, certificates, configurations and empty stores.",
         discussion: """
-            Makes one folder for each node; move it to the node's machine as a whole and start it there with \
-            `e164 node --config node-1/node.yaml`. Keep ca.key off the nodes: who has it can speak as any node.
+            Creates one directory per node. Move each directory to its node's machine and start the node with `e164 \
+            node --config node-1/node.yaml`. Keep ca.key off the nodes, because anyone who has it can impersonate any \
+            node.
 
-            Prints the first system administrator's API key, and on standard error the mail address and password of the \
-            first account. Both are shown this once.
+            Prints the first system administrator's API key to standard output, and the account's email address and \
+            password to standard error. They are shown only once.
 
             Examples:
               e164 cluster create my-cluster --node a.example.net --node b.example.net --node c.example.net
@@ -21,14 +22,16 @@ struct ClusterCreate: ParsableCommand {
             """
     )
 
-    @Argument(help: "A new directory.")
+    @Argument(help: "The directory to create.")
     var directory: String
 
     @Option(
         name: .customLong("node"),
         help: ArgumentHelp(
-            "A node's host, with its peer port and its API port if they are not 7441 and 8441. Repeat for each node; "
-                + "use an odd number. An address of IPv6 stands in brackets.",
+            """
+            A node's host, followed by its peer and API ports if they are not 7441 and 8441. Repeat for \
+            each node, and use an odd number of nodes. Put IPv6 addresses in brackets.
+            """,
             valueName: "host[:peer:api]"
         )
     )
@@ -36,13 +39,15 @@ struct ClusterCreate: ParsableCommand {
 
     @OptionGroup var place: PlaceOptions
 
-    @Flag(help: "Serve clients by plain HTTP. On loopback only.")
+    @Flag(help: "Serve clients over plain HTTP. Allowed only on loopback.")
     var plainHTTP = false
 
-    @Flag(help: "Let the fictional numbers 555-0100 to 555-0199 be given out, for trials.")
+    @Flag(help: "Allow allocating the fictional numbers 555-0100 to 555-0199, for testing.")
     var fictionalNumbers = false
 
-    @Option(help: ArgumentHelp("The first system administrator's mail address, to log in with.", valueName: "mail"))
+    @Option(
+        help: ArgumentHelp("The email address that the first system administrator logs in with.", valueName: "email")
+    )
     var administrator = ClusterPlan.standardAdministrator
 
     func run() throws {
@@ -56,15 +61,15 @@ struct ClusterCreate: ParsableCommand {
             plan.nodes.append(try place.node(text, number: index + 1))
         }
         if nodes.count.isMultiple(of: 2) {
-            Terminal.say("Note: \(nodes.count) nodes survive no more failures than \(nodes.count - 1).")
+            Terminal.say("Note: \(nodes.count) nodes tolerate no more failures than \(nodes.count - 1).")
         }
         do {
             let created = try ClusterFiles.create(in: directory, plan)
             Terminal.say("Cluster \(created.clusterID). Start each node on its machine:")
             for configuration in created.configurations { Terminal.say("  e164 node --config \(configuration)") }
-            Terminal.say("The first system administrator's account, shown this once:")
+            Terminal.say("The first system administrator's account, shown only once:")
             Terminal.say("  \(created.firstAccount.mail)   password \(created.firstAccount.password)")
-            Terminal.say("and API key, likewise:")
+            Terminal.say("API key, also shown only once:")
             print(created.firstKey)
         } catch {
             Terminal.complain("\(error)")

@@ -8,19 +8,20 @@ import RegistryClient
 struct ClusterRestore: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "restore",
-        abstract: "Make a new cluster that holds what a backup does.",
+        abstract: "Create a new cluster from a backup.",
         discussion: """
-            For when the old cluster is lost. Makes the files of a new one, as `e164 cluster create` does: with an id, an \
-            authority and nodes of its own, so that nobody's old votes count and nodes of the old one are refused. Whatever the \
-            old cluster decided after the backup is lost, and so are revocations of keys and accounts since then: make \
-            sure that it does not run any more, for two clusters give out the same numbers twice.
+            Use this when the old cluster is lost. Like `e164 cluster create`, it creates a cluster with its own ID, \
+            CA and nodes, so old votes don't count and old nodes are rejected. All changes after the backup are lost, \
+            including revocations of keys and accounts. Make sure the old cluster is no longer running, or the two \
+            clusters will allocate the same numbers twice.
 
-            A single node is not restored: a node with an older copy of its store stays in quarantine, because it has \
-            forgotten votes. `e164 cluster replace` puts a new one in its place, and that gets everything.
+            You can't restore a single node. A node with an older copy of its store stays in quarantine because it \
+            has forgotten votes. Use `e164 cluster replace` to add a new node, which copies all data from its peers.
 
-            All of the backup is checked before anything is made; --check does nothing else.
+            The whole backup is verified before anything is created. Use --check to only verify it.
 
-            Prints a new API key of a system administrator, shown this once; accounts and keys of the backup are good too.
+            Prints a new system administrator API key, which is shown only once. Accounts and keys in the backup also \
+            work.
 
             Examples:
               e164 cluster restore old.e164 --check
@@ -28,17 +29,19 @@ struct ClusterRestore: ParsableCommand {
             """
     )
 
-    @Argument(help: "The backup.")
+    @Argument(help: "The backup file.")
     var backup: String
 
-    @Argument(help: "A new directory.")
+    @Argument(help: "The directory to create.")
     var directory: String?
 
     @Option(
         name: .customLong("node"),
         help: ArgumentHelp(
-            "A node's host, with its peer port and its API port if they are not 7441 and 8441. Repeat for each node; "
-                + "use an odd number.",
+            """
+            A node's host, followed by its peer and API ports if they are not 7441 and 8441. Repeat for \
+            each node, and use an odd number of nodes.
+            """,
             valueName: "host[:peer:api]"
         )
     )
@@ -46,19 +49,19 @@ struct ClusterRestore: ParsableCommand {
 
     @OptionGroup var place: PlaceOptions
 
-    @Flag(help: "Serve clients by plain HTTP. On loopback only.")
+    @Flag(help: "Serve clients over plain HTTP. Allowed only on loopback.")
     var plainHTTP = false
 
-    @Flag(help: "Let the fictional numbers 555-0100 to 555-0199 be given out, for trials.")
+    @Flag(help: "Allow allocating the fictional numbers 555-0100 to 555-0199, for testing.")
     var fictionalNumbers = false
 
-    @Flag(help: "Only read the backup through and say what it is.")
+    @Flag(help: "Only verify the backup and print a summary.")
     var check = false
 
     func validate() throws {
         guard !check else { return }
-        guard directory != nil else { throw ValidationError("name a new directory, or --check") }
-        guard !nodes.isEmpty else { throw ValidationError("name the new nodes with --node") }
+        guard directory != nil else { throw ValidationError("Specify a new directory, or use --check.") }
+        guard !nodes.isEmpty else { throw ValidationError("Specify the new nodes with --node.") }
     }
 
     func run() throws {
@@ -77,27 +80,27 @@ struct ClusterRestore: ParsableCommand {
                 return ClusterRestore.say(try BackupRestore.check(backup, progress: show))
             }
             if nodes.count.isMultiple(of: 2) {
-                Terminal.say("Note: \(nodes.count) nodes survive no more failures than \(nodes.count - 1).")
+                Terminal.say("Note: \(nodes.count) nodes tolerate no more failures than \(nodes.count - 1).")
             }
             let (summary, created) = try BackupRestore.restore(backup, in: directory, plan) { _, part in
                 show(part)
             } abort: { error in
-                // Not in good order: the store's threads may be at work.
+                // Exit without cleanup, because the store's threads may still be running.
                 Terminal.complain("\(error)")
                 _exit(1)
             }
             bar.end()
             ClusterRestore.say(summary)
-            Terminal.say("Cluster \(created.clusterID) holds it. Start each node on its machine:")
+            Terminal.say("Restored into cluster \(created.clusterID). Start each node on its machine:")
             for configuration in created.configurations { Terminal.say("  e164 node --config \(configuration)") }
-            Terminal.say("Settings of the old nodes' node.yaml (messages, porting, certificates) are not in a backup.")
+            Terminal.say("Backups don't include the old nodes' node.yaml settings (messages, porting, certificates).")
             Terminal.say(
                 """
-                API keys and accounts that were revoked after \(summary.head.began) work again. `e164 key list` and `e164 account list` \
-                show all that do: revoke those again.
+                API keys and accounts that were revoked after \(summary.head.began) are active again. Review them \
+                with `e164 key list` and `e164 account list`, and revoke them again.
                 """
             )
-            Terminal.say("A new API key of a system administrator, shown this once:")
+            Terminal.say("New system administrator API key, shown only once:")
             print(created.firstKey)
         } catch {
             Terminal.complain("\(error)")
@@ -107,9 +110,11 @@ struct ClusterRestore: ParsableCommand {
 
     private static func say(_ summary: BackupRestore.Summary) {
         Terminal.say(
-            "The backup is whole: \(ProgressText.grouped(Int(summary.registers))) records with "
-                + "\(ProgressText.grouped(Int(summary.versions))) versions, made by node \(summary.head.node) of cluster "
-                + "\(summary.head.cluster) at \(summary.head.began); digest \(summary.digest)."
+            """
+            The backup is intact: \(ProgressText.grouped(Int(summary.registers))) records with \
+            \(ProgressText.grouped(Int(summary.versions))) versions, made by node \(summary.head.node) of \
+            cluster \(summary.head.cluster) at \(summary.head.began); digest \(summary.digest).
+            """
         )
     }
 }

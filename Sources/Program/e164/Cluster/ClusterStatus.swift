@@ -7,10 +7,10 @@ import RegistryClient
 struct ClusterStatus: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "status",
-        abstract: "Show every node: whether it serves, whom it reaches, how far it is behind.",
+        abstract: "Show each node's health, connectivity and replication lag.",
         discussion: """
-            Asks each node for its own view, the ones too that only other nodes name. The exit status is 0 when some \
-            node can have changes decided, else 69.
+            Asks every node for its own view, including members that you didn't specify. The exit status is 0 if at \
+            least one node accepts writes, and 69 otherwise.
 
             Examples:
               e164 cluster status
@@ -25,7 +25,7 @@ struct ClusterStatus: AsyncParsableCommand {
         var views: [View] = []
         try await client.run { client in
             views = await ClusterStatus.views(client)
-            // Nodes that were not named: the others know where they are.
+            // Also query members that the user didn't specify, using the addresses that the others report.
             let others = Set(views.flatMap(\.memberAddresses)).subtracting(views.map(\.address))
             views += await client.asking(others.sorted(), ClusterStatus.views) ?? []
         }
@@ -43,23 +43,23 @@ struct ClusterStatus: AsyncParsableCommand {
             PrintedRows(columns: View.columns, rows: views.map(\.row))
                 .write(as: output.format, json: .array(views.map(\.json)))
         }
-        // A key that is refused everywhere is the caller's trouble, not the cluster's.
+        // If every node rejects the key, the problem is the key and not the cluster.
         if let problem = views.compactMap(\.refusal).first, views.allSatisfy({ $0.refusal != nil }) {
             Terminal.complain("\(problem)")
             throw ExitStatus(ClientError.refused(problem)).code
         }
         guard views.contains(where: \.hasAnswered) else {
-            Terminal.complain("no node answers: name them with --node, or log in with 'e164 login --node URL'")
+            Terminal.complain("No node responded. Specify nodes with --node, or log in with 'e164 login --node URL'.")
             throw ExitStatus.unavailable.code
         }
         guard views.contains(where: \.takesChanges) else {
-            Terminal.complain("no node that answers can have changes decided: nothing can be written now")
+            Terminal.complain("No reachable node can accept writes right now.")
             throw ExitStatus.unavailable.code
         }
     }
 }
 
-/// What one node says about itself and the others.
+/// One node's view of itself and its peers.
 private struct View {
     var address: String
     var answer: Result<JSONValue, ClientError>
@@ -78,7 +78,7 @@ private struct View {
 
     var takesChanges: Bool { status?["serves"]?["changes"]?.bool ?? reachesQuorum }
 
-    /// All that nodes of version 0.1.0 say.
+    /// The only indicator that version 0.1.0 nodes report.
     private var reachesQuorum: Bool { status?["quorum"]?["isReachable"]?.bool ?? false }
 
     var hasAnswered: Bool { status != nil || refusal != nil }
@@ -103,7 +103,7 @@ private struct View {
             return ["", address, "no"] + Array(repeating: "", count: 6) + [reason(error)]
         case .success(let status):
             let reached = others.count { $0["isReachable"]?.bool ?? false }
-            // How far this node is behind each neighbour's feed; the greatest counts.
+            // This node's greatest lag behind any peer's replication log.
             let lag = others.compactMap { $0["lag"]?.integer }.max()
             return [
                 status["node"]?.text ?? "",
@@ -132,7 +132,7 @@ private struct View {
         let owner = member["isSelf"]?.bool ?? false ? "its" : "node \(member["id"]?.text ?? "")'s"
         let hours = (abs(offset) + 1_800_000) / 3_600_000
         let time = hours < 2 ? "\(abs(offset) / 1_000) s" : hours < 48 ? "\(hours) h" : "\((hours + 12) / 24) days"
-        // Of two clocks alone nobody can tell which one is wrong.
+        // With only two clocks, there is no way to tell which one is wrong.
         guard isOff else { return "\(owner) clock or another one is off by \(time)" }
         return "\(owner) clock is \(time) \(offset < 0 ? "behind" : "ahead")"
     }

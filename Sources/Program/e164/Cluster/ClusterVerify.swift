@@ -7,13 +7,14 @@ import RegistryClient
 struct ClusterVerify: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "verify",
-        abstract: "Compare what the nodes hold, register by register, and mend what differs.",
+        abstract: "Compare the nodes' data record by record, and repair differences.",
         discussion: """
-            One node compares digests of its registers with those of every other member. A difference that stays for some \
-            seconds is named, and mended by a read of a majority. Two values under one ballot must never happen: they \
-            are an alarm, and nothing touches them. Nodes do the same by themselves, slowly, all the time.
+            One node compares digests of its records with every other member. A difference that lasts several seconds \
+            is reported and repaired with a quorum read. Two different values under one ballot should be impossible, \
+            so they raise an alarm and are left untouched. Nodes also run this check (anti-entropy) slowly and \
+            continuously in the background.
 
-            The exit status is 0 when all members were compared and nothing differs any more, else 1.
+            The exit status is 0 if all members were compared and no differences remain, and 1 otherwise.
 
             Examples:
               e164 cluster verify
@@ -31,9 +32,9 @@ struct ClusterVerify: AsyncParsableCommand {
         }
     }
 
-    /// Asks the first node that answers, and stays with it.
+    /// Starts the job on the first node that responds, and polls that node until it finishes.
     private static func report(_ client: RegistryClient) async throws -> JSONValue {
-        var bar = ProgressBar(noun: "registers")
+        var bar = ProgressBar(noun: "records")
         defer { bar.end() }
         var last: ClientError?
         for node in client.configuration.nodes.indices {
@@ -50,10 +51,10 @@ struct ClusterVerify: AsyncParsableCommand {
             case .failure(let error): last = error
             }
         }
-        throw last ?? UsageProblem("no node is named")
+        throw last ?? UsageProblem("No nodes are configured.")
     }
 
-    /// There are no more registers than changes; how many fewer, nobody has counted.
+    /// Estimates progress. The number of changes is an upper bound on the number of records, which is not tracked.
     private static func fraction(_ report: JSONValue) -> Double {
         guard let most = report["atMost"]?.integer, most > 0 else { return 0 }
         return min(1, Double(report["checked"]?.integer ?? 0) / Double(most))
@@ -68,11 +69,14 @@ struct ClusterVerify: AsyncParsableCommand {
         let compared = report["compared"]?.elements?.compactMap(\.text) ?? []
         let missing = report["missing"]?.elements?.compactMap(\.text) ?? []
         Terminal.say(
-            "Node \(report["node"]?.text ?? "") compared \(ProgressText.grouped(count("checked"))) registers with nodes "
-                + "\(compared.joined(separator: ", ")): \(count("differences")) differed, \(count("repaired")) were mended."
+            """
+            Node \(report["node"]?.text ?? "") compared \(ProgressText.grouped(count("checked"))) records \
+            with nodes \(compared.joined(separator: ", ")): \(count("differences")) differed, \
+            \(count("repaired")) were repaired.
+            """
         )
         if count("conflicts") > 0 {
-            Terminal.complain("ALARM: \(count("conflicts")) registers have two values under one ballot")
+            Terminal.complain("ALARM: \(count("conflicts")) records have two values under one ballot")
         }
         if !missing.isEmpty { Terminal.complain("not compared: nodes \(missing.joined(separator: ", "))") }
         guard missing.isEmpty, count("repaired") == count("differences") else { throw ExitStatus.refused.code }

@@ -3,7 +3,7 @@ import Formats
 import RegistryClient
 
 extension RegistryClient {
-    /// Changes who votes, and waits until the change is in effect: before that, no node may be stopped.
+    /// Changes the set of voters and waits for the change to take effect. No node may be stopped before then.
     ///
     /// - Returns: The new epoch.
     func enterEpoch(_ change: String, node: Int, replacing: Int? = nil) async throws -> Int {
@@ -12,8 +12,8 @@ extension RegistryClient {
         guard await isInEffect(membership, within: .seconds(60)) else {
             Terminal.complain(
                 """
-                epoch \(epoch) is decided, but most of its nodes are not in it yet. Stop no node until `e164 cluster status` \
-                shows that epoch at most of them
+                Epoch \(epoch) is decided, but a majority of its nodes has not entered it yet. Don't stop any node \
+                until `e164 cluster status` shows that epoch on a majority.
                 """
             )
             throw ExitStatus.unavailable.code

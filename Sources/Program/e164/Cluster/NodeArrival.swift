@@ -5,14 +5,14 @@ import Foundation
 import Node
 import RegistryClient
 
-/// What `add` and `replace` have in common.
+/// Options shared by `add` and `replace`.
 struct ArrivalOptions: ParsableArguments {
-    @Argument(help: "The directory of `e164 cluster create`, with the authority's key.")
+    @Argument(help: "The directory from `e164 cluster create`, which contains the CA key.")
     var directory: String
 
     @Argument(
         help: ArgumentHelp(
-            "The new node's host, with its peer port and its API port if they are not 7441 and 8441.",
+            "The new node's host, followed by its peer and API ports if they are not 7441 and 8441.",
             valueName: "host[:peer:api]"
         )
     )
@@ -20,19 +20,22 @@ struct ArrivalOptions: ParsableArguments {
 
     @OptionGroup var place: PlaceOptions
 
-    @Flag(help: "Do not wait for the node; `e164 cluster promote` gives it its vote later.")
+    @Flag(help: "Don't wait for the node to catch up. Make it a voter later with `e164 cluster promote`.")
     var noWait = false
 
-    @Option(help: ArgumentHelp("How long to wait for the node to be in step.", valueName: "seconds"))
-    var patience = 86_400
+    @Option(help: ArgumentHelp("How long to wait for the node to catch up.", valueName: "seconds"))
+    var waitTimeout = 86_400
+
+    @Option(name: .customLong("patience"), help: .hidden)
+    var oldWaitTimeout: Int?
 }
 
-/// A node comes into the cluster: added, started by somebody, in step, promoted.
+/// Adds a node to the cluster, waits for an operator to start it and for it to catch up, then promotes it.
 struct NodeArrival {
     let options: ArrivalOptions
     let client: RegistryClient
 
-    /// Changes that it may lack when it gets its vote; the merge brings the rest.
+    /// The number of changes that a node may still lack when it is promoted. The merge supplies the rest.
     private static let smallLag: Int = 2_000
 
     init(_ options: ArrivalOptions, _ client: RegistryClient) {
@@ -43,7 +46,7 @@ struct NodeArrival {
     func run(replacing replaced: Int?) async throws {
         let present = try await client.presentCluster()
         guard let largest = present["largestNode"]?.integer else {
-            throw UsageProblem("the nodes are too old for this")
+            throw UsageProblem("The nodes run a version that doesn't support adding nodes. Upgrade them first.")
         }
         let node = try options.place.node(options.host, number: largest + 1)
         let addition = ClusterFiles.Addition(node: node)
@@ -59,23 +62,23 @@ struct NodeArrival {
             members: membership["members"]?.elements?.map(ClusterFiles.KnownMember.init) ?? [],
             epoch: membership["epoch"]?.integer ?? 0
         )
-        Terminal.say("Node \(node.number) belongs to the cluster, without a vote. Start it on its machine:")
+        Terminal.say("Node \(node.number) was added as a non-voting member. Start it on its machine:")
         Terminal.say("  e164 node --config \(configuration)")
         let folder = URL(fileURLWithPath: configuration).deletingLastPathComponent().relativePath
         Terminal.say("or, as a service: e164-install-node \(folder)")
         guard !options.noWait else {
             let replacing = replaced.map { " --replacing \($0)" } ?? ""
-            return Terminal.say("When it is in step: e164 cluster promote \(node.number)\(replacing)")
+            return Terminal.say("When it has caught up, run: e164 cluster promote \(node.number)\(replacing)")
         }
         try await waitUntilInStep(node.number)
         let epoch = try await client.enterEpoch("promote", node: node.number, replacing: replaced)
-        let leaving = replaced.map { ", and node \($0) has left for good" } ?? ""
-        Terminal.say("Node \(node.number) votes from epoch \(epoch) on\(leaving).")
+        let leaving = replaced.map { ", and node \($0) was permanently removed" } ?? ""
+        Terminal.say("Node \(node.number) is a voter as of epoch \(epoch)\(leaving).")
     }
 
-    /// Asks the members how far the new node knows their feeds, as its heartbeats say.
+    /// Polls the new node until its replication lag is small.
     private func waitUntilInStep(_ node: Int) async throws {
-        let end = ContinuousClock.now + .seconds(options.patience)
+        let end = ContinuousClock.now + .seconds(options.oldWaitTimeout ?? options.waitTimeout)
         var bar = ProgressBar(noun: "changes behind")
         defer { bar.end() }
         var most: Int = 1
@@ -87,10 +90,10 @@ struct NodeArrival {
             }
             try await Task.sleep(for: .milliseconds(200))
         }
-        throw UsageProblem("node \(node) was not in step in time; `e164 cluster promote \(node)` goes on from here")
+        throw UsageProblem("Node \(node) did not catch up in time. When it has, run `e164 cluster promote \(node)`.")
     }
 
-    /// `nil` while it does not answer, or has not heard from everybody it knows.
+    /// Returns the node's greatest lag, or `nil` while it is unreachable or has not heard from any peer.
     private func lag(of node: Int) async -> Int? {
         guard let address = try? await address(of: node) else { return nil }
         let answer = await client.asking([address], timeout: .seconds(2)) { try? await $0.presentCluster() }

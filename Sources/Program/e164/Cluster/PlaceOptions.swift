@@ -1,18 +1,20 @@
 import ArgumentParser
 import Node
 
-/// Where new nodes are.
+/// Options for the network addresses of new nodes.
 struct PlaceOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "What the new nodes listen at, where that is not the host that others reach them by: 0.0.0.0 or :: for all of a "
-                + "machine's addresses.",
+            """
+            The address that the new nodes listen on, if it differs from the host that others connect to. \
+            Use 0.0.0.0 or :: for all interfaces.
+            """,
             valueName: "address"
         )
     )
     var listen: String?
 
-    /// Reads `host`, `host:peer:api`, and the same with an address of IPv6 in brackets.
+    /// Parses `host` or `host:peer:api`. An IPv6 host goes in brackets.
     func node(_ text: String, number: Int) throws -> ClusterPlan.Node {
         let (host, ports) = PlaceOptions.split(text)
         var node = ClusterPlan.Node(number: number, host: host, peerPort: 7441, apiPort: 8441)
@@ -21,7 +23,9 @@ struct PlaceOptions: ParsableArguments {
         let numbers = ports.dropFirst().split(separator: ":", omittingEmptySubsequences: false).map { Int($0) }
         guard ports.first == ":", numbers.count == 2, let peerPort = numbers[0], let apiPort = numbers[1], !host.isEmpty
         else {
-            throw ValidationError("'\(text)' is not host or host:peerPort:apiPort, as a.example.net or [::1]:7441:8441")
+            throw ValidationError(
+                "'\(text)' is not host or host:peerPort:apiPort, such as a.example.net or [::1]:7441:8441"
+            )
         }
         node.peerPort = peerPort
         node.apiPort = apiPort
@@ -32,7 +36,7 @@ struct PlaceOptions: ParsableArguments {
         if text.hasPrefix("["), let end = text.firstIndex(of: "]") {
             return (String(text[text.index(after: text.startIndex)..<end]), text[text.index(after: end)...])
         }
-        // More colons than ports need: an address of IPv6 alone.
+        // More colons than the ports need means a bare IPv6 address.
         if text.count(where: { $0 == ":" }) > 2 || text.contains("::") { return (text, "") }
         let end = text.firstIndex(of: ":") ?? text.endIndex
         return (String(text[..<end]), text[end...])

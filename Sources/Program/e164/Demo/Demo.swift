@@ -4,16 +4,15 @@ import ArgumentParser
 struct Demo: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "demo",
-        abstract: "Start a registry of three nodes on this machine, with real area codes and carriers.",
+        abstract: "Run a three-node registry on this machine, with real area codes and carriers.",
         usage: """
             e164 demo [<options>]
             e164 demo start-node <node> [--data <dir>]
             """,
         discussion: """
-            Makes a cluster in the data directory if there is none, starts its nodes, loads the area codes of the North \
-            American Numbering Plan and a few dozen carriers, and prints what to try. Ctrl-C stops everything and loses \
-            nothing; starting again goes on with the same data. A node that dies stays dead until \
-            `e164 demo start-node` brings it back.
+            Creates a cluster in the data directory if needed, starts its nodes, loads the area codes of the North \
+            American Numbering Plan and a few dozen carriers, and prints commands to try. Ctrl-C stops the demo and \
+            keeps its data for the next run. If a node dies, restart it with `e164 demo start-node`.
 
             Examples:
               e164 demo
@@ -27,8 +26,8 @@ struct Demo: AsyncParsableCommand {
         defaultSubcommand: DemoRun.self
     )
 
-    /// The options of `e164 demo run`, as its help shows them: the library's help of a command leaves out those of the
-    /// subcommand that runs when none is named.
+    /// The options section of the help for `e164 demo run`. ArgumentParser omits a default subcommand's options from
+    /// its parent's help.
     private static var runOptions: String {
         let lines = DemoRun.helpMessage(columns: 80).split(separator: "\n", omittingEmptySubsequences: false)
         return lines.drop { $0 != "OPTIONS:" }.dropFirst().prefix { !$0.contains("--help") }.joined(separator: "\n")

@@ -3,7 +3,7 @@ import Foundation
 import Node
 import RegistryClient
 
-/// What the demo holds once it is ready, and how it shows itself.
+/// Loading the demo's data and printing its welcome text.
 extension DemoCluster {
     /// Loads area codes and carriers into a new demo, and writes `demo.json`.
     func load(withData: Bool) async throws {
@@ -21,7 +21,7 @@ extension DemoCluster {
             file.nodes = nodes
         } else {
             guard let data = FileManager.default.contents(atPath: directory + "/first-key") else {
-                throw DemoError("\(directory)/first-key is missing: begin anew with --fresh")
+                throw DemoError("\(directory)/first-key is missing. Start over with --fresh.")
             }
             let key = String(decoding: data, as: UTF8.self)
             file = DemoFile(nodes: nodes, apiKeys: DemoFile.APIKeys(systemAdministrator: key), carriers: [])
@@ -44,7 +44,7 @@ extension DemoCluster {
         try file.save(in: directory)
     }
 
-    /// The system administrator's account, from the cluster's creation; `nil` in a demo of an earlier version.
+    /// The system administrator's account, created with the cluster. `nil` in a demo created by an earlier version.
     private var firstAccount: DemoFile.Account? {
         guard let data = FileManager.default.contents(atPath: directory + "/first-account") else { return nil }
         let lines = String(decoding: data, as: UTF8.self).split(separator: "\n").map(String.init)
@@ -52,7 +52,7 @@ extension DemoCluster {
         return DemoFile.Account(role: "systemAdministrator", mail: lines[0], password: lines[1])
     }
 
-    /// What is printed when everything runs.
+    /// The text printed once the demo is running.
     func page() throws -> String {
         guard let file = try DemoFile.load(from: directory) else { throw DemoError("demo.json is missing") }
         let program = NodeProcess.executable
@@ -71,27 +71,28 @@ extension DemoCluster {
         if file.carriers.count >= 2, file.nodes.count >= 2 {
             let (one, two) = (file.carriers[0], file.carriers[1])
             let (first, second) = (file.nodes[0], file.nodes[1])
-            // Named even where it is the default: a log-in elsewhere, or another folder, would go before it.
+            // Always pass `--demo`. Otherwise a saved login or a different working directory would select another
+            // cluster.
             let demo = " --demo \(directory)"
             let data = " --data \(directory)"
             lines += [
                 "", "Try, in another terminal:", "",
                 "  export PATH=\"\(URL(fileURLWithPath: program).deletingLastPathComponent().path):$PATH\"",
                 "",
-                "  1. Free numbers in New York:",
+                "  1. Find available numbers in New York:",
                 "       e164 number find --area-code 212 --limit 5\(demo)",
-                "  2. Two carriers race for one number at two nodes; one gets it, the other is told who:",
+                "  2. Race two carriers for one number on two nodes. One gets it, and the other is told who did:",
                 "       e164 number allocate +12125550123 --node \(first.api) --api-key \(one.apiKey) &",
                 "       e164 number allocate +12125550123 --node \(second.api) --api-key \(two.apiKey) ; wait",
-                "  3. Every version of it, and whether the chain is whole:",
+                "  3. Show the number's history and verify its hash chain:",
                 "       e164 number history +12125550123 --verify\(demo)",
-                "  4. Kill node \(second.id) and go on:",
+                "  4. Kill node \(second.id) and keep allocating:",
                 "       kill -9 \(second.pid); e164 number allocate +12125550124 --api-key \(one.apiKey)\(demo)",
-                "  5. Bring it back and watch it catch up:",
+                "  5. Restart the node and watch it catch up:",
                 "       scripts/demo start-node \(second.id)\(data); e164 cluster status\(demo)",
             ]
         }
-        lines += ["", "Ctrl-C stops everything and loses nothing.", ""]
+        lines += ["", "Ctrl-C stops everything. Your data is kept.", ""]
         return lines.joined(separator: "\n")
     }
 }

@@ -4,14 +4,14 @@ import Glibc
 import Node
 import Synchronization
 
-/// The demo's cluster on disk, and its nodes' processes.
+/// The demo cluster's files and node processes.
 ///
-///     DIR/demo.json        what runs where, and the keys
-///     DIR/first-key        the system administrator's key, from the cluster's creation
-///     DIR/first-account    and the account: mail address and password, a line each
-///     DIR/cluster/         what `e164 cluster create` makes; each node's log is beside its configuration
+///     DIR/demo.json        node addresses, process IDs and keys
+///     DIR/first-key        the system administrator's API key, created with the cluster
+///     DIR/first-account    that account's email address and password, one per line
+///     DIR/cluster/         the output of `e164 cluster create`; each node's log is next to its configuration
 final class DemoCluster: Sendable {
-    /// How long a node may take from its start until it serves.
+    /// How long a node may take to become ready.
     static let startSeconds = 30
 
     let directory: String
@@ -30,7 +30,7 @@ final class DemoCluster: Sendable {
 
     private func logPath(_ node: Int) -> String { "\(clusterDirectory)/node-\(node)/node.log" }
 
-    // MARK: - Making
+    // MARK: - Creating
 
     func create(nodes: Int, basePort: Int) throws {
         var plan = ClusterPlan(
@@ -52,7 +52,7 @@ final class DemoCluster: Sendable {
         plan.servesENUM = true
         plan.asksThisMachine = true
         do {
-            // A first attempt that was cut short is not a cluster.
+            // Discard anything left by an interrupted attempt.
             try? FileManager.default.removeItem(atPath: clusterDirectory)
             let created = try ClusterFiles.create(in: clusterDirectory, plan)
             let secrets = [
@@ -72,11 +72,11 @@ final class DemoCluster: Sendable {
         }
     }
 
-    /// Removes an earlier demo; refuses while its nodes run, and anything that is not a demo.
+    /// Removes an earlier demo. Fails if its nodes are running or the directory is not a demo.
     func remove() throws {
         guard FileManager.default.fileExists(atPath: directory) else { return }
         guard try exists || (FileManager.default.contentsOfDirectory(atPath: directory)).isEmpty else {
-            throw DemoError("\(directory) holds something else than a demo: not removed")
+            throw DemoError("\(directory) does not contain a demo, so it was not removed.")
         }
         if exists, let running = try configurations().first(where: { runningPid($0.node) != nil }) {
             throw DemoError("node \(running.node) of the earlier demo is still running: stop it first")
@@ -117,25 +117,27 @@ final class DemoCluster: Sendable {
         }
     }
 
-    /// Brings one node back.
+    /// Restarts one node.
     ///
-    /// - Returns: Its process id.
+    /// - Returns: Its process ID.
     func startNode(_ node: Int) async throws -> Int32 {
         guard var file = try DemoFile.load(from: directory), let index = file.nodes.firstIndex(where: { $0.id == node })
         else { throw DemoError("the demo in \(directory) has no node \(node)") }
-        if let pid = runningPid(node) { throw DemoError("node \(node) is running already, process \(pid)") }
+        if let pid = runningPid(node) { throw DemoError("node \(node) is already running (process \(pid))") }
         let configuration = try NodeConfiguration.load(configurationPath(node))
         try checkPorts(configuration)
         try start(node)
         try await waitUntilServing(configuration, stop: nil)
-        guard let pid = children.withLock({ $0[node]?.pid }) else { throw DemoError("node \(node) is gone") }
+        guard let pid = children.withLock({ $0[node]?.pid }) else {
+            throw DemoError("node \(node) exited right after starting")
+        }
         file = try DemoFile.load(from: directory) ?? file
         file.nodes[index].pid = pid
         try file.save(in: directory)
         return pid
     }
 
-    /// The node's process, be it this one's child or brought back by `start-node`.
+    /// The node's process ID, whether this process or `start-node` started it.
     func runningPid(_ node: Int) -> Int32? {
         let child = children.withLock { $0[node]?.pid }
         let filed = (try? DemoFile.load(from: directory))?.nodes.first { $0.id == node }?.pid
@@ -146,7 +148,9 @@ final class DemoCluster: Sendable {
 
     private func checkPorts(_ configuration: NodeConfiguration) throws {
         for port in [configuration.api.port, configuration.peer.port] where !LocalPort.isFree(port) {
-            throw DemoError("port \(port) is in use: choose others with --base-port, or stop what uses it")
+            throw DemoError(
+                "port \(port) is in use. Choose other ports with --base-port, or stop the program that uses it."
+            )
         }
     }
 
@@ -168,8 +172,8 @@ final class DemoCluster: Sendable {
             }
             guard ContinuousClock.now < deadline else {
                 throw DemoError(
-                    "node \(node) is not ready after \(DemoCluster.startSeconds) s. Its log, \(logPath(node)), ends with:\n"
-                        + tail(node)
+                    "node \(node) is not ready after \(DemoCluster.startSeconds) s. "
+                        + "Its log, \(logPath(node)), ends with:\n\(tail(node))"
                 )
             }
             try await Task.sleep(for: .milliseconds(50))
@@ -181,15 +185,15 @@ final class DemoCluster: Sendable {
         return text.split(separator: "\n").suffix(5).map { "  " + $0 }.joined(separator: "\n")
     }
 
-    /// Tells of nodes that die, until the signal comes.
+    /// Reports nodes that exit, until the stop signal arrives.
     func watch(until stop: StopSignal) async {
         let watcher = Task {
             while !Task.isCancelled {
                 for (node, end) in self.reapDead() {
                     Terminal.say(
                         """
-                        Node \(node) is gone (\(end)). The others go on. Bring it back with: \
-                        scripts/demo start-node \(node) --data \(self.directory)
+                        Node \(node) exited (\(end)). The other nodes keep running. Restart it with: scripts/demo \
+                        start-node \(node) --data \(self.directory)
                         """
                     )
                 }
@@ -212,10 +216,11 @@ final class DemoCluster: Sendable {
         }
     }
 
-    /// Stops every node of the demo in good order, whoever started it; after some seconds, not in good order.
+    /// Stops all demo nodes gracefully, including those started by `start-node`. Kills any still running after 15
+    /// seconds.
     func stopAll() {
         guard let configurations = try? configurations() else {
-            // Somebody took the folder away: the nodes must not outlive it.
+            // The directory was deleted. Don't leave its nodes running.
             children.withLock { $0.values.forEach { NodeProcess.terminate($0.pid) } }
             return
         }
@@ -230,7 +235,7 @@ final class DemoCluster: Sendable {
                 usleep(20_000)
             }
             if NodeProcess.isRunning(pid, configuration: configurationPath(node)) {
-                Terminal.complain("node \(node) does not stop in good order: killed")
+                Terminal.complain("node \(node) did not shut down in time and was killed")
                 kill(pid, SIGKILL)
             }
         }

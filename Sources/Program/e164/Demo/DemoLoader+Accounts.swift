@@ -3,12 +3,12 @@ import Formats
 import Numbering
 import RegistryClient
 
-/// The demo's people: one of each role but the system administrator, who comes with the cluster.
+/// The demo's users, one per role. The system administrator is created with the cluster.
 extension DemoLoader {
-    /// The number whose subscriber can log in; fictional.
+    /// A fictional number whose subscriber can log in.
     static let subscribersNumber = "+12125550199"
 
-    /// Makes the accounts, invites their holders and sets their passwords, as they would themselves.
+    /// Creates the accounts, invites their users and sets their passwords through the normal flow.
     func makeAccounts() async throws -> [DemoFile.Account] {
         let ocn = DemoLoader.carriers[0]
         var accounts: [DemoFile.Account] = []
@@ -29,10 +29,10 @@ extension DemoLoader {
         return accounts
     }
 
-    /// By invitation. Nobody delivers messages in a demo, so whoever invites is shown the code.
+    /// Sets a password by invitation. A demo delivers no messages, so the response contains the code.
     private func setPassword(of name: LogInName) async throws -> String {
         guard let code = try await client.invite(name)["code"]?.text else {
-            throw DemoError("the code for \(name) was lost on the way; try again in a minute")
+            throw DemoError("the response with the code for \(name) was lost. Try again in a minute.")
         }
         var generator = SystemRandomNumberGenerator()
         let random = Identifier(high: generator.next(), low: generator.next())
@@ -40,14 +40,14 @@ extension DemoLoader {
         do throws(ClientError) {
             try await client.setPassword(of: name, code: code, to: password)
         } catch {
-            // A first attempt whose answer came too late has used the code: then the password opens the account.
+            // An attempt whose response timed out may have used the code. In that case the password already works.
             guard error.problem?.code == "wrong-code" else { throw error }
             _ = try await client.logIn(name, password: password)
         }
         return password
     }
 
-    /// A first attempt that was cut short may have done it.
+    /// Ignores the problem `code`, which means that an interrupted earlier run already did the work.
     private static func unlessThere(_ code: String, _ make: () async throws -> Void) async throws {
         do {
             try await make()

@@ -3,25 +3,25 @@ import Foundation
 import Numbering
 import RegistryClient
 
-/// Puts the demo's area codes, carriers and keys into the registry, and reads whether a node is ready.
+/// Loads the demo's area codes, carriers and keys, and checks whether nodes are ready.
 struct DemoLoader {
-    /// The carriers that get an API key each: large ones of different kinds.
+    /// The carriers that get an API key: large carriers of different types.
     static let carriers = ["9104", "073H", "6529"]
 
-    /// How many requests are under way at a time.
+    /// The maximum number of concurrent requests.
     private static let width = 32
 
     let client: RegistryClient
 
-    /// A loader that talks to these addresses with the system administrator's key.
+    /// Creates a loader that connects to these nodes with the system administrator's key.
     init(nodes: [String], key: String) throws {
         var configuration = ClientConfiguration(nodes: nodes, apiKey: APIKey(key))
-        // On a machine that compiles something meanwhile, all nodes start at once.
+        // All nodes start at once, possibly on a machine that is busy compiling.
         configuration.timeout = .seconds(60)
         client = try RegistryClient(configuration)
     }
 
-    /// Whether the node at this address serves and sees a majority.
+    /// Whether the node at this address is running and can reach a majority.
     static func isReady(_ api: String) async -> Bool {
         var configuration = ClientConfiguration(nodes: [api])
         configuration.rounds = 1
@@ -31,7 +31,7 @@ struct DemoLoader {
         return isReady
     }
 
-    /// Loads area codes and carriers. Doing it again changes nothing.
+    /// Loads area codes and carriers. This is idempotent.
     func loadTables(progress: (_ done: Int, _ all: Int) -> Void) async throws {
         let codes = PublishedTables.rows(PublishedTables.areaCodesCSV)
         let companies = PublishedTables.rows(PublishedTables.ocnsCSV)
@@ -54,14 +54,16 @@ struct DemoLoader {
         }
     }
 
-    /// Makes the carriers' API keys.
+    /// Creates the carriers' API keys.
     func makeCarriers() async throws -> [DemoFile.Carrier] {
         let companies = PublishedTables.rows(PublishedTables.ocnsCSV)
         var made: [DemoFile.Carrier] = []
         for ocn in DemoLoader.carriers {
             let name = companies.first { $0["ocn"] == ocn }?["company"] ?? ocn
             let key = try await client.createAPIKey(name: "Demo key of \(name)", ocn: ocn)
-            guard let token = key.key else { throw DemoError("the key of \(name) was lost on the way; try again") }
+            guard let token = key.key else {
+                throw DemoError("the response with the API key for \(name) was lost. Try again.")
+            }
             made.append(DemoFile.Carrier(ocn: ocn, name: name, apiKey: token.token))
         }
         return made

@@ -2,7 +2,7 @@ import ArgumentParser
 import Commands
 import Foundation
 
-/// `e164 demo` without a verb.
+/// `e164 demo` without a subcommand.
 struct DemoRun: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "run",
@@ -13,19 +13,19 @@ struct DemoRun: AsyncParsableCommand {
             """
     )
 
-    @Option(help: "How many nodes a new demo gets: 1 to 7, best an odd number.")
+    @Option(help: "The number of nodes in a new demo, from 1 to 7. An odd number is best.")
     var nodes = 3
 
-    @Option(help: ArgumentHelp("Where everything is kept.", valueName: "dir"))
+    @Option(help: ArgumentHelp("The demo's data directory.", valueName: "dir"))
     var data = DemoFile.defaultDirectory
 
-    @Option(help: "The first node's API port; the others follow, their peer ports are 1000 above.")
+    @Option(help: "The first node's API port. Other nodes use the next ports. Peer ports are 1000 higher.")
     var basePort = 8441
 
-    @Flag(help: "Throw away what an earlier demo left in the data directory, and begin anew.")
+    @Flag(help: "Delete the earlier demo in the data directory and start over.")
     var fresh = false
 
-    @Flag(help: "Load no area codes and carriers.")
+    @Flag(help: "Don't load area codes and carriers.")
     var noDemoData = false
 
     func validate() throws {
@@ -43,7 +43,7 @@ struct DemoRun: AsyncParsableCommand {
             do {
                 try await demo.waitUntilReady(stop)
                 try await demo.load(withData: !noDemoData)
-                // Not by `print`, which keeps it in a buffer when standard output is a pipe or a file.
+                // Avoid `print`, which buffers when standard output is a pipe or a file.
                 FileHandle.standardOutput.write(Data((try demo.page() + "\n").utf8))
                 await demo.watch(until: stop)
             } catch {
@@ -52,7 +52,7 @@ struct DemoRun: AsyncParsableCommand {
             }
             Terminal.say("Stopping ...")
             demo.stopAll()
-            Terminal.say("Stopped. `scripts/demo` goes on where this ended.")
+            Terminal.say("Stopped. Run `scripts/demo` again to resume with the same data.")
         } catch let error as DemoError {
             Terminal.complain(error.description)
             throw ExitCode(1)
@@ -60,7 +60,7 @@ struct DemoRun: AsyncParsableCommand {
     }
 }
 
-/// What keeps a demo from running, and what to do about it.
+/// Why the demo can't run, and how to fix it.
 struct DemoError: Error, CustomStringConvertible {
     let description: String
 

@@ -5,10 +5,10 @@ import Commands
 struct DemoStartNode: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "start-node",
-        abstract: "Bring a node of the demo back.",
+        abstract: "Restart a demo node.",
         discussion: """
-            Starts the node in the background, waits until it is ready, and writes its process id to demo.json. It \
-            catches up from its neighbours by itself; node-N/node.log in the data directory says so.
+            Starts the node in the background, waits until it is ready, and writes its process ID to demo.json. The \
+            node catches up from its peers automatically, and logs this to node-N/node.log in the data directory.
 
             Example:
               e164 demo start-node 2 --data e164-demo
@@ -26,7 +26,7 @@ struct DemoStartNode: AsyncParsableCommand {
             let demo = DemoCluster(directory: data)
             guard demo.exists else { throw DemoError("there is no demo in \(data): start one with scripts/demo") }
             let pid = try await demo.startNode(node)
-            print("node \(node) runs again, process \(pid)")
+            print("node \(node) is running again, process \(pid)")
         } catch let error as DemoError {
             Terminal.complain(error.description)
             throw ExitCode(1)

@@ -2,7 +2,7 @@ import Dispatch
 import Foundation
 import Synchronization
 
-/// SIGINT, SIGTERM and the end of the terminal as something to look at and to wait for.
+/// Lets a task check or wait for SIGINT, SIGTERM or SIGHUP.
 final class StopSignal: Sendable {
     private struct State {
         var hasCome = false
@@ -10,7 +10,7 @@ final class StopSignal: Sendable {
     }
 
     private let state = Mutex(State())
-    // Only kept alive.
+    // Retained to keep the signal handlers active.
     private nonisolated(unsafe) let sources: [any DispatchSourceSignal]
 
     init() {

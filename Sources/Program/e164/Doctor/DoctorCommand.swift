@@ -9,14 +9,14 @@ import Server
 struct DoctorCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "doctor",
-        abstract: "Look for what is wrong, and write a report for whoever helps.",
+        abstract: "Diagnose problems and write a report for support.",
         discussion: """
-            On a node's machine name its configuration: files, permissions, certificates, disk and clock are looked at, and the \
-            ports of the other nodes. The node may be running or not. With or without that, the nodes are asked how they are; \
-            with an API key they say more.
+            On a node's machine, pass its configuration to check files, permissions, certificates, disk, clock and \
+            the other nodes' ports. The node doesn't need to be running. The command also asks the nodes for their \
+            health, and gets more detail with an API key.
 
-            The report goes to standard output. It has no secrets in it, but names, addresses and what --log brings: read it \
-            before you send it. The exit status is 1 when something is wrong.
+            The report goes to standard output. It contains no secrets, but it does contain names, addresses and any \
+            lines from --log, so review it before you share it. The exit status is 1 if a problem is found.
 
             Examples:
               e164 doctor
@@ -24,13 +24,18 @@ struct DoctorCommand: AsyncParsableCommand {
             """
     )
 
-    /// Where the service has it.
+    /// The configuration path of the installed service.
     private static let installed = "/etc/e164/node.yaml"
 
-    @Option(help: ArgumentHelp("A node's configuration on this machine; without it the service's.", valueName: "file"))
+    @Option(
+        help: ArgumentHelp(
+            "A node's configuration file on this machine. Defaults to the installed service's.",
+            valueName: "file"
+        )
+    )
     var config: String?
 
-    @Option(help: ArgumentHelp("The node's log, whose last lines go into the report.", valueName: "file"))
+    @Option(help: ArgumentHelp("The node's log file. Its last lines are included in the report.", valueName: "file"))
     var log: String?
 
     @OptionGroup(title: "Output") var output: OutputOptions
@@ -53,7 +58,7 @@ struct DoctorCommand: AsyncParsableCommand {
         do {
             try await client.run { [node] configuration in
                 guard let node, !node.nodes.isEmpty else { return }
-                // A saved key goes only to nodes that it belongs to.
+                // Send a saved key only to the nodes that it was saved for.
                 if Set(configuration.nodes).isDisjoint(with: node.nodes), client.apiKey == nil {
                     configuration.apiKey = nil
                 }
@@ -63,13 +68,13 @@ struct DoctorCommand: AsyncParsableCommand {
                 findings += await ClusterExamination.findings(client)
             }
         } catch {
-            // Why was said already; the rest of the report is worth having all the same.
-            findings.append(.wrong("cluster", "the nodes could not be asked"))
+            // The error has already been printed, and the rest of the report is still useful.
+            findings.append(.wrong("cluster", "the nodes could not be queried"))
         }
         write(findings, node, tail)
         let count = findings.count { $0.verdict == .wrong }
-        guard count > 0 else { return Terminal.say("Nothing is wrong.") }
-        Terminal.complain(count == 1 ? "one thing is wrong" : "\(count) things are wrong")
+        guard count > 0 else { return Terminal.say("No problems found.") }
+        Terminal.complain(count == 1 ? "1 problem found" : "\(count) problems found")
         throw ExitStatus.refused.code
     }
 
@@ -89,7 +94,7 @@ struct DoctorCommand: AsyncParsableCommand {
         write("The end of \(log ?? "")", tail?.lines ?? [])
     }
 
-    /// For programs; with `--quiet` the subjects of what is wrong.
+    /// Writes machine-readable output. With `--quiet`, prints only the subjects that have problems.
     private func writeRows(_ findings: [Finding], _ node: NodeExamination?, _ tail: LogTail?) {
         if output.quiet {
             for finding in findings where finding.verdict == .wrong { StandardOutput.write(line: finding.subject) }

@@ -3,8 +3,8 @@ import Server
 
 /// The last lines of a log, for a report.
 ///
-/// Nodes write no secrets into their logs. Should somebody else have done so, as a shell that shows its commands, tokens are
-/// blotted out.
+/// Nodes don't log secrets. Tokens are still redacted in case something else wrote them, such as a shell that echoes
+/// commands.
 struct LogTail {
     private static let lineCount = 100
     private static let byteCount: UInt64 = 256 << 10
@@ -12,7 +12,7 @@ struct LogTail {
     let lines: [String]
     let finding: Finding
 
-    /// `nil` for a file that can't be read.
+    /// Returns `nil` if the file can't be read.
     init?(file path: String) {
         guard let file = FileHandle(forReadingAtPath: path), let size = try? file.seekToEnd(),
             (try? file.seek(toOffset: size - min(size, Self.byteCount))) != nil,
@@ -22,7 +22,7 @@ struct LogTail {
         lines = end.map { String($0.prefix(2_000)).replacing(/e164_[a-z0-9]{4,32}_[A-Za-z0-9]+/, with: "e164_...") }
         let urgent = lines.filter { $0.contains(" critical ") || $0.contains(#""level":"critical""#) }
         if let last = urgent.last {
-            finding = .wrong("log", "\(urgent.count) critical lines at its end, the last one: \(last)")
+            finding = .wrong("log", "\(urgent.count) critical lines near the end. The last is: \(last)")
         } else {
             finding = .fine("log", "nothing critical in its last \(lines.count) lines")
         }

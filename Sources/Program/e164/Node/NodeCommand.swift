@@ -4,17 +4,17 @@ import Server
 
 extension LogFormat: ExpressibleByArgument {}
 
-/// `e164 node`: runs a node until it is told to stop.
+/// `e164 node`: runs a node until it receives a stop signal.
 struct NodeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "node",
-        abstract: "Run a node of a cluster.",
+        abstract: "Run a cluster node.",
         discussion: """
-            Runs in the foreground and logs to standard error. SIGINT and SIGTERM stop it in good order; kill -9 loses \
-            nothing that was acknowledged.
+            Runs in the foreground and logs to standard error. SIGINT and SIGTERM shut it down gracefully. Even kill \
+            -9 loses no acknowledged writes.
 
-            --check reads a configuration and the files that it names, says what is wrong with them, and starts nothing. The \
-            exit status is 0 when all is well, else 1.
+            --check validates a configuration and the files that it refers to, without starting the node. The exit \
+            status is 0 if they are valid, and 1 otherwise.
 
             Examples:
               e164 node --config node-1/node.yaml
@@ -28,12 +28,12 @@ struct NodeCommand: AsyncParsableCommand {
     @Option(help: ArgumentHelp("Only check a configuration file.", valueName: "file"))
     var check: String?
 
-    @Option(help: "How the log is written: text or json. [default: as the configuration says]")
+    @Option(help: "The log format: text or json. [default: from the configuration]")
     var logFormat: LogFormat?
 
     func validate() throws {
         guard (config == nil) != (check == nil) else {
-            throw ValidationError("Name the node's configuration with --config, or with --check to look at it only")
+            throw ValidationError("Specify either --config to run a node or --check to validate its configuration.")
         }
     }
 
@@ -41,7 +41,7 @@ struct NodeCommand: AsyncParsableCommand {
         if let check {
             do {
                 try NodeService.check(configuration: check)
-                return Terminal.say("\(check) is usable.")
+                return Terminal.say("\(check) is valid.")
             } catch {
                 Terminal.complain("\(error)")
                 throw ExitStatus.refused.code
@@ -53,7 +53,7 @@ struct NodeCommand: AsyncParsableCommand {
         } catch is LoggedError {
             throw ExitCode(69)
         } catch {
-            // The errors of a start are sentences for the operator, not for the usage text.
+            // Print startup errors directly, so that the usage text isn't appended.
             Terminal.complain("\(error)")
             throw ExitCode(69)
         }

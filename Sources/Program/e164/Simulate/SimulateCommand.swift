@@ -7,16 +7,17 @@ import Simulation
 struct SimulateCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "simulate",
-        abstract: "Run the replicas in a made-up world with faults, and check every rule.",
+        abstract: "Simulate a cluster with injected faults and check every invariant.",
         discussion: """
-            Everything follows from the seed: the same seed is the same run. Each seed is a minute (or --minutes) of a \
-            cluster's life with lost messages, cuts, crashes and power failures, then its healing. A failing seed is \
-            printed with its last events and the command that replays it.
+            Runs are deterministic: the same seed always produces the same run. Each seed simulates one minute (or \
+            --minutes) of lost messages, network partitions, crashes and power failures, followed by recovery. A \
+            failing seed is printed with its last events and the command to replay it.
 
-            A scenario is a text of steps with the transcript that they are expected to have, see Tests/Scenarios.
+            A scenario is a text file of steps and their expected transcript. See Tests/Scenarios for examples.
 
-            --history judges what clients of real nodes were told by the simulator's own check: lines of \
-            register,read|write,began,ended,version, times in microseconds. scripts/torture writes them.
+            --history runs the simulator's linearizability check on responses recorded from real nodes. Each line has \
+            the form register,read|write,began,ended,version, with times in microseconds. scripts/torture writes \
+            these files.
 
             Examples:
               e164 simulate --seed 42
@@ -27,51 +28,56 @@ struct SimulateCommand: ParsableCommand {
             """
     )
 
-    @Option(help: "One seed, with its report.")
+    @Option(help: "Run one seed and print its report.")
     var seed: UInt64?
 
-    @Option(help: "How many seeds, from --first on.")
+    @Option(help: "The number of seeds to run, starting at --first.")
     var seeds: UInt64?
 
-    @Option(help: "The first of several seeds.")
+    @Option(help: "The first seed to run.")
     var first: UInt64 = 0
 
-    @Option(help: "Minutes of cluster time with faults in each seed, 1 to 10080.")
+    @Option(help: "Simulated minutes with faults per seed, from 1 to 10080.")
     var minutes: UInt64 = 1
 
-    @Option(help: "Seeds at the same time. The default is one for each processor.")
+    @Option(help: "The number of seeds to run in parallel. Defaults to one per processor.")
     var jobs: Int = ProcessInfo.processInfo.activeProcessorCount
 
     @Option(
         help:
-            "Make this known mistake, to see it found: \(PlantedBug.allCases.map(\.rawValue).joined(separator: ", "))."
+            """
+            Inject a known bug to confirm that it is detected: \
+            \(PlantedBug.allCases.map(\.rawValue).joined(separator: ", ")).
+            """
     )
     var plant: String?
 
-    @Flag(help: "Clients port numbers by PIN, set PINs and lock numbers too.")
+    @Flag(help: "Have clients also port numbers by PIN, set PINs and lock numbers.")
     var ports = false
 
-    @Flag(help: "Port orders with their nodes, desks and subscribers instead of clusters.")
+    @Flag(help: "Simulate port orders, with their nodes, carriers and subscribers, instead of clusters.")
     var portOrders = false
 
-    @Option(help: ArgumentHelp("Play a scenario, and compare its transcript.", valueName: "file"))
+    @Option(help: ArgumentHelp("Run a scenario and compare its transcript.", valueName: "file"))
     var scenario: String?
 
     @Flag(help: "Write the scenario's transcript into its file.")
     var rewrite = false
 
-    @Option(help: ArgumentHelp("Judge what clients were told: is it linearizable?", valueName: "file"))
+    @Option(help: ArgumentHelp("Check whether a recorded client history is linearizable.", valueName: "file"))
     var history: String?
 
     func validate() throws {
         guard [seed != nil, seeds != nil, scenario != nil, history != nil].count(where: { $0 }) == 1 else {
-            throw ValidationError("name --seed N, --seeds N, --scenario FILE or --history FILE")
+            throw ValidationError("Specify one of --seed N, --seeds N, --scenario FILE or --history FILE.")
         }
-        guard (1...10_080).contains(minutes) else { throw ValidationError("--minutes is 1 to 10080") }
-        guard (1...1_024).contains(jobs) else { throw ValidationError("--jobs is 1 to 1024") }
+        guard (1...10_080).contains(minutes) else { throw ValidationError("--minutes must be from 1 to 10080") }
+        guard (1...1_024).contains(jobs) else { throw ValidationError("--jobs must be from 1 to 1024") }
         guard (seeds ?? 0) <= 1_000_000_000, first <= .max / 2 else { throw ValidationError("too many seeds") }
-        if let plant, PlantedBug(rawValue: plant) == nil { throw ValidationError("no known mistake is named \(plant)") }
-        guard !rewrite || scenario != nil else { throw ValidationError("--rewrite needs --scenario FILE") }
+        if let plant, PlantedBug(rawValue: plant) == nil {
+            throw ValidationError("There is no planted bug named \(plant). See --help for the list.")
+        }
+        guard !rewrite || scenario != nil else { throw ValidationError("--rewrite requires --scenario FILE") }
     }
 
     func run() throws {
@@ -101,7 +107,7 @@ struct SimulateCommand: ParsableCommand {
             print("seed \(seed): \(violation)")
             throw ExitCode(1)
         }
-        print("\(seeds ?? 1) port orders: their numbers moved together, or stayed")
+        print("\(seeds ?? 1) port orders: in each, the numbers ported together or not at all")
     }
 
     private func judge(_ path: String) throws {
@@ -132,7 +138,7 @@ struct SimulateCommand: ParsableCommand {
         if rewrite {
             try played.write(to: file, atomically: true, encoding: .utf8)
         } else if played != expected {
-            Terminal.complain("\(path) has another transcript; --rewrite writes this one")
+            Terminal.complain("The transcript differs from \(path). Use --rewrite to update the file.")
             throw ExitCode(1)
         }
     }

@@ -4,9 +4,9 @@ import Dispatch
 import Simulation
 import Synchronization
 
-/// Many seeds, some at a time.
+/// Runs many seeds in parallel.
 struct SimulateRun {
-    /// What the seeds that are done amount to.
+    /// Totals for the finished seeds.
     private struct Tally {
         var bar = ProgressBar(noun: "seeds")
         var seeds = 0
@@ -19,10 +19,10 @@ struct SimulateRun {
 
     let first: UInt64
     let count: UInt64
-    /// Of cluster time with faults, in each seed.
+    /// Simulated time with faults, per seed.
     let minutes: UInt64
     let plant: PlantedBug?
-    /// Clients port numbers too.
+    /// Whether clients also port numbers.
     let hasPorts: Bool
     let jobs: Int
 
@@ -34,7 +34,7 @@ struct SimulateRun {
         return options
     }
 
-    /// The first seed alone, with its report.
+    /// Runs only the first seed and prints its report.
     func showOne() throws {
         let report = Simulator.run(options(seed: first))
         print(report.description)
@@ -43,7 +43,7 @@ struct SimulateRun {
 
     func runAll() throws {
         let next = Atomic<UInt64>(0)
-        let interruption = Interruption(notice: "ending with the seeds under way; once more to stop at once")
+        let interruption = Interruption(notice: "finishing the running seeds; interrupt again to stop immediately")
         let tally = Mutex(Tally())
         DispatchQueue.concurrentPerform(iterations: jobs) { _ in
             while true {
@@ -60,15 +60,16 @@ struct SimulateRun {
             let hours = Double(tally.microseconds) / 3.6e9
             print(
                 """
-                \(tally.seeds) seeds, \((hours * 10).rounded() / 10) hours of cluster life, \(tally.operations) operations, \
+                \(tally.seeds) seeds, \((hours * 10).rounded() / 10) simulated hours, \
+                \(tally.operations) operations, \
                 \(tally.messages) messages in \((seconds * 10).rounded() / 10) s on \(jobs) threads
                 faults: \(tally.faults), \(tally.faults.total) in all
                 \(tally.failures) failures
                 """
             )
-            // Seeds are taken in their order, so that all below this one are done.
+            // Seeds start in order, so all seeds below this one are finished.
             let done = min(next.load(ordering: .relaxed), count)
-            if done < count { print("interrupted; go on with --first \(first + done) --seeds \(count - done)") }
+            if done < count { print("interrupted; resume with --first \(first + done) --seeds \(count - done)") }
             return tally.failures
         }
         if failures > 0 { throw ExitCode(1) }
