@@ -72,7 +72,7 @@ struct BackupDiskTests {
         for room in ["0", "3000"] {
             try cluster.begin(.room, at: 1, room)
             let (status, text) = try await cluster.run(["cluster", "backup"], at: [1])
-            #expect(status == 1 && text.contains("no backup was made"), "\(text)")
+            #expect(status == 1 && text.contains("The backup failed"), "\(text)")
             #expect(text.contains(reason), "\(text)")
             #expect(text.contains("Make room, or let `backups` in node.yaml name another disk."), "\(text)")
             #expect(Self.content(folder) == [others])

@@ -84,7 +84,7 @@ struct BackupTests {
         try FileManager.default.moveItem(atPath: file, toPath: kept)
         defer { try? FileManager.default.removeItem(atPath: kept) }
         let (checked, words) = try ProgramHelp.run(["cluster", "restore", kept, "--check"])
-        #expect(checked == 0 && words.contains("The backup is whole"), "\(words)")
+        #expect(checked == 0 && words.contains("The backup is intact"), "\(words)")
         for node in 1...3 { cluster.kill(node) }
         let again = try TestCluster(restoring: kept, inPlaceOf: cluster)
         defer { again.stopAllAndRemove() }

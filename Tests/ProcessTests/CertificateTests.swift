@@ -99,7 +99,7 @@ struct CertificateTests {
         try await cluster.wait("node 1 to be reached") {
             let (code, text) = try Self.run(status, cluster)
             #expect(code == 69, "\(text)")
-            return text.contains("has ended on") && text.contains("e164 cluster certificate renew")
+            return text.contains("certificate expired on") && text.contains("e164 cluster certificate renew")
         }
         let (renewed, text) = try Self.run(["certificate", "renew", cluster.directory], cluster)
         try #require(renewed == 0, "\(text)")

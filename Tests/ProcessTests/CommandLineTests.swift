@@ -50,7 +50,7 @@ struct CommandLineTests {
         let without = [
             "demo", "simulate", "node", "cluster create", "bench", "login", "logout", "account invite",
             "account password",
-            "number import", "number take-over", "block import", "area import", "ocn import", "contact set",
+            "number import", "number migrate", "block import", "area import", "ocn import", "contact set",
             "cluster certificate renew", "cluster add", "cluster replace", "cluster promote", "cluster remove",
             "cluster restore", "ocn identity-provider test",
         ]

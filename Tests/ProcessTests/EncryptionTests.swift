@@ -24,13 +24,13 @@ struct EncryptionTests {
         let show = ["ocn", "show", "9104", "--timeout", "5"] + key
         let (unknown, reason) = try ProgramHelp.run(show + nodes)
         #expect(unknown == 69, "\(reason)")
-        #expect(reason.contains("of no authority that is trusted here"))
+        #expect(reason.contains("is not from a trusted CA"))
         #expect(reason.contains("--ca"))
         #expect(!reason.contains(".cc"), "\(reason)")
 
         let (unreadable, complaint) = try ProgramHelp.run(show + nodes + ["--ca", "\(cluster.directory)/ca.key"])
         #expect(unreadable == 64, "\(complaint)")
-        #expect(complaint.contains("certificates as PEM"))
+        #expect(complaint.contains("PEM certificates"))
 
         let plain = cluster.url(1).replacing("https://", with: "http://")
         #expect(try ProgramHelp.run(show + ["--node", plain]).status == 69)

@@ -29,8 +29,8 @@ struct InterruptionTests {
         let text = String(decoding: output.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
         process.waitUntilExit()
         #expect(process.terminationStatus == 130, "\(text)")
-        #expect(text.contains("The same command goes on from here"), "\(text)")
+        #expect(text.contains("Run the same command to resume"), "\(text)")
         let (status, rest) = try await cluster.run(["number", "import", file, "--chunk", "20"], at: [1])
-        #expect(status == 0 && rest.contains("Goes on after") && rest.contains("20,000"), "\(rest)")
+        #expect(status == 0 && rest.contains("Resuming after") && rest.contains("20,000"), "\(rest)")
     }
 }

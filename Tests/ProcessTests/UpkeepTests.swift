@@ -88,7 +88,7 @@ struct UpkeepTests {
         let arguments = ["doctor", "--config", configuration, "--log", log]
         let (status, report) = try await cluster.run(arguments, at: [1])
         #expect(status == 0, "\(report)")
-        for text in ["takes changes", "messages.smtp.password: (set)", "api.port: ", "e164_...", "Nothing is wrong"] {
+        for text in ["accepts writes", "messages.smtp.password: (set)", "api.port: ", "e164_...", "No problems found"] {
             #expect(report.contains(text), "no \"\(text)\" in: \(report)")
         }
         let secrets = [Self.password, cluster.firstKey, String(cluster.firstKey.split(separator: "_")[2]), "scrypt"]
@@ -97,8 +97,8 @@ struct UpkeepTests {
         cluster.kill(1)
         try FileManager.default.setAttributes([.posixPermissions: 0o644], ofItemAtPath: keyFile)
         let (second, sick) = try await cluster.run(arguments, at: [1])
-        #expect(second == 1 && sick.contains("2 things are wrong"), "\(sick)")
+        #expect(second == 1 && sick.contains("2 problems found"), "\(sick)")
         #expect(sick.contains("everybody on this machine can read \(keyFile)") && sick.contains("chmod o= "), "\(sick)")
-        #expect(sick.contains("Does it run?"), "\(sick)")
+        #expect(sick.contains("Check that it is running."), "\(sick)")
     }
 }

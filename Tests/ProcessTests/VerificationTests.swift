@@ -106,8 +106,8 @@ struct VerificationTests {
         #expect(status == 1)
         #expect(text.contains("\(Self.key(Self.released)),3,behindThere"), "\(text)")
         #expect(text.contains("\(Self.key(Self.damaged)),3,conflict"), "\(text)")
-        #expect(text.contains("2 differed, 1 were mended"), "\(text)")
-        #expect(text.contains("ALARM: 1 registers"), "\(text)")
+        #expect(text.contains("2 differed, 1 were repaired"), "\(text)")
+        #expect(text.contains("ALARM: 1 records"), "\(text)")
         try await cluster.wait("node 3 to show what was chosen") {
             try await cluster.call(.GET, 3, view).body == truth
         }

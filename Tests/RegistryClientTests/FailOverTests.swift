@@ -170,7 +170,7 @@ struct FailOverTests {
                 }
                 #expect(failures.count == 2)
                 #expect(failures[0].reason.contains("refused"), "\(failures)")
-                #expect(failures[1].reason.contains("too few"), "\(failures)")
+                #expect(failures[1].reason.contains("can't reach a quorum"), "\(failures)")
             }
         }
         #expect(node.asked.count == 3)

@@ -7,17 +7,17 @@ struct ProblemTests {
         (
             409,
             #"{"code":"taken","title":"The number is taken","holder":{"ocn":"073H"},"since":"2026-01-31T11:59:59.871Z"}"#,
-            "Taken by 073H since 2026-01-31 11:59:59 UTC"
+            "Already allocated to 073H since 2026-01-31 11:59:59 UTC"
         ),
         (
             422, #"{"code":"rule","rule":"N3","title":"Rule","detail":"area code 911 is a service code"}"#,
-            "Against rule N3: area code 911 is a service code"
+            "Violates rule N3: area code 911 is a service code"
         ),
         (
             409, #"{"code":"aging","title":"x","until":"2026-03-01T00:00:00Z"}"#,
-            "Resting after its release until 2026-03-01 00:00:00 UTC"
+            "Released and aging until 2026-03-01 00:00:00 UTC"
         ),
-        (404, #"{"code":"not-assigned","title":"x"}"#, "Nobody has this number"),
+        (404, #"{"code":"not-assigned","title":"x"}"#, "This number is not assigned"),
         (422, #"{"code":"new-one","title":"Something new","detail":"more"}"#, "Something new: more"),
         (502, "<html>Bad gateway</html>", "HTTP status 502"),
         (500, "", "HTTP status 500"),
