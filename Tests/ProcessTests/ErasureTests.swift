@@ -113,7 +113,7 @@ struct ErasureProcessTests {
         try #require(try await cluster.call(.POST, 1, path + "/release").status == 200)
         // A key from before erasure existed does not have the scope, so the administrator logs in.
         #expect(try await cluster.call(.POST, 1, path + "/erase").status == 403)
-        let session = try await cluster.call(.POST, 1, "/v1/session", body: try #require(released.administratorLogIn))
+        let session = try await cluster.call(.POST, 1, "/v1/session", body: released.administratorLogIn)
         let token = try #require(session.json["token"], "\(session.body)")
         let report = try await cluster.call(.POST, 1, path + "/erase", token: token)
         try #require(report.status == 200, "\(report.body)")

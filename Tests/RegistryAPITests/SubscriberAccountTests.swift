@@ -57,7 +57,7 @@ struct SubscriberAccountTests {
     func storedCode() async throws {
         var stored = try await record()
         stored.accessCode = OneTimeCode(purpose: .passwordReset, hash: [1], expiresAt: .latest)
-        let id = try #require(Numbering.RequestID("1"))
+        let id = api.core.registry.records.identifiers.requestID()
         let context = CommandContext(requestID: id, caller: stored.subscriber, now: api.core.clock.now, node: 1)
         let set = SetPassword(context: context, proof: .accessCode, comparedHash: [1], isCorrect: true, newHash: [2])
         guard case .write(let next) = set.decide(current: stored, version: 1) else { throw UnexpectedAnswer() }

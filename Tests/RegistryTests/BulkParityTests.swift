@@ -1,6 +1,7 @@
 import Numbering
 import Registry
 import RegistryTestSupport
+import Replication
 import Testing
 
 @Suite("A bulk action follows the same rules as the single one")
