@@ -3,11 +3,11 @@ import Paxos
 import Replication
 import Wire
 
-/// The registry: authorises, decides and proposes; console, API and command line translate for it.
+/// The registry, which authorizes, decides and proposes changes. The console, API and CLI are front ends to it.
 ///
-/// Builds the parts and starts them, and decides nothing itself. Each part knows only those that are named above it. None
-/// keeps a state of its own but copies of the small tables (`ReferenceData`): everything else is in the registers, so any
-/// node answers anything.
+/// This type builds and starts the components and makes no decisions itself. Each component depends only on those
+/// declared above it. The only state they keep is a copy of the small tables (`ReferenceData`). Everything else is in
+/// the replicated records, so any node can serve any request.
 public final class Registry: Sendable {
     public let records: Records
     public let customers: Customers
@@ -189,8 +189,8 @@ public final class Registry: Sendable {
 
     // MARK: - Starting
 
-    /// Loads the tables and keeps them fresh from then on, and makes sure of the cluster's first API key and account.
-    /// Call it once, when the store is open; ends when the node is ready, or when its task is cancelled.
+    /// Loads the reference tables, keeps them current, and ensures that the cluster's first API key and account exist.
+    /// Call it once, after the store is open. Returns when the node is ready or the task is canceled.
     public func start(firstKey: BootstrapKey? = nil, firstAccount: BootstrapAccount? = nil) async {
         let (tables, registers) = (records.tables, records.registers)
         // Watching comes first, so that nothing falls between; the tables take the newest version of whatever comes.
@@ -240,8 +240,9 @@ public final class Registry: Sendable {
         return RegisterKeys.key(session: Identifier(high: time.millisecondsSinceEpoch << 16, low: 0))
     }
 
-    /// Runs what the registry does by itself, until the task is cancelled: ports that are due, closings that are open, and
-    /// jobs that nobody works on, this node's own from before and those of nodes that are away. Forgets certificates that are over.
+    /// Runs the registry's background work until the task is canceled: completing due ports, advancing open
+    /// deactivations, resuming abandoned jobs (this node's earlier ones and those of unreachable nodes) and forgetting
+    /// expired certificates.
     ///
     /// With `retentionDays`, it also erases personal data that has been erasable for that long.
     public func work(retentionDays: Int? = nil) async {

@@ -8,21 +8,21 @@ public typealias PhoneNumberParsing = @Sendable (String) throws -> TelephoneNumb
 
 /// What the API needs to know beyond the registry.
 public struct APIConfiguration: Sendable {
-    /// For everything but the canonical form under +1, which is read here.
+    /// Parses every format except the canonical +1 form, which this module parses itself.
     public var parseNumber: PhoneNumberParsing
-    /// The cluster's present members; their state is the registry's to tell.
+    /// The cluster's current members. Their status comes from the registry.
     public var members: @Sendable () -> [ClusterMember]
     /// The node's monotonic clock, as the replica uses it; `nil` leaves out how long ago peers were heard.
     public var moment: (@Sendable () -> Moment)?
     /// More lines for `/metrics`, in Prometheus text format.
     public var additionalMetrics: @Sendable () async -> String
-    /// When the node's certificates end, as they are now.
+    /// The current expiration times of the node's certificates.
     public var certificates: @Sendable () -> [CertificateTerm] = { [] }
-    /// Whose word on their clients counts.
+    /// The proxies that are trusted to report client addresses.
     public var proxies = TrustedProxies.nobody
-    /// The most bytes of an ordinary body.
+    /// The maximum size of an ordinary request body, in bytes.
     public var bodyLimit = 64 << 10
-    /// The most bytes of a chunk of an import or of an order.
+    /// The maximum size of an import chunk or an order, in bytes.
     public var bulkBodyLimit = 8 << 20
     public var streams = StreamSettings()
     /// Shared by the API and the console.
@@ -52,7 +52,7 @@ public struct APIConfiguration: Sendable {
         }
     }
 
-    /// A number that somebody wants to know about. An extension behind it is passed over: it does no harm there.
+    /// Parses a number for a lookup. A trailing extension is harmless here and is ignored.
     package func number(toLookUp text: String) throws(Problem) -> TelephoneNumber {
         do throws(Problem) {
             return try number(text)
@@ -66,7 +66,7 @@ public struct APIConfiguration: Sendable {
 /// A node as the cluster's configuration names it.
 public struct ClusterMember: Hashable, Sendable {
     public var id: NodeID
-    /// Where clients reach it, as `http://127.0.0.1:8441`; `nil` when that is not known.
+    /// The node's client URL, such as `http://127.0.0.1:8441`, or `nil` if unknown.
     public var api: String?
     /// Who runs it; `nil` when that is not known.
     public var name: String?

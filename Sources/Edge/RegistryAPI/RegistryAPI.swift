@@ -5,7 +5,7 @@ import Registry
 
 /// The registry over HTTP: JSON resources under `/v1`, problems by RFC 9457, and the probes of operations.
 public enum RegistryAPI {
-    /// A router with the whole API, `ExchangeMiddleware` outermost. Routes of others can be added behind.
+    /// Returns a router with the whole API and `ExchangeMiddleware` outermost. More routes can be added afterward.
     public static func router(registry: Registry, configuration: APIConfiguration) -> Router<APIRequestContext> {
         let router = Router(context: APIRequestContext.self, options: .autoGenerateHeadEndpoints)
         addRoutes(to: router, registry: registry, configuration: configuration)

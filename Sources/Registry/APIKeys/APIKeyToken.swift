@@ -1,18 +1,17 @@
 import Crypto
 import Numbering
 
-/// What a program shows to act with an API key: `e164_<id>_<secret>`.
+/// The token that a program presents to use an API key: `e164_<id>_<secret>`.
 ///
-/// The id finds the record, the secret is 256 random bits in base 32. As nobody can search 256 bits, one salted SHA-256
-/// protects it; the slow hashes that passwords need would only slow down every request. So there is no cache of
-/// verified tokens either: verifying costs one SHA-256, which is what looking a token up in a cache by its hash would
-/// cost.
+/// The ID locates the record, and the secret is 256 random bits in base 32. That is too many to brute-force, so one
+/// salted SHA-256 protects it; a slow password hash would only delay every request. Verified tokens are not cached,
+/// because looking one up by its hash would cost the same single SHA-256.
 public struct APIKeyToken: Sendable {
     public let id: String
     private let secret: String
 
     static let prefix = "e164_"
-    /// The greatest number of bytes of a token that is looked at.
+    /// The maximum token length that is examined, in bytes.
     static let maximumLength = 200
 
     /// A new token.
@@ -25,7 +24,7 @@ public struct APIKeyToken: Sendable {
 
     /// Takes a token apart; `nil` when it does not look like one.
     public init?(_ text: Substring) {
-        // On every request's way, so by bytes: comparing as Unicode costs more than the hash.
+        // This runs on every request, so compare bytes. A Unicode comparison costs more than the hash.
         var text = text
         let parts: (id: String, secret: String)? = text.withUTF8 { bytes in
             guard bytes.count <= Self.maximumLength, bytes.starts(with: Self.prefix.utf8) else { return nil }
@@ -39,7 +38,7 @@ public struct APIKeyToken: Sendable {
         (id, secret) = parts
     }
 
-    /// The whole token. A secret: for whoever asked for the key, and nobody and nothing else.
+    /// The complete token. It is a secret: show it only to the caller that created the key.
     public var text: String { Self.prefix + id + "_" + secret }
 
     /// SHA-256 of salt and secret.

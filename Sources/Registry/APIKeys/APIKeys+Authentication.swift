@@ -1,8 +1,8 @@
 import Numbering
 
-/// Why a token opens nothing. HTTP 401 in every case.
+/// The reason a token was rejected. Always HTTP 401.
 public enum AuthenticationError: Error, Hashable, Sendable {
-    /// Nobody's token: not of its form, or with an unknown id or a wrong secret. Which of these is not told.
+    /// The token is malformed, or has an unknown ID or a wrong secret. The error does not reveal which.
     case unknownToken
     /// The key or a key that made it was revoked, or the account that made it lost the right to it; the session was ended.
     case revoked
@@ -10,7 +10,7 @@ public enum AuthenticationError: Error, Hashable, Sendable {
 }
 
 extension APIKeys {
-    /// Who shows this API key's token, as far as this node knows. About a microsecond.
+    /// Authenticates an API key token against this node's tables. Takes about a microsecond.
     public func authenticate(_ token: Substring) throws(AuthenticationError) -> Caller {
         guard let token = APIKeyToken(token), let known = records.tables.knownAPIKey(token.id),
             token.matches(known.key.record)
@@ -25,7 +25,7 @@ extension APIKeys {
             guard end.expiresAt.map({ now < $0 }) ?? true else { throw .expired }
         }
         if let owner = known.key.record.owner {
-            // The owner's record may not have come here yet; the key's did, so it was made in good order.
+            // The owner's record may not have replicated here yet. The key's has, so it was created legitimately.
             guard records.tables.account(owner).map({ known.key.record.isBacked(by: $0.record) }) ?? true else {
                 throw .revoked
             }

@@ -2,7 +2,7 @@ import Crypto
 import Numbering
 import Wire
 
-/// What an API key should be.
+/// The settings for a new API key.
 public struct APIKeyDraft: Hashable, Sendable {
     public var name: String
     public var role: Role
@@ -30,7 +30,7 @@ public struct APIKeyDraft: Hashable, Sendable {
 /// An API key that was just made.
 public struct NewAPIKey: Sendable {
     public let key: Versioned<APIKeyRecord>
-    /// `nil` when the request made the key at an earlier attempt: the token was known to that attempt only.
+    /// `nil` if an earlier attempt of the request created the key, because only that attempt knew the token.
     public let token: APIKeyToken?
 }
 
@@ -44,7 +44,7 @@ public final class APIKeys: Sendable {
         self.uses = uses
     }
 
-    /// Makes an API key. Its id follows from the request id, so that a repeated request makes no second one.
+    /// Creates an API key. Its ID is derived from the request ID, so a retry does not create a second key.
     public func make(_ draft: APIKeyDraft, _ request: RegistryRequest) async -> Answer<NewAPIKey> {
         let seed = SHA256.hash(data: Array("api-key \(request.caller.principal) \(request.id)".utf8))
         let token = APIKeyToken(id: Base32.encode(Array(seed).prefix(10)), identifiers: records.identifiers)
@@ -63,7 +63,7 @@ public final class APIKeys: Sendable {
         let key = RegisterKeys.key(madeAPIKey: token.id)
         let answer = await records.run(key, put.decide)
         return answer.map { key in
-            // An attempt of another moment may have won, with another secret.
+            // Another attempt may have won with a different secret.
             NewAPIKey(key: key, token: token.matches(key.record) ? token : nil)
         }
     }
@@ -72,9 +72,8 @@ public final class APIKeys: Sendable {
         Numbering.Operation.allCases.filter { $0.isScope(of: role) && caller.hasScope($0) }
     }
 
-    /// Changes name, scopes or expiry of a key; what is `nil` stays.
-    ///
-    /// `expiresAt`: `.some(nil)` lifts the expiry.
+    /// Updates a key's name, scopes or expiration. `nil` leaves a value unchanged, and `.some(nil)` removes
+    /// `expiresAt`.
     public func change(
         _ id: String,
         name: String?,
@@ -155,7 +154,7 @@ public final class APIKeys: Sendable {
         return .done(visible, isRepetition: false)
     }
 
-    /// One API key; a key that the caller may not see counts as not there.
+    /// Returns an API key. A key that the caller cannot see is reported as not found.
     public func show(_ id: String, visibleTo caller: Caller) -> Answer<Versioned<APIKeyRecord>> {
         if let denial = records.denial(of: .manageAPIKeys, caller: caller, resource: .init(ocn: caller.ocn)) {
             return .rejected(denial)
@@ -166,7 +165,7 @@ public final class APIKeys: Sendable {
         return .done(key, isRepetition: false)
     }
 
-    /// Versions of an API key's record. For whoever may manage the key and read histories.
+    /// Returns an API key's history. The caller must be allowed to manage the key and to read histories.
     public func history(
         of id: String,
         _ window: HistoryWindow = .first,

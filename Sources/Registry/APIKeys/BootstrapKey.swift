@@ -2,9 +2,9 @@ import Numbering
 import Paxos
 import Wire
 
-/// The system administrator's API key that a cluster is born with, as its configuration holds it: without the secret.
+/// A cluster's initial system administrator API key, as stored in the configuration without its secret.
 ///
-/// Cluster creation makes it and prints the token once; the first node to run puts the record into its register.
+/// Cluster creation generates it and prints the token once. The first node to run writes its record.
 public struct BootstrapKey: Hashable, Sendable {
     public let id: String
     public let salt: [UInt8]
@@ -23,7 +23,7 @@ public struct BootstrapKey: Hashable, Sendable {
         return (token, BootstrapKey(token, identifiers: identifiers))
     }
 
-    /// Reads what `description` writes.
+    /// Parses the format that `description` produces.
     public init?(_ text: some StringProtocol) {
         let parts = text.split(separator: ":", omittingEmptySubsequences: false)
         guard parts.count == 3, RegisterKeys.key(apiKey: String(parts[0])) != nil,
@@ -38,7 +38,7 @@ public struct BootstrapKey: Hashable, Sendable {
     /// The record of the first version.
     func record(at time: Timestamp, node: UInt16) -> APIKeyRecord {
         guard let requestID = RequestID("bootstrap-" + id) else {
-            preconditionFailure("an API key's id is at most 32 small letters and digits")
+            preconditionFailure("an API key's id is at most 32 lowercase letters and digits")
         }
         return APIKeyRecord(
             id: id,
@@ -69,9 +69,9 @@ extension BootstrapKey: CustomStringConvertible {
 }
 
 extension APIKeys {
-    /// Puts the cluster's first API key into its register, unless the register has ever been touched.
+    /// Writes the cluster's first API key, unless its record has ever been written.
     ///
-    /// Any node may do this at any time: a key that was changed or revoked since is left as it is.
+    /// Any node can do this at any time. A key that has since been changed or revoked is left unchanged.
     public func bootstrap(_ key: BootstrapKey) async -> Answer<Versioned<APIKeyRecord>> {
         let record = key.record(at: records.now, node: records.registers.node.rawValue)
         let answer = await records.run(

@@ -3,9 +3,9 @@ import Replication
 import Wire
 
 extension Accounts {
-    /// A number's contacts, for its subscriber, its carrier and system administrators. A quorum says so.
+    /// Returns a number's contacts from a quorum read, for its subscriber, its carrier and system administrators.
     ///
-    /// A claim whose code is of no use any more counts as none.
+    /// A pending contact whose code is no longer usable is omitted.
     public func contacts(
         of number: TelephoneNumber,
         caller: Caller
@@ -20,9 +20,9 @@ extension Accounts {
         return answer.map { Versioned(shown($0.record.contacts), version: $0.version) }
     }
 
-    /// Says where a number's subscriber can be reached, and sends a code there. It counts once the code has come back.
+    /// Sets a subscriber's contact address and sends a verification code to it. The contact takes effect once verified.
     ///
-    /// - Returns: when the code ends; never the code.
+    /// - Returns: The code's expiration time, never the code itself.
     public func setContact(
         of number: TelephoneNumber,
         to address: ContactAddress,
@@ -32,10 +32,10 @@ extension Accounts {
         if let refusal = records.earlyDenial(of: .setContact, number, request.caller) { return .rejected(refusal) }
         let recipient = MessageRecipient(address)
         guard messenger.reaches(recipient) else {
-            let rule = "cannot be reached: this node has no way to send messages there"
+            let rule = "cannot be reached; this node is not configured to send that kind of message"
             return .rejected(.field(FieldError(field: address.kind.rawValue, value: "", rule: rule)))
         }
-        // However many numbers somebody has: not more than so many messages to one address.
+        // Limit the messages to one address, no matter how many numbers the caller has.
         if let until = secrets.refuseOften(.code, .number(number), origin)
             ?? secrets.refuseOften("code to \(address)")
         {
@@ -61,9 +61,9 @@ extension Accounts {
         }
     }
 
-    /// Takes an address over as the subscriber's, for whoever shows the code that went there.
+    /// Verifies a subscriber's contact address with the code that was sent to it.
     ///
-    /// A wrong code counts. `.wrongCode` does not tell whether there is a claim.
+    /// A wrong code counts as an attempt. `.wrongCode` does not reveal whether a verification is pending.
     public func verifyContact(
         of number: TelephoneNumber,
         code text: String,
@@ -106,7 +106,7 @@ extension Accounts {
         }
     }
 
-    /// Takes a contact away, and one of its kind that waits for its code.
+    /// Removes a contact, along with any pending contact of the same kind.
     public func removeContact(
         _ kind: ContactKind,
         of number: TelephoneNumber,
@@ -136,7 +136,7 @@ extension MessageRecipient {
 }
 
 extension NumberRecord {
-    /// Everywhere the subscriber is told of what happens to the log-in: the number itself, and the contacts.
+    /// The recipients of notifications about the subscriber's login: the number itself and its contacts.
     var recipients: [MessageRecipient] {
         [.telephone(number)] + contacts.addresses.map { MessageRecipient($0) }
     }

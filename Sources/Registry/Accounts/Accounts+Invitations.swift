@@ -2,18 +2,18 @@ import Numbering
 import Replication
 import Wire
 
-/// A one-time code that was just made for somebody.
+/// A newly issued one-time code.
 public struct IssuedCode: Sendable {
     public let expiresAt: Timestamp
-    /// For whoever invites, to hand it over; `nil` when it is delivered, and when an earlier attempt of the request made
-    /// the code, which was known to that attempt only.
+    /// The code for the inviter to pass on. It is `nil` if the code is delivered directly, or if an earlier attempt of
+    /// the request generated it, because only that attempt knew it.
     public let code: AccessCode?
-    /// Whether it goes, or went, to whom it is for by a message.
+    /// Whether the code is or was sent to its recipient in a message.
     public var isDelivered = true
 }
 
 extension Accounts {
-    /// Asks somebody in: a code by mail, with which the account's holder sets the password.
+    /// Invites an account's user by emailing a code for setting the password.
     public func invite(_ mail: MailAddress, _ request: RegistryRequest) async -> Answer<IssuedCode> {
         if let denial = denial(of: request.caller) { return .rejected(denial) }
         return await issue(.invitation, for: request, to: .mail(mail, name: "")) { issue in
@@ -21,7 +21,7 @@ extension Accounts {
         }
     }
 
-    /// Asks a number's subscriber in: a code by SMS or voice to the number itself.
+    /// Invites a number's subscriber by sending a code to the number by SMS or voice.
     public func inviteSubscriber(of number: TelephoneNumber, _ request: RegistryRequest) async -> Answer<IssuedCode> {
         let resource = AuthorisationTable.Resource(ocn: request.caller.ocn, number: number)
         if let denial = records.denial(of: .inviteSubscriber, caller: request.caller, resource: resource) {
@@ -33,13 +33,13 @@ extension Accounts {
         }
     }
 
-    /// Sends a code to whoever has forgotten the password, if there is such a holder.
+    /// Sends a password reset code if the account or subscriber exists.
     ///
-    /// The answer, and the work behind it, is the same whether there is or not, and whether there is such a contact. A
-    /// number without a password has no such holder.
+    /// The response and the work performed are the same whether or not the holder or the contact exists. A number
+    /// without a password is treated as having no holder.
     ///
-    /// `contact`: where a number's subscriber wants the code, a verified contact; `nil` for the number itself. Accounts
-    /// have their mail address alone.
+    /// For a subscriber, `contact` is the verified contact to send the code to, or `nil` for the number itself. An
+    /// account's code always goes to its email address.
     public func requestReset(
         of name: LogInName,
         to contact: ContactKind? = nil,
@@ -78,9 +78,8 @@ extension Accounts {
         }
     }
 
-    /// Makes a code, has it put into its record, and hands it to the messenger.
-    ///
-    /// `invitee`: Where an invitation goes.
+    /// Generates a code, stores it in the record and passes it to the messenger. `invitee` is an invitation's
+    /// recipient.
     private func issue(
         _ purpose: OneTimeCode.Purpose,
         for request: RegistryRequest,
@@ -150,7 +149,7 @@ private struct Issued {
 }
 
 extension IssueAccessCode {
-    /// The same, asked for in the name of the account's holder, whose role only the record tells.
+    /// Returns the request on behalf of the account's holder, whose role is known only from the record.
     fileprivate func spoken(by caller: Caller?) -> IssueAccessCode {
         var issue = self
         if let caller { issue.context.caller = caller }

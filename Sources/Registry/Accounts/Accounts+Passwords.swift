@@ -3,9 +3,9 @@ import Replication
 import Wire
 
 extension Accounts {
-    /// Sets a password with a code that was sent to its holder: accepts an invitation, or resets what was forgotten.
+    /// Sets a password with a code that was sent to the holder, to accept an invitation or reset a password.
     ///
-    /// A wrong code counts. `.wrongCode` tells neither whether there is a code nor whether there is a holder.
+    /// A wrong code counts as an attempt. `.wrongCode` does not reveal whether the code or the holder exists.
     public func setPassword(
         of name: LogInName,
         code text: String,
@@ -14,12 +14,12 @@ extension Accounts {
     ) async -> Answer<Void> {
         if let refusal = PasswordRule.refusal(of: password, for: name) { return .rejected(refusal) }
         if let until = secrets.refuseOften(.code, name, origin) { return .rejected(.rateLimited(until: until)) }
-        // What can be no code is as wrong as any other, and counts.
+        // A malformed code counts as a wrong one.
         let shown = AccessCode(text)?.secret ?? ""
         return await setPassword(of: name, proof: .accessCode, shown: shown, to: password, caller: nil)
     }
 
-    /// Changes the caller's own password, for whoever knows the present one. Every session ends, this one too.
+    /// Changes the caller's password, given the current one. Ends all of the caller's sessions, including this one.
     public func changePassword(
         from present: String,
         to password: String,
@@ -122,7 +122,7 @@ extension Refusal {
 }
 
 extension Caller {
-    /// What the caller logs in with; `nil` for API keys, which do not.
+    /// The caller's login name; `nil` for API keys.
     public var logInName: LogInName? {
         guard scopes == nil else { return nil }
         return account.map { .account($0) } ?? number.map { .number($0) }

@@ -3,11 +3,12 @@ import Replication
 import Synchronization
 import Wire
 
-/// People who want a number and have yet to show that a contact is theirs.
+/// Sign-ups that are waiting for the subscriber to verify a contact address.
 ///
-/// In this node's memory: whoever does not finish here within ten minutes begins anew, at any node.
+/// They are kept in this node's memory. A user who does not finish on this node within ten minutes starts again on any
+/// node.
 final class PendingSubscriptions: Sendable {
-    /// What is asked for: a number, for somebody.
+    /// Identifies a sign-up by number and contact.
     struct Key: Hashable, Sendable {
         let number: TelephoneNumber
         let contact: MailAddress
@@ -32,7 +33,7 @@ final class PendingSubscriptions: Sendable {
         }
     }
 
-    /// The code's hash, with one try fewer left; `nil` when there is none that could be tried.
+    /// Uses one attempt and returns the code's hash, or `nil` if there is no usable code.
     func hash(for key: Key, at now: Timestamp) -> [UInt8]? {
         entries.withLock { entries in
             guard var code = entries[key], code.isUsable(at: now) else { return nil }
@@ -47,7 +48,7 @@ final class PendingSubscriptions: Sendable {
     }
 }
 
-/// What somebody without a number asks for: one at the carrier whose node serves them.
+/// A new subscriber's request for a number from the carrier whose node serves them.
 public struct Subscription: Sendable {
     public var number: TelephoneNumber
     /// The carrier whose node it is.
@@ -67,16 +68,16 @@ public struct Subscription: Sendable {
 }
 
 extension Accounts {
-    /// Sends a code to somebody who wants a number. Nothing is held for them: whoever finishes first gets it.
+    /// Sends a verification code for a sign-up. The number is not reserved: the first user to finish gets it.
     ///
-    /// The answer has the code only in trials, where messages are kept instead of sent.
+    /// The result includes the code only in trial setups, where messages are stored instead of sent.
     public func requestSubscription(_ subscription: Subscription, from origin: RequestOrigin) async -> Answer<
         IssuedCode
     > {
         if let until = secrets.refuseOften(.code, .account(subscription.contact), origin) {
             return .rejected(.rateLimited(until: until))
         }
-        // Every reason against it that is known by now is told before a code is asked for.
+        // Report any known refusal before asking the user for a code.
         let request = records.ownRequest(of: subscription.caller)
         let trial = await rehearsedNumbers.allocate(
             subscription.number,
@@ -106,9 +107,9 @@ extension Accounts {
         )
     }
 
-    /// Takes the number for whoever shows the code, with a password to log in with.
+    /// Completes a sign-up: checks the code, allocates the number and sets the login password.
     ///
-    /// `request`: the form's id; the caller in it counts for nothing.
+    /// `request` supplies the form's ID. Its caller is ignored.
     public func subscribe(
         _ subscription: Subscription,
         code text: String,

@@ -1,17 +1,17 @@
 import Numbering
 import Wire
 
-/// What somebody says about an account; `nil` leaves it.
+/// Changes to an account. Properties that are `nil` are left unchanged.
 public struct AccountDraft: Hashable, Sendable {
     public var name: String?
     public var role: Role?
-    /// `.some(nil)` for none, as a system administrator's.
+    /// `.some(nil)` means no OCN, as for a system administrator.
     public var ocn: OCN??
-    /// For the role of that name.
+    /// The customer, for the `customer` role.
     public var customer: CustomerID?
     public var isDisabled: Bool?
 
-    /// A draft that says nothing.
+    /// Creates an empty draft.
     public init() {}
 
     /// What the draft says, for recognizing a retry.
@@ -20,8 +20,7 @@ public struct AccountDraft: Hashable, Sendable {
     }
 }
 
-/// People: accounts of carriers, of their customers and of the registry, subscribers' log-ins and contacts, invitations and
-/// passwords.
+/// Manages carrier, customer and registry accounts, subscriber logins and contacts, invitations and passwords.
 public final class Accounts: Sendable {
     let records: Records
     let customers: Customers
@@ -31,7 +30,7 @@ public final class Accounts: Sendable {
     let messenger: any Messenger
     let subscriptions = PendingSubscriptions()
 
-    /// `rehearsedNumbers`: Tell what would become of an allocation, and write nothing.
+    /// Creates the service. `rehearsedNumbers` performs dry runs of allocations.
     init(
         records: Records,
         customers: Customers,
@@ -48,7 +47,7 @@ public final class Accounts: Sendable {
         self.messenger = messenger
     }
 
-    /// Makes an account. Nobody can log in to it before its holder has set a password, by invitation.
+    /// Creates an account. Its user must set a password by invitation before logging in.
     public func make(
         _ mail: MailAddress,
         _ draft: AccountDraft,
@@ -89,7 +88,7 @@ public final class Accounts: Sendable {
         messenger.send(.addressInUse(carrier: carrier), to: account.recipient)
     }
 
-    /// Changes what the draft says about an account.
+    /// Updates an account from a draft.
     public func change(
         _ mail: MailAddress,
         _ draft: AccountDraft,
@@ -142,7 +141,7 @@ public final class Accounts: Sendable {
         )
     }
 
-    /// Removes the passkeys of somebody who has lost them, and logs them out everywhere.
+    /// Removes a user's lost passkeys and ends all of their sessions.
     public func removePasskeys(of mail: MailAddress, _ request: RegistryRequest) async -> Answer<
         Versioned<AccountRecord>
     > {
@@ -150,7 +149,7 @@ public final class Accounts: Sendable {
         return await manage(mail, by: request.caller, remove.decide)
     }
 
-    /// Forgets whom the carrier's identity provider has logged in with an account, for somebody who has another name there now.
+    /// Unbinds an account from its identity provider user, for a person whose identity there has changed.
     public func forgetIdentity(of mail: MailAddress, _ request: RegistryRequest) async -> Answer<
         Versioned<AccountRecord>
     > {
@@ -158,14 +157,14 @@ public final class Accounts: Sendable {
         return await manage(mail, by: request.caller, forget.decide)
     }
 
-    /// The accounts that a caller looks after, by mail address.
+    /// Lists the accounts that the caller manages, sorted by email address.
     public func list(visibleTo caller: Caller) -> Answer<[Versioned<AccountRecord>]> {
         if let denial = denial(of: caller) { return .rejected(denial) }
         let visible = records.tables.accounts.filter { records.administers($0.record, caller) }
         return .done(visible, isRepetition: false)
     }
 
-    /// One account; one that the caller does not look after counts as not there.
+    /// Returns an account. An account that the caller does not manage is reported as not found.
     public func show(_ mail: MailAddress, visibleTo caller: Caller) -> Answer<Versioned<AccountRecord>> {
         if let denial = denial(of: caller) { return .rejected(denial) }
         guard let account = records.tables.account(mail), records.administers(account.record, caller) else {
@@ -174,14 +173,14 @@ public final class Accounts: Sendable {
         return .done(account, isRepetition: false)
     }
 
-    /// Why a caller looks after no accounts at all; `nil` for whoever looks after some.
+    /// Returns the reason the caller cannot manage any accounts, or `nil` if it can manage some.
     func denial(of caller: Caller) -> Refusal? {
         let resource = AuthorisationTable.Resource(ocn: caller.ocn)
         guard let denial = records.denial(of: .manageAccounts, caller: caller, resource: resource) else { return nil }
         return records.denial(of: .inviteCustomer, caller: caller, resource: resource) == nil ? nil : denial
     }
 
-    /// Versions of an account's record. For whoever may look at the account, and read histories.
+    /// Returns an account's history. The caller must be allowed to view the account and to read histories.
     public func history(
         of mail: MailAddress,
         _ window: HistoryWindow = .first,

@@ -2,9 +2,9 @@ import Numbering
 import Paxos
 import Wire
 
-/// The system administrator's account that a cluster is born with, as its configuration holds it: without the password.
+/// A cluster's initial system administrator account, as stored in the configuration without its password.
 ///
-/// Cluster creation makes it and prints the password once; the first node to run puts the record into its register.
+/// Cluster creation generates it and prints the password once. The first node to run writes its record.
 public struct BootstrapAccount: Hashable, Sendable {
     public let mail: MailAddress
     private let passwordHash: [UInt8]
@@ -27,7 +27,7 @@ public struct BootstrapAccount: Hashable, Sendable {
         self.passwordHash = passwordHash
     }
 
-    /// Reads what `description` writes.
+    /// Parses the format that `description` produces.
     public init?(_ text: some StringProtocol) {
         let parts = text.split(separator: " ", omittingEmptySubsequences: false)
         guard parts.count == 2, let mail = MailAddress(parts[0]), PasswordHash(stored: Array(parts[1].utf8)) != nil
@@ -60,16 +60,16 @@ public struct BootstrapAccount: Hashable, Sendable {
 }
 
 extension BootstrapAccount: CustomStringConvertible {
-    /// The mail address and the password's hash, for a line of a configuration file.
+    /// The email address and password hash, formatted as a configuration file value.
     public var description: String {
         mail.text + " " + String(decoding: passwordHash, as: UTF8.self)
     }
 }
 
 extension Accounts {
-    /// Puts the cluster's first account into its register, unless the register has ever been touched.
+    /// Writes the cluster's first account, unless its record has ever been written.
     ///
-    /// Any node may do this at any time: an account that was changed since is left as it is.
+    /// Any node can do this at any time. An account that has since been changed is left unchanged.
     public func bootstrap(_ account: BootstrapAccount) async -> Answer<Versioned<AccountRecord>> {
         let record = account.record(
             at: records.now,

@@ -13,9 +13,9 @@ public final class AreaCodes: Sendable {
         self.policy = policy
     }
 
-    /// Adds an area code, or changes what the draft says about one. A closing is waited for, as for OCNs.
+    /// Adds an area code or updates it from a draft. As with OCNs, it waits for a two-phase deactivation to finish.
     ///
-    /// `mustExist`: whether an area code without a record is refused instead of added.
+    /// If `mustExist` is set, an unknown area code is refused instead of added.
     public func put(
         _ areaCode: AreaCode,
         _ draft: AreaCodeDraft,

@@ -1,15 +1,15 @@
 import Foundation
 import Numbering
 
-/// The time zones of area codes, by the tz database.
+/// The time zones of area codes, based on the tz database.
 ///
-/// A record has a name of that database, as `America/Phoenix`. Lists of NANPA have a letter for each zone of an area, as `EC`, or
-/// an offset, as `(UTC-10)`.
+/// A record holds a tz name, such as `America/Phoenix`. NANPA's lists use one letter per zone, such as `EC`, or an
+/// offset, such as `(UTC-10)`.
 package enum TimeZones {
-    static let rule = "must be a zone of the tz database, as America/New_York, or as NANPA has it: E, EC or UTC-10"
+    static let rule = "must be a tz database zone, such as America/New_York, or a NANPA zone, such as E, EC or UTC-10"
 
-    /// From the latest by the clock on: deadlines in several zones end when they have ended for everybody. Newfoundland's
-    /// letter stands beside that of an area that is mostly Atlantic.
+    /// Ordered from the zone whose clock is furthest behind, so that a multi-zone deadline passes only when it has
+    /// passed everywhere. Newfoundland's letter appears only with areas that are mostly Atlantic.
     private static let letters: [(Character, name: String)] = [
         ("P", "America/Los_Angeles"), ("M", "America/Denver"), ("C", "America/Chicago"), ("E", "America/New_York"),
         ("A", "America/Halifax"), ("N", "America/Halifax"),
@@ -18,14 +18,14 @@ package enum TimeZones {
     /// Of the tz database.
     private static let names = Set(TimeZone.knownTimeZoneIdentifiers)
 
-    /// A zone's text as records have it; `nil` for one that there is not.
+    /// Returns a zone in the form that records store, or `nil` if it is unknown.
     static func checked(_ text: String) -> String? {
         if zone(text) != nil { return text }
         let name = text.lowercased()
         return names.first { $0.lowercased() == name }
     }
 
-    /// The clocks of an area for the years around an instant. An area whose zone nobody knows has Eastern time.
+    /// Returns an area's time zone rules for the years around a time. An unknown zone defaults to Eastern time.
     package static func civilZone(_ text: String?, around time: Timestamp) -> CivilZone {
         guard let zone = text.flatMap(zone) ?? TimeZone(identifier: "America/New_York") else { return .utc }
         let seconds = TimeInterval(time.millisecondsSinceEpoch / 1_000)

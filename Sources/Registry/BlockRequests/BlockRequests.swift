@@ -44,7 +44,7 @@ public final class BlockRequests: Sendable {
         let hash = SHA256.hash(data: Array("block request \(ocn) \(request.id)".utf8))
         let id = BlockRequestID(bits: hash.prefix(8).reduce(0) { $0 << 8 | UInt64($1) })
         if await open(of: ocn).count(where: { $0.record.id != id }) >= Self.openLimit {
-            let rule = "must wait: \(Self.openLimit) requests of this carrier are open already"
+            let rule = "must wait; this carrier already has \(Self.openLimit) open requests"
             return .rejected(.field(FieldError(field: "areaCode", value: "\(draft.areaCode)", rule: rule)))
         }
         let areaCode = AreaCode(nanp: draft.areaCode)
@@ -80,9 +80,10 @@ public final class BlockRequests: Sendable {
 
     // MARK: - Answering
 
-    /// Gives the carrier a block that nobody holds, and notes that its request is answered.
+    /// Grants the carrier an unheld block and marks its request as resolved.
     ///
-    /// Should the second not come to pass, the same again does it: a carrier is granted a block once more that it has.
+    /// If the second step fails, a retry completes it, because granting a carrier a block that it already holds
+    /// succeeds.
     public func grant(
         _ id: BlockRequestID,
         _ block: BlockPrefix,
@@ -102,7 +103,7 @@ public final class BlockRequests: Sendable {
             return .rejected(records.denial(of: .manageBlocks, caller: request.caller, resource: .common) ?? .notFound)
         case let other: return other.withoutValue() ?? .unavailable(.noQuorum)
         }
-        return await end(id, answer, "You have the block \(block).")
+        return await end(id, answer, "You were granted block \(block).")
     }
 
     public func refuse(
@@ -111,7 +112,7 @@ public final class BlockRequests: Sendable {
         _ request: RegistryRequest
     ) async -> Answer<Versioned<BlockRequestRecord>> {
         let answer = AnswerBlockRequest(context: records.context(request), answer: .refuse(reason: reason))
-        return await end(id, answer, "It was refused: \(reason)")
+        return await end(id, answer, "The request was refused: \(reason)")
     }
 
     public func withdraw(
@@ -121,7 +122,7 @@ public final class BlockRequests: Sendable {
         await end(id, AnswerBlockRequest(context: records.context(request), answer: .withdraw), nil)
     }
 
-    /// `outcome`: What whoever waits is told; `nil` when nobody does.
+    /// Resolves a request. `outcome` is the message for the waiting carrier, or `nil` if none is needed.
     private func end(
         _ id: BlockRequestID,
         _ command: AnswerBlockRequest,
@@ -134,9 +135,9 @@ public final class BlockRequests: Sendable {
 
     // MARK: - Reading
 
-    /// Requests, the last first; open ones alone with the one that waits longest first. A local read.
+    /// Lists requests from the local replica, newest first. A list of only open requests is oldest first.
     ///
-    /// `ocn`: `nil` for the caller's own; a system administrator's `nil` means all.
+    /// If `ocn` is `nil`, it lists the caller's own, or all for a system administrator.
     public func list(
         of ocn: OCN?,
         isOpen: Bool = false,
@@ -189,7 +190,7 @@ public final class BlockRequests: Sendable {
         }
     }
 
-    /// Whoever asked, and the carrier's contacts when a program did.
+    /// Notifies the requester, or the carrier's contacts if the request came from a program.
     private func tellCarrier(_ record: BlockRequestRecord, _ outcome: String) {
         let event = NotificationEvent.blockRequestAnswered(areaCode: "\(record.areaCode)", outcome: outcome)
         if let account = record.account {

@@ -32,10 +32,10 @@ public struct BlockImportRow: Hashable, Sendable {
 }
 
 extension Blocks {
-    /// Grants many blocks. Rows that say what is there already change nothing, so an import can be repeated.
+    /// Grants many blocks. Rows that match the existing data change nothing, so an import can be repeated.
     ///
-    /// `addsOCNs`: whether an OCN without a record gets one, named after itself, with the row's company type;
-    /// otherwise its rows are rejected.
+    /// If `addsOCNs` is set, an unknown OCN is added with its code as its name and the row's company type. Otherwise
+    /// its rows are rejected.
     public func importRows(
         _ rows: [BlockImportRow],
         addsOCNs: Bool,
@@ -49,7 +49,7 @@ extension Blocks {
         if let reason = await prepare(for: rows, addsOCNs: addsOCNs, context: context) { return .unavailable(reason) }
         var report = ImportReport()
         let all = distinct(rows, &report)
-        // Thousands-blocks that follow each other travel as one message, and a whole code between them would cut it.
+        // Consecutive thousands-blocks are sent as one message, and a CO code between them would split the run.
         let rows = all.filter { $0.prefix.thousandsDigit != nil } + all.filter { $0.prefix.thousandsDigit == nil }
         let answers = await records.runInBulk(grants(of: rows, context: context))
         for (row, answer) in zip(rows, answers) {
@@ -130,7 +130,7 @@ extension Blocks {
     /// Decides on all blocks of an area code that a carrier gets. What is known of the two is looked up and kept once.
     private func grant(like row: BlockImportRow, context: CommandContext) -> GrantDecision {
         var common = blockPut(row.prefix, holder: row.ocn, context: context)
-        // A list of a million blocks can't wait for every node at each of them.
+        // An import of a million blocks cannot wait for every node on each block.
         common.isFenced = false
         return { [common] row, current, version in
             if let current, current.holder == row.ocn,

@@ -6,8 +6,8 @@ import Wire
 /// A block that changed hands, and the numbers in it that stay with others.
 public struct BlockGrant: Sendable {
     public let block: Versioned<BlockRecord>
-    /// Numbers of the block that somebody else than its holder has, ascending, as far as this node knows. In the open
-    /// pool: all that anybody has.
+    /// The block's numbers that are held by other carriers, in ascending order, from the local replica. For the open
+    /// pool, all held numbers.
     public let contaminated: [TelephoneNumber]
     /// Whether there are more than are named.
     public let isTruncated: Bool
@@ -41,7 +41,7 @@ public enum BlockChange: Hashable, Sendable {
     case donate
     /// The registry takes it for the open pool.
     case reclaim
-    /// Whoever held it before; `nil` for the open pool.
+    /// Corrects the holder. The value is the previous holder, or `nil` for the open pool.
     case correct(OCN?)
 
     /// Who holds the block then.
@@ -66,9 +66,10 @@ public final class Blocks: Sendable {
         self.policy = policy
     }
 
-    /// Gives a block to another holder. Waited for like a closing: until it is over, nobody gets a number of the block.
+    /// Changes a block's holder. Like a deactivation, this has two phases, and the block's numbers cannot be allocated
+    /// until it finishes.
     ///
-    /// `mustExist`: whether a block without a record is refused.
+    /// If `mustExist` is set, a block without a record is refused.
     public func change(
         _ prefix: BlockPrefix,
         _ change: BlockChange,
@@ -106,7 +107,7 @@ public final class Blocks: Sendable {
         return answer.map { BlockGrant(block: $0, contaminated: numbers, isTruncated: isTruncated) }
     }
 
-    /// Says where calls to the holder's numbers of a block go; `nil`: where its other calls go.
+    /// Sets the LRN for the holder's numbers in a block. `nil` uses the holder's default routing.
     public func setRouting(
         of prefix: BlockPrefix,
         to routingNumber: TelephoneNumber?,
@@ -157,7 +158,7 @@ public final class Blocks: Sendable {
         records.local(RegisterKeys.key(prefix))
     }
 
-    /// Lists blocks, ascending within each code: the whole code first. A local read.
+    /// Lists blocks from the local replica, in ascending order, with each CO code before its thousands-blocks.
     public func list(_ query: BlockQuery) async -> Page<Versioned<BlockRecord>, BlockPrefix> {
         let limit = max(1, min(query.limit, records.limits.pageSize))
         let digits = query.areaCode.map { "1\($0)" } ?? ""

@@ -1,6 +1,6 @@
 public import Numbering
 
-/// That a carrier will soon be unable to sign calls, for whoever tells it.
+/// A warning that a carrier will soon be unable to sign calls.
 public struct CertificateEnding: Sendable {
     public let ocn: OCN
     /// When its last certificate ends.
@@ -25,7 +25,8 @@ extension Certificates {
             let (begin, end) = (last.certificate.notBefore, last.certificate.notAfter)
             return Self.days.compactMap { days in
                 let time = end.adding(days: -days)
-                // Whoever adds one that ends soon knows it.
+                // Skip warnings that were already due when the certificate was added: the carrier knew its expiration
+                // then.
                 guard time > start, time <= now, time > last.provenance.time, begin.adding(days: 4 * days) <= end else {
                     return nil
                 }

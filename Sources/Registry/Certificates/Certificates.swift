@@ -53,7 +53,7 @@ public final class Certificates: Sendable {
         }
         let used = list(of: ocn).filter { $0.record.certificate.notAfter >= context.now }
         guard used.count < Self.greatestCount || used.contains(where: { $0.record.certificate == certificate }) else {
-            let rule = "must be one of \(Self.greatestCount) at most: remove one first"
+            let rule = "would exceed the limit of \(Self.greatestCount); remove one first"
             return .rejected(.field(FieldError(field: "certificate", value: "", rule: rule)))
         }
         guard let key = RegisterKeys.key(certificate: certificate.fingerprintText, of: ocn) else { return .unreadable }
@@ -145,7 +145,7 @@ public final class Certificates: Sendable {
         return await task.value
     }
 
-    /// Forgets every now and then which certificates numbers once had, when their own time is over; until the task is cancelled.
+    /// Periodically forgets numbers' former certificates once they have expired. Runs until the task is canceled.
     func forgetEnded(every pause: Duration) async {
         while (try? await Task.sleep(for: pause)) != nil {
             // A day's room for clocks that differ.

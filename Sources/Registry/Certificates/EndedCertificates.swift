@@ -53,7 +53,7 @@ final class EndedCertificates: Sendable {
         guard let row = RegistryIndex.row(of: certificate, number).flatMap(RegistryIndex.pastCertificate),
             await records.registers.scanIndex(prefix: row, after: nil, limit: 1).first == row, await ended(row) != nil
         else { return nil }
-        let rule = "must be a new one: the number has lost this one before, and the revocation list names it"
+        let rule = "must be new; this one was removed from the number and is on the revocation list"
         return .field(FieldError(field: NumberField.certificate.name, value: "", rule: rule))
     }
 

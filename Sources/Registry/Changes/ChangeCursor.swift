@@ -16,7 +16,7 @@ public struct ChangeCursor: Hashable, Sendable, CustomStringConvertible {
         self.positions = positions
     }
 
-    /// Reads what `description` writes.
+    /// Parses the format that `description` produces.
     public init?(_ text: String) {
         positions = [:]
         let parts = text.split(separator: ".", omittingEmptySubsequences: false)

@@ -3,7 +3,7 @@ import Paxos
 import Replication
 import Wire
 
-/// What changes in the registry, for whoever follows it.
+/// The registry's change feed.
 public final class Changes: Sendable {
     let records: Records
 
@@ -76,8 +76,8 @@ public final class Changes: Sendable {
         )
     }
 
-    /// API keys and accounts are nobody's business but of those who look after them. Sessions are told of to those who
-    /// look after the account, and to nobody where a subscriber has logged in.
+    /// API keys and accounts are visible only to callers that manage them. An account's sessions are visible to callers
+    /// that manage the account. Subscriber sessions are never visible.
     private func isVisible(_ content: RegistryChange.Content, to caller: Caller) -> Bool {
         switch content {
         case .number, .block, .areaCode, .ocn:

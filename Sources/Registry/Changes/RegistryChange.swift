@@ -81,7 +81,7 @@ public struct ChangePage: Sendable {
     public var next: ChangeCursor
     /// Whether more is known already.
     public var hasMore: Bool
-    /// Whether the cursor said nothing about this node, so that all begins anew: every record comes once more.
+    /// Whether the cursor had no position for this node, so the feed restarts and delivers every record again.
     public var isRestarted: Bool
     /// When the page was read.
     public var asOf: Timestamp

@@ -15,8 +15,9 @@ private struct OpenClosing {
     let epoch: UInt32
 }
 
-/// Closings go forward: each node takes its steps when the record tells it to, whoever began it, and goes on after
-/// a restart. docs/decisions/0006-closing.md has the argument why this is enough.
+/// Drives two-phase deactivations. Each node performs its steps when the record calls for them, regardless of which
+/// node started the deactivation, and resumes after a restart. docs/decisions/0006-closing.md explains why this is
+/// sufficient.
 public final class Closings: Sendable {
     let records: Records
     private let workers = ClosingRun()
@@ -39,8 +40,8 @@ public final class Closings: Sendable {
         }
     }
 
-    /// Looks at all open closings again and again, until the task is cancelled. A change may be told before the store shows
-    /// it, or while a later one is pending; then this node's turn would be missed.
+    /// Polls all open deactivations until the task is canceled. Without polling, this node could miss its turn, because
+    /// a change can be announced before the store shows it or while a later change is pending.
     public func resume(every interval: Duration) async {
         while !Task.isCancelled {
             await resume()

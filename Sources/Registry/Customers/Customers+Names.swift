@@ -44,7 +44,7 @@ extension Customers {
             guard let id = found.first else {
                 throw problem(name, "is not the ID or reference of a customer of \(ocn); add the customer first")
             }
-            guard found.count == 1 else { throw problem(name, "is the reference of several customers; take an id") }
+            guard found.count == 1 else { throw problem(name, "matches several customers; use a customer ID") }
             return id
         }
     }

@@ -49,7 +49,7 @@ public final class Customers: Sendable {
         if let reference = draft.reference ?? nil,
             let other = await ids(by: reference, id.ocn).first(where: { $0 != id })
         {
-            let rule = "must be one customer's: \(other) has it"
+            let rule = "must be unique; \(other) already uses it"
             return .rejected(.field(FieldError(field: "reference", value: reference, rule: rule)))
         }
         let put = PutCustomer(context: records.context(request), id: id, draft: draft, mustExist: mustExist)
@@ -102,7 +102,7 @@ public final class Customers: Sendable {
         case .done(let entry?, _) where !entry.record.isRemoved: return .done(entry, isRepetition: false)
         case .done: return .rejected(.notFound)
         case .rejected(let refusal): return .rejected(refusal)
-        // A read changed nothing, so it was at worst not answered.
+        // A read has no side effects, so an unknown outcome only means that there was no response.
         case .unknown: return .unavailable(.noQuorum)
         case .unavailable(let reason): return .unavailable(reason)
         case .unreadable: return .unreadable

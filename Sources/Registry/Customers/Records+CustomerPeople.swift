@@ -2,8 +2,8 @@ import Numbering
 import Wire
 
 extension Records {
-    /// Who is told what concerns a customer as a whole: its people with accounts, and whom its carrier talks to there. Each
-    /// mail address once.
+    /// Returns the recipients of customer-wide notifications: the customer's account holders and the contacts that its
+    /// carrier has on file, without duplicate email addresses.
     func people(of id: CustomerID) -> [(mail: MailAddress, name: String)] {
         var people = tables.accounts.map(\.record).filter { $0.customer == id && !$0.isDisabled }.map {
             (mail: $0.mail, name: $0.name)

@@ -12,7 +12,7 @@ public struct AvailableQuery: Hashable, Sendable {
         case near(GeographicPosition)
         /// Area codes whose place has this name, as `NY`, ascending.
         case region(String)
-        /// Office codes with a block in this rate centre, ascending.
+        /// CO codes that have a block in this rate center, in ascending order.
         case rateCentre(RateCentre)
     }
 
@@ -20,7 +20,7 @@ public struct AvailableQuery: Hashable, Sendable {
     public var pattern: NumberPattern
     /// Whom the numbers are for: numbers in blocks of this carrier come first. `nil` finds the open pool only.
     public var ocn: OCN?
-    /// Where the page before ended.
+    /// The cursor from the previous page.
     public var cursor: AvailableCursor?
     public var limit: Int
 
@@ -58,7 +58,7 @@ public struct AvailableCursor: Hashable, Sendable, CustomStringConvertible {
         self.init(areaCode: areaCode, phase: hasOwn ? .own : .pool, position: position)
     }
 
-    /// Reads what `description` writes.
+    /// Parses the format that `description` produces.
     public init?(_ text: some StringProtocol) {
         let parts = text.split(separator: "-", omittingEmptySubsequences: false)
         guard parts.count == 3, parts[0].utf8.count == 3, let areaCode = UInt16(parts[0]), areaCode >= 200,

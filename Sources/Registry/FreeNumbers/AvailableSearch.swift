@@ -81,7 +81,7 @@ struct AvailableSearch {
         }
     }
 
-    /// Searches office codes with a block in a rate centre. All blocks of a code are in the same one.
+    /// Searches the CO codes that have a block in a rate center. All blocks of a code are in the same rate center.
     private mutating func search(_ centre: RateCentre) async {
         let ocn = query.ocn
         let start = query.cursor?.position
@@ -133,7 +133,7 @@ struct AvailableSearch {
             for row in rows {
                 guard let block = RegistryIndex.prefix(of: row), block.code != searchedCode else { continue }
                 if let start, block.numbers.upperBound < start { continue }
-                // A whole code is searched with all its blocks, as far as they are the carrier's.
+                // Searching a CO code covers all of its blocks that belong to the carrier.
                 if block.thousandsDigit == nil { searchedCode = block.code }
                 // A cursor made here must not lead back to earlier blocks, so the search begins in this one.
                 let first = max(start ?? block.numbers.lowerBound, block.numbers.lowerBound)
@@ -172,7 +172,7 @@ struct AvailableSearch {
             )
             // How many steps a slice took is not told; candidates and blocks passed bound it.
             costLeft -= candidates.count == want ? want : steps
-            precondition(search.position != before, "a search moves on")
+            precondition(search.position != before, "a search must make progress")
             for number in await free(among: candidates) where !excluded.contains(number) {
                 guard found.count < limit else {
                     next = AvailableCursor(areaCode: area, phase: phase, position: number)
@@ -202,7 +202,7 @@ struct AvailableSearch {
 
     private mutating func free(among candidates: [TelephoneNumber]) async -> [TelephoneNumber] {
         guard let first = candidates.first, let last = candidates.last else { return [] }
-        // A scanned record costs less than a look-up, but there are more of them.
+        // Scanning a record is cheaper than a lookup, but a scan reads more records.
         guard last.value - first.value < UInt64(candidates.count * Self.costPerLookUp / Self.costPerScannedRecord)
         else {
             costLeft -= candidates.count * Self.costPerLookUp

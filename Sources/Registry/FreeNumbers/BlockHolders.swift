@@ -4,12 +4,12 @@ import Replication
 import Synchronization
 import Wire
 
-/// Who holds which block, in memory, for searches: an area code's 8,800 blocks are looked at in the time of a few
-/// look-ups in the store.
+/// An in-memory table of block holders for searches. Checking an area code's 8,800 blocks takes about as long as a few
+/// store lookups.
 ///
-/// They are loaded after the start, and kept fresh: 88 kB for an area code that has any. A search that comes before loads its own
-/// area code, in some ten milliseconds.
-/// Commands don't use this: they look the one block up that they need.
+/// The table is loaded after startup and kept current. It uses 88 kB per area code that has blocks. A search that
+/// arrives earlier loads its own area code, which takes on the order of ten milliseconds. Commands do not use this
+/// table; they look up the one block they need.
 final class BlockHolders: Sendable {
     /// One area code's blocks, as they were when somebody asked.
     struct Area: Sendable {
@@ -21,7 +21,7 @@ final class BlockHolders: Sendable {
         /// No character of an OCN has this bit.
         private static let changing: UInt32 = 0x8000_0000
 
-        /// A whole code and its ten thousands-blocks for each of a thousand codes.
+        /// One slot for the CO code and ten for its thousands-blocks, for each of 1,000 codes.
         private static let count = 11_000
         /// Shared by all area codes without blocks.
         private static let zeros = [UInt32](repeating: 0, count: count)
@@ -30,7 +30,8 @@ final class BlockHolders: Sendable {
             Int(block.exchange) * 11 + (block.thousandsDigit.map { Int($0) + 1 } ?? 0)
         }
 
-        /// Who holds a thousands-block, or a whole code: the narrowest block with a record decides.
+        /// Returns the holder of a thousands-block or CO code. The most specific block that has a record takes
+        /// precedence.
         func holder(of block: BlockPrefix) -> OCN? {
             OCN(packed: entry(block) & ~Area.changing)
         }
@@ -78,7 +79,7 @@ final class BlockHolders: Sendable {
 
     private let areas = Mutex<[UInt16: Area]>([:])
 
-    /// Loads all area codes, one after another, so that no search has to wait for one. Ends early when its task is cancelled.
+    /// Loads all area codes one at a time, so that searches do not have to wait. Stops early if the task is canceled.
     func loadAll(from registers: any Registers) async {
         for code: UInt16 in 200...999 where !Task.isCancelled { _ = await area(code, from: registers) }
     }

@@ -3,9 +3,10 @@ import Paxos
 import Wire
 
 extension FreeNumbers {
-    /// Blocks that nobody holds and that can be granted, ascending; those of a rate centre first, when it is known.
+    /// Lists unheld blocks that can be granted, in ascending order, starting with those in the rate center if it is
+    /// known.
     ///
-    /// For whoever picks one: another may be granted in the next moment.
+    /// The list is only a suggestion: a block can be granted to another carrier at any moment.
     public func blocks(
         in areaCode: UInt16,
         near place: String?,
@@ -37,10 +38,11 @@ extension FreeNumbers {
         return (try? policy.checkBlock(block, facts: CodeFacts(areaCode: standing))) != nil
     }
 
-    /// The most rows that are read to find a rate centre's office codes: the largest one has some hundred codes.
+    /// The maximum number of rows read to find a rate center's CO codes. The largest rate center has a few hundred
+    /// codes.
     private static var rateCentreRows: Int { 20_000 }
 
-    /// Office codes with a block in a rate centre, ascending.
+    /// Returns the CO codes that have a block in a rate center, in ascending order.
     func rateCentreCodes(_ centre: RateCentre) async -> [BlockPrefix] {
         let rows = await records.registers.scanIndex(
             prefix: RegistryIndex.rateCentres(centre),

@@ -6,6 +6,6 @@ import Foundation
 public struct HookSecret: Hashable, Sendable {
     public let bytes: [UInt8]
 
-    /// The whole secret, for whoever asked for the hook, and nobody and nothing else.
+    /// The complete secret. Show it only to the caller that created the webhook.
     public var text: String { "whsec_" + Data(bytes).base64EncodedString() }
 }

@@ -110,7 +110,7 @@ public final class Hooks: Sendable {
         switch await seal.seal(secret.bytes, of: id) {
         case .done(let sealed, _):
             return await write(sealed).map { hook in
-                // An attempt of another moment may have won, with another secret.
+                // Another attempt may have won with a different secret.
                 NewHook(hook: hook, secret: hook.record.secret == sealed ? secret : nil)
             }
         case .rejected(let refusal): return .rejected(refusal)
@@ -129,13 +129,13 @@ public final class Hooks: Sendable {
     private func refusalOfOneMore(_ draft: HookDraft, _ id: String) -> Refusal? {
         let others = records.tables.hooks.filter { $0.record.ocn == draft.ocn && $0.record.state != .removed }
         guard others.count >= Self.limit, !others.contains(where: { $0.record.id == id }) else { return nil }
-        let rule = "is one too many: there are \(Self.limit) already, remove one of them"
+        let rule = "would exceed the limit of \(Self.limit) webhooks; remove one first"
         return .field(FieldError(field: "url", value: draft.address.text, rule: rule))
     }
 
     // MARK: - Looking
 
-    /// The webhooks that a caller looks after, by id.
+    /// Lists the webhooks that the caller manages, sorted by ID.
     public func list(visibleTo caller: Caller) -> Answer<[Versioned<HookRecord>]> {
         if let denial = records.denial(of: .manageHooks, caller: caller, resource: .init(ocn: caller.ocn)) {
             return .rejected(denial)
@@ -199,7 +199,7 @@ public final class Hooks: Sendable {
         }
     }
 
-    // MARK: - For whoever sends
+    // MARK: - Delivery
 
     /// A hook that is told of something; `nil` for one that is paused, gone or removed.
     public func active(_ id: String) -> HookRecord? {

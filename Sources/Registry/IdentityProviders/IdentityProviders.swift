@@ -10,7 +10,7 @@ public struct IdentityProviderDraft: Hashable, Sendable {
     public var mailDomains: [String]?
     public var isRequired: Bool?
 
-    /// A draft that says nothing.
+    /// Creates an empty draft.
     public init() {}
 }
 
@@ -77,7 +77,7 @@ public final class IdentityProviders: Sendable {
         if case .some(let secret?) = draft.clientSecret,
             !(1...Self.greatestSecretLength).contains(secret.utf8.count)
         {
-            let rule = "must have 1 to \(Self.greatestSecretLength) characters; null for a client without one"
+            let rule = "must have 1 to \(Self.greatestSecretLength) characters, or be null if the client has no secret"
             return .field(FieldError(field: "clientSecret", value: "", rule: rule))
         }
         if draft.mailDomains != nil, let denial = denial(of: .assignMailDomains, ocn, caller) { return denial }
@@ -89,18 +89,18 @@ public final class IdentityProviders: Sendable {
             }
             guard let owner = owner?.record.ocn else { continue }
             let company = records.tables.company(of: owner).map { "\($0) (\(owner))" } ?? owner.description
-            return .field(FieldError(field: "mailDomains", value: domain, rule: "belongs to \(company) already"))
+            return .field(FieldError(field: "mailDomains", value: domain, rule: "already belongs to \(company)"))
         }
         return draft.isRequired == true ? refusalOfRequiring(draft, ocn, caller) : nil
     }
 
-    /// Whoever has not come in by the provider could lock everybody out, themselves included.
+    /// A caller who has not logged in through the provider could lock out every user, including themselves.
     private func refusalOfRequiring(_ draft: IdentityProviderDraft, _ ocn: OCN, _ caller: Caller) -> Refusal? {
         guard denial(of: .assignMailDomains, ocn, caller) != nil else { return nil }
         let issuer = draft.issuer ?? records.tables.identityProvider(of: ocn)?.record.issuer
         let known = caller.account.flatMap { records.tables.account($0)?.record.providerName?.issuer }
         guard known == nil || known != issuer else { return nil }
-        let rule = "is for whoever has logged in by this provider: do that first, so that nobody is locked out"
+        let rule = "can be set only after you log in through this provider, to prevent a lockout"
         return .field(FieldError(field: "required", value: "true", rule: rule))
     }
 
@@ -110,7 +110,7 @@ public final class IdentityProviders: Sendable {
 
     // MARK: - Looking
 
-    /// A carrier's provider, or only its mail domains; for those who look after it.
+    /// Returns a carrier's identity provider, or just its email domains, if the caller manages it.
     public func show(_ ocn: OCN, visibleTo caller: Caller) -> Answer<Versioned<IdentityProviderRecord>> {
         if let denial = denial(of: .manageIdentityProvider, ocn, caller) { return .rejected(denial) }
         guard let entry = records.tables.identityProvider(of: ocn) else { return .rejected(.notFound) }
@@ -127,9 +127,10 @@ public final class IdentityProviders: Sendable {
         return await records.history(reading, window, caller)
     }
 
-    /// Asks the provider for what can be known without a log-in; `nil` in the answer when nothing is wrong.
+    /// Checks the provider's configuration as far as possible without a login. The result is `nil` if no problem is
+    /// found.
     ///
-    /// `returnAddress`: As for a log-in.
+    /// `returnAddress` is the same address that a login uses.
     public func test(_ ocn: OCN, returnAddress: String, caller: Caller) async -> Answer<ProviderProblem?> {
         await show(ocn, visibleTo: caller).flatMap { entry in
             guard entry.record.issuer != nil else { return .rejected(.notFound) }
@@ -141,9 +142,9 @@ public final class IdentityProviders: Sendable {
         }
     }
 
-    // MARK: - For log-ins
+    // MARK: - Login
 
-    /// The provider that somebody with this mail address logs in by; `nil` for none.
+    /// Returns the identity provider for an email address, or `nil` if it has none.
     func provider(for mail: MailAddress) -> IdentityProviderRecord? {
         records.tables.identityProviders.first { $0.record.serves(mail) }?.record
     }
@@ -154,7 +155,7 @@ public final class IdentityProviders: Sendable {
         return records.tables.identityProvider(of: ocn)?.record.isRequired(of: mail) ?? false
     }
 
-    /// What all steps of one log-in have in common.
+    /// Builds the parameters shared by all steps of one login.
     func logIn(
         _ provider: IdentityProviderRecord,
         _ visit: ProviderVisit,
@@ -165,7 +166,7 @@ public final class IdentityProviders: Sendable {
             guard let bytes = await seal.open(sealed, of: Self.owner(provider.ocn)) else {
                 return .failure(
                     ProviderProblem(
-                        "The client secret can't be opened, as after a restore of the registry: set it again."
+                        "The client secret cannot be decrypted, which happens after a restore. Set it again."
                     )
                 )
             }

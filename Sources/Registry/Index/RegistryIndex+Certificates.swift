@@ -3,7 +3,7 @@ import Numbering
 /// The rows of numbers' certificates, by which those are found that a port, a release or a removal has ended:
 ///
 ///     "x" time fingerprint digits     a certificate that a number has, and when it ends by itself
-///     "y" time fingerprint digits     one that a number had in an earlier version, whoever wrote the next one
+///     "y" time fingerprint digits     one that a number had in an earlier version, whichever node wrote the next
 ///
 /// The number may have the latter still, or again: its record says so. They are forgotten when their time is over
 /// (`EndedCertificates.forget`).

@@ -10,7 +10,7 @@ extension RegistryIndex {
     private static let order = UInt8(ascii: "o")
     private static let due = UInt8(ascii: "q")
     private static let idLength = 26
-    /// How long whoever placed an order has to bind its numbers until others go on, in milliseconds.
+    /// How long the node that placed an order has to bind its numbers before other nodes step in, in milliseconds.
     private static let placingTime: Int64 = 30_000
 
     static func portOrderRows(of order: PortOrderRecord) -> [[UInt8]] {

@@ -3,15 +3,15 @@ import Paxos
 import Replication
 import Wire
 
-/// The rows by which records are found, made by every node's store from the versions it holds.
+/// The secondary index. Each node's store derives these rows from the record versions that it holds.
 ///
 ///     "h" OCN digits "." state type     a number and the carrier responsible for it, while it ages too
 ///     "s" OCN state digits              the same, of numbers in another state than assigned
-///     "r" state digits                  the same, whoever has them
+///     "r" state digits                  the same, across all carriers
 ///     "w" OCN word "." digits           a word of the caller name, the location or a tag, in capital letters
 ///     "i" OCN reference "\n" digits     a number by its carrier's own id
 ///     "f" OCN code digits               a number by its carrier's customer, whose id has the code
-///     "p" OCN digits                    a number and a carrier that once was responsible for it; never goes
+///     "p" OCN digits                    a number and a carrier that once was responsible for it; never removed
 ///     "b" OCN prefix                    a block and its holder: "b91041212555-1"
 ///     "j" key               a job that is not done
 ///     "c" prefix            a block that changes hands: "c1212555-1"
@@ -19,13 +19,13 @@ import Wire
 ///     "o", "q"              port orders: see `RegistryIndex+PortOrders.swift`
 ///     "m"                   notices to be sent: see `RegistryIndex+Notices.swift`
 ///     "x", "y"              certificates of numbers: see `RegistryIndex+Certificates.swift`
-///     "ec" centre "\n" prefix           a block by its rate centre
+///     "ec" center "\n" prefix           a block by its rate center
 ///     "en", "er"            customers: see `RegistryIndex+Customers.swift`
 ///     "ep" hash digits      a number whose PIN is that of many numbers: see `PasswordHash+PIN.swift`
 ///     "es" hash digits      a number by its subscriber's email address: see `RegistryIndex+Subscribers.swift`
 ///     "eo", "ea", "ew"      requests for blocks: see `RegistryIndex+BlockRequests.swift`
 ///
-/// States and types are one letter each. A full stop sorts before the digits, so rows of one OCN stand together in the
+/// States and types are one letter each. A period sorts before the digits, so rows of one OCN stand together in the
 /// order of the numbers' digits. A row is a hint: the record decides. State and type are those stored; a reservation or
 /// aging that has run out still stands as such.
 public enum RegistryIndex {

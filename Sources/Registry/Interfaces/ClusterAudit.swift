@@ -4,7 +4,7 @@ import Replication
 
 /// Compares what the nodes hold. The node implements it; tests have none.
 public protocol ClusterAudit: Sendable {
-    /// Begins a comparison with all neighbours at full speed, unless one is under way.
+    /// Starts a full-speed anti-entropy run against all peers, unless one is in progress.
     func start()
 
     /// The comparison that was asked for last; `nil` before the first one.
@@ -14,7 +14,7 @@ public protocol ClusterAudit: Sendable {
     var conflicts: Int { get }
 }
 
-/// No neighbours to compare with.
+/// An implementation for a node with no peers to compare with.
 public struct NoAudit: ClusterAudit {
     public init() {}
 
@@ -25,7 +25,7 @@ public struct NoAudit: ClusterAudit {
     public var conflicts: Int { 0 }
 }
 
-/// How far a comparison of this node's records.registers with its neighbours' has got, and what it found.
+/// The progress and findings of an anti-entropy run that compares this node's records with its peers'.
 public struct AuditReport: Sendable {
     public struct Finding: Hashable, Sendable {
         public let difference: RegisterDifference
@@ -42,7 +42,7 @@ public struct AuditReport: Sendable {
     public var isRunning = true
     /// Registers looked at, on this node.
     public var checked: UInt64 = 0
-    /// Neighbours that answered all questions.
+    /// The peers that answered every query.
     public var compared: [NodeID] = []
     /// Members that could not be asked, or stopped answering.
     public var missing: [NodeID] = []

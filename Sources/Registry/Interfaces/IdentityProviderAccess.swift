@@ -13,13 +13,13 @@ public protocol IdentityProviderAccess: Sendable {
     /// `code`: What the browser brought back.
     func identity(for code: String, _ logIn: ProviderLogIn) async -> Result<ProvidedIdentity, ProviderProblem>
 
-    /// What would keep everybody out, as far as the provider tells without a log-in; `nil` for nothing.
+    /// Returns a problem that would block all logins, as far as it can be detected without one, or `nil`.
     func check(_ logIn: ProviderLogIn) async -> ProviderProblem?
 }
 
 /// Where nobody can be asked.
 public struct NoIdentityProviders: IdentityProviderAccess {
-    private static let problem = ProviderProblem("This node asks no identity providers.")
+    private static let problem = ProviderProblem("This node is not configured to use identity providers.")
 
     public init() {}
 

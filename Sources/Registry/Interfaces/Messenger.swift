@@ -12,8 +12,7 @@ public protocol Messenger: Sendable {
     /// Whether there is a way to send anything there.
     func reaches(_ recipient: MessageRecipient) -> Bool
 
-    /// Whether codes reach their recipients without help. Otherwise whoever invites somebody is shown the code, to hand
-    /// it over.
+    /// Whether codes are delivered to their recipients. If not, the inviter is shown the code to pass on.
     var deliversCodes: Bool { get }
 }
 
@@ -34,13 +33,13 @@ public enum MessageRecipient: Hashable, Sendable {
     case mail(MailAddress, name: String)
     /// The number that it is about, by SMS or voice as its kind of line wants it.
     case telephone(TelephoneNumber)
-    /// A contact's number, by short message.
+    /// A contact's phone number, reached by SMS.
     case sms(TelephoneNumber)
     /// A contact's number, by a call.
     case voice(TelephoneNumber)
 }
 
-/// No way to reach anybody. Codes go to whoever invites, other messages nowhere.
+/// A messenger that sends nothing. Invitation codes are shown to the inviter, and other messages are dropped.
 public struct NoMessenger: Messenger {
     public init() {}
 

@@ -24,7 +24,8 @@ public protocol Registers: Sendable {
     /// `round`: 0 to wait for the writing only.
     func fence(through round: UInt64, timeout: Duration) async -> Bool
 
-    /// The latest version that this node knows to be chosen. A point look-up: microseconds. May be behind.
+    /// Returns the latest version that this node knows to be chosen, which may be stale. This point lookup takes
+    /// microseconds.
     func local(_ key: RegisterKey) -> Accepted?
 
     /// Chosen registers in key order, keys above `after` that begin with `prefix`. May be behind.
@@ -44,11 +45,11 @@ public protocol Registers: Sendable {
     /// Deletes index rows of this node that have had their time. Rows of present versions must not be among them.
     func forgetIndex(_ rows: [[UInt8]]) async
 
-    /// The versions with these numbers that the cluster remembers, ascending; fetches from neighbours what this node
-    /// missed. Gaps that nobody reachable can fill stay out, as do numbers above the version that this node knows to be
-    /// chosen. The current version's erasure rules have been applied to them.
+    /// Returns the requested versions in ascending order, fetching from peers any that this node missed. Omits gaps
+    /// that no reachable node can fill and versions above the one that this node knows to be chosen. The current
+    /// version's erasure rules are applied to the results.
     ///
-    /// `numbers`: At most some thousand; all of them are in memory at once.
+    /// Limit `numbers` to a few thousand, because all results are held in memory.
     func history(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> [Version]
 
     /// Returns the registers with a version on this node whose bytes pass a test. Reads the whole store.

@@ -1,9 +1,9 @@
 import Numbering
 import Synchronization
 
-/// Keeps messages in memory instead of sending them, for trials: a system administrator reads them at this node.
+/// Stores messages in memory instead of sending them, so that a system administrator can read them on this node.
 ///
-/// Whoever reads it can log in as anybody who was just sent a code, so it has no place where real people are.
+/// For trials only. Anyone who can read the outbox can log in as any user who was just sent a code.
 public final class DevelopmentOutbox: Messenger {
     /// A message that would have been sent.
     public struct Entry: Sendable {

@@ -1,8 +1,8 @@
 import Numbering
 
-/// How far a message has come, replicated: another node that takes over must know that it was sent.
+/// A message's delivery progress. It is replicated so that a node that takes over knows whether the message was sent.
 ///
-/// Content and address are not in it: every node makes them anew from the version that caused the message.
+/// The mark holds neither content nor address. Each node derives those from the record version that caused the message.
 public struct MessageMark: Hashable, Sendable {
     /// The message's id, 32 hexadecimal digits.
     public var id: String
@@ -61,7 +61,7 @@ public struct MessageMark: Hashable, Sendable {
         return [id, "\(owner)", times[0], "\(attempts)", name, times[1]] + (problem.map { [$0] } ?? [])
     }
 
-    /// `nil` for what can't be read.
+    /// Returns `nil` if the input cannot be decoded.
     init?(values: [String]) {
         guard values.count >= 6, let owner = UInt16(values[1]), let queuedAt = UInt64(values[2]),
             let attempts = Int(values[3]), let milliseconds = UInt64(values[5])

@@ -9,9 +9,9 @@ struct MessageMarks {
     private static let prefix = "m"
     /// The digits of an id that name its register.
     private static let digits = 4
-    /// How long a mark stays at least, in milliseconds. After `NumberRecord.noticePeriod` a later version of the number no
-    /// longer causes the message, after as long again nobody finds the last one that did, and after as long again
-    /// whoever found it at the last moment has given up. A day for clocks that differ.
+    /// The minimum time a mark is kept, in milliseconds: three times `NumberRecord.noticePeriod`, plus a day for clock
+    /// skew. After the first period, later versions of the number no longer trigger the message. After the second, no
+    /// node finds the last version that did. After the third, a node that found it at the last moment has given up.
     static let period = 3 * NumberRecord.noticePeriod + 86_400_000
     /// The latest marks of a register stay however old they are. Whether another one is old is told by the earliest of
     /// them, so that it takes as many messages of the same register from a node whose clock is wrong to drive out one too many.
@@ -54,7 +54,7 @@ struct MessageMarks {
         return Array(lines.text.utf8)
     }
 
-    /// `nil` for what can't be read.
+    /// Returns `nil` if the input cannot be decoded.
     init?(content: [UInt8]) {
         guard let text = String(validating: content, as: UTF8.self), let lines = JobLines(text) else { return nil }
         for values in lines.all("mark") {

@@ -2,7 +2,7 @@ import Numbering
 
 /// Which numbers to list. Everything given must hold.
 public struct HoldingsQuery: Hashable, Sendable {
-    /// `nil` for the caller's own; a system administrator's `nil` means all.
+    /// The carrier. `nil` means the caller's own, or all carriers for a system administrator.
     public var ocn: OCN?
     public var areaCode: AreaCode?
     public var block: BlockPrefix?
@@ -20,7 +20,7 @@ public struct HoldingsQuery: Hashable, Sendable {
     var findsTags = true
     /// Ascending by digits where words are looked for, too. That takes longer.
     var isByNumber = false
-    /// Where the page before ended.
+    /// The cursor from the previous page.
     public var after: HoldingsCursor?
     public var limit: Int
 
@@ -73,7 +73,7 @@ public struct HoldingsCursor: Hashable, Sendable, CustomStringConvertible {
         self.init(number: row.number, word: Array(row.word))
     }
 
-    /// Reads what `description` writes.
+    /// Parses the format that `description` produces.
     public init?(_ text: String) {
         let parts = text.split(separator: ".", omittingEmptySubsequences: false)
         guard (1...2).contains(parts.count), let number = TelephoneNumber(digits: parts[0]) else { return nil }

@@ -4,7 +4,7 @@ import Numbering
 public enum NumberStatus: Sendable {
     /// Somebody has it, or it is held back.
     case held(Versioned<NumberRecord>)
-    /// Whoever is entitled to it can take it.
+    /// Any eligible caller can allocate the number.
     case available(AvailableNumber)
 }
 
@@ -19,7 +19,7 @@ public struct AvailableNumber: Hashable, Sendable {
 
 extension FieldError {
     /// For callers that act for no carrier and name none.
-    static let missingOCN = FieldError(field: "ocn", value: "", rule: "is required of callers without an OCN")
+    static let missingOCN = FieldError(field: "ocn", value: "", rule: "is required for callers without an OCN")
 }
 
 /// How recent a read must be.

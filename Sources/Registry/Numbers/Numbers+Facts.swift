@@ -10,7 +10,7 @@ extension Numbers {
         return facts(about: block)
     }
 
-    /// The same for all numbers of a thousands-block at once. Two look-ups in the store.
+    /// Returns the facts shared by all numbers in a thousands-block. Costs two store lookups.
     func facts(about block: BlockPrefix) -> CodeFacts {
         CodeFacts(
             areaCode: records.tables.areaCode(of: block.numbers.lowerBound),

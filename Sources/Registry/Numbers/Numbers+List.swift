@@ -61,7 +61,8 @@ extension Numbers {
         }
     }
 
-    /// Why a caller can't have a list; `nil` when nothing is in the way. The caller's own carrier is meant where none is named.
+    /// Returns the reason the caller cannot list these numbers, or `nil` if it can. A query without a carrier defaults
+    /// to the caller's own.
     func refusalOfListing(_ query: inout HoldingsQuery, caller: Caller) -> Refusal? {
         query.ocn = query.ocn ?? caller.ocn
         if caller.role == .customer { return refusalOfOwnListing(&query, caller) }
@@ -69,11 +70,11 @@ extension Numbers {
             return denial
         }
         guard query.customer == nil || caller.isCarrier(query.ocn) else {
-            let rule = "is known to the numbers' carrier alone; leave it out"
+            let rule = "is visible only to the numbers' carrier; omit it"
             return .field(FieldError(field: NumberField.customer.name, value: "", rule: rule))
         }
         guard query.reference == nil || caller.isCarrier(query.ocn) else {
-            let rule = "is known to the numbers' carrier alone; leave it out"
+            let rule = "is visible only to the numbers' carrier; omit it"
             return .field(FieldError(field: NumberField.reference.name, value: "", rule: rule))
         }
         return nil
@@ -88,7 +89,7 @@ extension Numbers {
         let own = caller.customer.map { CustomerName.id($0) }
         guard query.ocn == caller.ocn, query.customer == nil || query.customer == own else { return .notHolder }
         guard query.reference == nil else {
-            let rule = "is known to the numbers' carrier alone; leave it out"
+            let rule = "is visible only to the numbers' carrier; omit it"
             return .field(FieldError(field: NumberField.reference.name, value: "", rule: rule))
         }
         query.customer = own

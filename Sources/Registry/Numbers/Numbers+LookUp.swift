@@ -12,16 +12,16 @@ public struct NumberFinding: Sendable {
     public var type: LineType?
     /// What keeps it from being ported now; empty when nothing does.
     public var obstacles: [Refusal] = []
-    /// Whether it was given back since the instant that was asked for; `nil` when none was.
+    /// Whether the number was disconnected since the requested time, or `nil` if no time was requested.
     public var isDisconnected: Bool?
     /// Why nobody can have it.
     public var refusal: Refusal?
 }
 
 extension Numbers {
-    /// Looks many numbers up; the findings are in the order of the numbers. A local read.
+    /// Looks up many numbers in the local replica and returns the results in the same order.
     ///
-    /// `since`: an instant; say of each number whether it was given back after it.
+    /// If `since` is set, each result says whether the number was disconnected after that time.
     public func lookUp(
         _ numbers: [TelephoneNumber],
         since: Timestamp? = nil,

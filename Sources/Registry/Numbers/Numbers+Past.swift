@@ -11,10 +11,10 @@ public enum PastVersion: Hashable, Sendable {
 }
 
 extension Numbers {
-    /// A number's record as it was. For whoever may read its history; a subscriber sees nothing from before the number
-    /// was theirs.
+    /// Returns a past version of a number's record. The caller must be allowed to read its history, and a subscriber
+    /// sees nothing from before the number was theirs.
     ///
-    /// A state that had run out by the instant asked for counts as available then.
+    /// A state that had expired by the requested time is reported as available.
     public func show(
         _ number: TelephoneNumber,
         _ past: PastVersion,

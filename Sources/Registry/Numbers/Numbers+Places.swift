@@ -1,7 +1,7 @@
 import Numbering
 
 extension Numbers {
-    /// The same changes with the place of their postal code, asked of whoever may know it.
+    /// Returns the changes with the place for their postal code filled in, if it can be looked up.
     func located(_ changes: NumberChanges) async -> NumberChanges {
         guard let code = changes.postalCodeToLocate else { return changes.locating(nil) }
         return changes.locating(await places.find(postalCode: code))

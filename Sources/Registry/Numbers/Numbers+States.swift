@@ -4,10 +4,10 @@ import Replication
 import Wire
 
 extension Numbers {
-    /// The states of a thousands-block's numbers that are not simply available, by their place in the block, with the
-    /// carrier. A local read; state and carrier are public.
+    /// Returns the state and carrier of each number in a thousands-block that is not simply available, keyed by its
+    /// offset in the block. Reads the local replica. State and carrier are public.
     ///
-    /// `prefix`: of a whole code only the first thousand numbers are looked at.
+    /// If `prefix` is a CO code, only its first 1,000 numbers are examined.
     public func states(in prefix: BlockPrefix) async -> [Int: (state: NumberState, ocn: OCN?)] {
         let now = records.now
         let first = prefix.numbers.lowerBound.value

@@ -141,7 +141,7 @@ public final class Numbers: Sendable {
         switch answer {
         case .done(let entry?, _):
             if consistency == .linearizable, records.isTimeCertain, entry.record.port?.isOpen ?? false {
-                // Whoever touches a number whose port is due completes it.
+                // Any access to a number whose port is due completes the port.
                 return await completed(entry).map { .held($0) }
             }
             guard entry.record.isAvailable(at: records.now) else { return .done(.held(entry), isRepetition: false) }
@@ -149,7 +149,7 @@ public final class Numbers: Sendable {
         case .done(nil, _):
             return await available(number, version: 0, consistency)
         case .rejected, .unknown, .unavailable, .unreadable:
-            // A read changed nothing, so it was at worst not answered.
+            // A read has no side effects, so an unknown outcome only means that there was no response.
             if case .unknown = answer { return .unavailable(.noQuorum) }
             return answer.withoutValue() ?? .unreadable
         }
@@ -247,7 +247,7 @@ public final class Numbers: Sendable {
             guard records.isTimeCertain else { return .done(entry, isRepetition: false) }
             return await completed(entry)
         case .rejected(let refusal): return .rejected(refusal)
-        // A read changed nothing, so it was at worst not answered.
+        // A read has no side effects, so an unknown outcome only means that there was no response.
         case .unknown: return .unavailable(.noQuorum)
         case .unavailable(let reason): return .unavailable(reason)
         case .unreadable: return .unreadable

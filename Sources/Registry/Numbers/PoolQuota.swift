@@ -15,7 +15,8 @@ actor PoolQuota {
     /// Numbers a month; `nil` for any.
     nonisolated let limit: Int?
     private var leases: [OCN: Lease] = [:]
-    /// Those that are being asked for: whoever needs one of the same carrier waits for it. They end by the command's timeout.
+    /// Lease requests in flight. Callers that need a lease for the same carrier wait for the existing request, which
+    /// ends within the command timeout.
     private var asked: [OCN: Task<Answer<Int>, Never>] = [:]
 
     init(records: Records, limit: Int?) {

@@ -138,7 +138,7 @@ struct JobRunner {
             await orders.inform(about: order, numbers, job.request)
             guard let items = try? await orders.items(order, numbers, job.request) else { return nil }
             return job.step == .checking ? await orders.rehearsal(of: items) : await orders.decide(items)
-        // Only what was allocated is given back.
+        // Only allocations are undone.
         case (.holdings, .undoing), (_, .listing), (_, .done), (_, .notDone), (_, .undone), (_, .cancelled):
             return nil
         }
@@ -152,7 +152,7 @@ struct JobRunner {
 
     private func holder(_ job: OrderJob) -> OCN? { job.ocn ?? job.caller.ocn }
 
-    /// Gives back what the job took; what it did not get is left alone.
+    /// Releases the numbers that the job allocated and leaves the others unchanged.
     private func undone(_ job: OrderJob, _ numbers: [TelephoneNumber]) async -> [OrderReport.Result]? {
         guard let items = try? await orders.items(job.order(.numbers([])), numbers, job.request) else { return nil }
         let taken = items.filter { item in

@@ -47,8 +47,8 @@ public struct Order: Sendable {
     public var locks: NumberLocks?
     /// Say what would happen, and write nothing.
     public var isDryRun: Bool
-    /// Nothing is taken when a look beforehand shows that not everything can be had; what was taken is given back when
-    /// somebody else was faster in between.
+    /// Whether the order must succeed completely. If a preliminary check finds an unavailable number, nothing is
+    /// allocated. If another caller takes a number after the check, the allocated numbers are released.
     public var isAllOrNothing: Bool
 
     public init(
@@ -75,7 +75,7 @@ public struct OrderReport: Sendable {
         case done
         /// Nothing was tried: it was a dry run, or not everything could be had.
         case notDone = "not-done"
-        /// Not everything could be had after all, and what was taken was given back.
+        /// Some numbers turned out to be unavailable, so the allocated ones were released.
         case undone
     }
 
@@ -97,7 +97,7 @@ public struct OrderReport: Sendable {
         /// The version that holds it; 0 in a dry run.
         case done(version: UInt64)
         case rejected(Refusal)
-        /// Taken and given back: it ages now.
+        /// The number was allocated and then released, so it is now aging.
         case released
         /// Could have been had, but the order wants all or nothing.
         case skipped

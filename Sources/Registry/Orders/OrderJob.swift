@@ -12,13 +12,13 @@ public struct OrderJob: Equatable, Sendable {
         /// A look whether everything can be had: before an order that wants all or nothing, and in a dry run.
         case checking
         case working
-        /// What was taken is given back.
+        /// The job is releasing the numbers that it allocated.
         case undoing
         /// Carried out, as far as the results say.
         case done
         /// Nothing was tried: it was a dry run, or not everything could be had.
         case notDone = "not-done"
-        /// Not everything could be had after all, and what was taken was given back.
+        /// Some numbers turned out to be unavailable, so the allocated ones were released.
         case undone
         /// Somebody stopped it; what was done until then stays.
         case cancelled

@@ -4,7 +4,7 @@ import Replication
 
 /// Jobs on numbers that somebody has, picked by filters.
 extension Orders {
-    /// The numbers of a part, written down once, so that they stay the same whatever happens to them meanwhile and whoever goes on.
+    /// The numbers of a part, written down once, so that they stay the same whatever happens to them meanwhile and whichever node continues the job.
     ///
     /// - Throws: when too few nodes can be reached.
     func listedPart(

@@ -22,8 +22,8 @@ extension Orders {
         }
     }
 
-    /// The same items, with a refusal for those that are more than their carrier may take of the open pool. What is counted
-    /// and then not taken is to be given back.
+    /// Returns the items, marking those that exceed their carrier's open pool quota as refused. The caller must refund
+    /// the quota for items that are counted but not allocated.
     func counted(_ items: [Item]) async -> [Item] {
         guard numbers.quota.limit != nil else { return items }
         let wanted = items.indices.filter { items[$0].refusal == nil && items[$0].countedFor != nil }
@@ -48,7 +48,7 @@ extension Orders {
         return items
     }
 
-    /// Gives back what was counted for numbers that were not taken.
+    /// Refunds the quota for numbers that were counted but not allocated.
     func giveBack(_ items: [Item], _ results: [OrderReport.Result]) async {
         var counts: [OCN: Int] = [:]
         for (item, result) in zip(items, results) where result.outcome.isRejected {
@@ -151,9 +151,9 @@ extension Order {
     var flaw: FieldError? {
         switch selection {
         case .matching where operation != .allocate:
-            return FieldError(field: "matching", value: "", rule: "finds free numbers, for allocate; say where")
+            return FieldError(field: "matching", value: "", rule: "selects available numbers and is only for allocate; use where")
         case .holdings where operation == .allocate:
-            return FieldError(field: "where", value: "", rule: "finds numbers that somebody has; say matching")
+            return FieldError(field: "where", value: "", rule: "selects numbers that are already held; use matching")
         case .matching, .holdings, .numbers, .range, .block: break
         }
         switch operation {
@@ -164,11 +164,11 @@ extension Order {
         case .update: break
         case .lock, .unlock, .suspend, .resume:
             guard changes.edits.isEmpty else {
-                return FieldError(field: "fields", value: "", rule: "are for allocate and update")
+                return FieldError(field: "fields", value: "", rule: "apply only to allocate and update")
             }
         }
         guard locks == nil || operation == .lock || operation == .unlock else {
-            return FieldError(field: "locks", value: "", rule: "are for lock and unlock")
+            return FieldError(field: "locks", value: "", rule: "apply only to lock and unlock")
         }
         return nil
     }

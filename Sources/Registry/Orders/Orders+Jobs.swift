@@ -49,7 +49,7 @@ extension Orders {
         }
         guard total <= records.limits.jobSize else { throw .tooLarge(count: total, limit: records.limits.jobSize) }
         if case .range(let first) = selection, first.advanced(by: total - 1) == nil {
-            throw .refused(.field(FieldError(field: "range", value: "\(first)", rule: "must not pass the last number")))
+            throw .refused(.field(FieldError(field: "range", value: "\(first)", rule: "must not extend past the last number")))
         }
         switch order.operation {
         case .allocate: _ = try holder(order, request)
@@ -92,7 +92,7 @@ extension Orders {
         return .done(job, isRepetition: false)
     }
 
-    /// Asks whoever works on a job to stop. Between two parts it does.
+    /// Asks the node that is running a job to stop. The job stops between two parts.
     public func cancel(_ id: RequestID, caller: Caller) async -> Answer<OrderJob> {
         let key = key(ofJob: id, caller)
         let change = Change(remembered: nil) { base in

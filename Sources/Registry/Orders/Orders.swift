@@ -39,7 +39,7 @@ public final class Orders: Sendable {
             let numbers = (range.lowerBound.value...range.upperBound.value).compactMap { TelephoneNumber(value: $0) }
             return try await carryOut(order, numbers, request)
         case .holdings:
-            throw .refused(.field(FieldError(field: "job", value: "", rule: "must be true for numbers by filters")))
+            throw .refused(.field(FieldError(field: "job", value: "", rule: "must be true when selecting numbers by filter")))
         case .matching(let query, let count):
             try check(count)
             return try await orderMatching(order, query, count: count, request)
@@ -131,7 +131,7 @@ public final class Orders: Sendable {
         return await exit.rehearse(blockedIn: results)
     }
 
-    /// Gives back what an order took. The numbers age then, as after any release.
+    /// Releases the numbers that an order allocated. They then age, as after any release.
     func undone(_ results: [OrderReport.Result], _ request: RegistryRequest) async -> [OrderReport.Result] {
         var request = request
         // A request id stands for one change of a register; this is another one of the same request.

@@ -4,11 +4,11 @@ import Wire
 /// Which port orders to list.
 public struct PortOrdersQuery: Hashable, Sendable {
     public var side: PortsQuery.Side
-    /// `nil` for the caller's own; a system administrator's `nil` means all.
+    /// The carrier. `nil` means the caller's own, or all carriers for a system administrator.
     public var ocn: OCN?
     /// Whether to list orders that ended, the last ones first, instead of those under way, the next due one first.
     public var isEnded = false
-    /// Where the page before ended.
+    /// The cursor from the previous page.
     public var after: PortOrdersCursor?
     public var limit: Int
 
@@ -26,7 +26,7 @@ public struct PortOrdersCursor: Hashable, Sendable, CustomStringConvertible {
         self.row = row
     }
 
-    /// Reads what `description` writes.
+    /// Parses the format that `description` produces.
     public init?(_ text: String) {
         guard text.utf8.count <= 128, let row = Hexadecimal.decode(text), RegistryIndex.portOrder(of: row) != nil else {
             return nil

@@ -2,10 +2,10 @@ import Numbering
 import Replication
 import Wire
 
-/// What nodes do for port orders: bind their numbers, close them in time, and write down what moved. Whoever is alive does
-/// it; done twice, it is done once.
+/// Background work for port orders: binding their numbers, closing them on time and recording which numbers were
+/// ported. Any live node can do this work, and it is idempotent.
 extension PortOrders {
-    /// Does what is due, until the task is cancelled.
+    /// Processes port orders that are due. Runs until the task is canceled.
     public func work(every interval: Duration = .milliseconds(500)) async {
         while !Task.isCancelled {
             await workOnce()

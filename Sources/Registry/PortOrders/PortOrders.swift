@@ -73,7 +73,8 @@ public final class PortOrders: Sendable {
         return report
     }
 
-    /// Places an order, unless something is in the way of a number that is not to be left out; then the report has no order.
+    /// Places a port order. If a number is not portable and cannot be left out, no order is placed and the report has
+    /// none.
     public func place(_ draft: PortOrderDraft, _ request: RegistryRequest) async -> Answer<PortOrderReport> {
         guard let gaining = draft.ocn ?? request.caller.ocn else { return .rejected(.field(.missingOCN)) }
         // As for single ports: an OCN's closing waits for what is under way.
@@ -105,7 +106,7 @@ public final class PortOrders: Sendable {
         if case .write(let order) = place.decide(current: nil, version: 0),
             order.content(over: nil).count > Self.byteLimit
         {
-            let rule = "are too far apart for one order: order a part of them at a time, for the same instant"
+            let rule = "are too scattered for one order; split them into several orders with the same due date"
             return .rejected(.field(FieldError(field: "numbers", value: "\(place.numbers.count)", rule: rule)))
         }
         switch await records.run(key, place.decide) {

@@ -18,7 +18,7 @@ extension Records {
             guard isDue else { return .done(entry, isRepetition: false) }
             return await run(key, AdvancePortOrder(context: context(ownRequest), step: .settle).decide)
         case let other:
-            // A read changed nothing, so it was at worst not answered.
+            // A read has no side effects, so an unknown outcome only means that there was no response.
             return other.withoutValue() ?? .unavailable(.noQuorum)
         }
     }
@@ -71,7 +71,7 @@ extension Records {
         guard case .rejected(.portOrdered(let id)) = answer else { return answer }
         var context = context(request)
         context.expectedVersion = nil
-        // Neither days nor rules matter to whoever takes a number out.
+        // Removing a number depends on neither the calendar nor the porting rules.
         var leave = ChangePortOrder(
             context: context,
             step: .cancel,

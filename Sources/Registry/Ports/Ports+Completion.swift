@@ -5,8 +5,8 @@ import Wire
 
 /// How ports take effect when their time has come: any node that is alive writes it down.
 extension Ports {
-    /// Completes what is due, until the task is cancelled. Every node does this; the first in turn for a number begins,
-    /// and the others wait a little longer each, so that they seldom meet. When they do, it is done once.
+    /// Completes ports that are due, until the task is canceled. Every node runs this loop. For each number the nodes
+    /// start at staggered times, so they rarely collide, and a collision still completes the port only once.
     public func completeWhenDue(every interval: Duration = .milliseconds(500)) async {
         while !Task.isCancelled {
             await completeDue()

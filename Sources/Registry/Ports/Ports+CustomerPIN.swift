@@ -87,7 +87,7 @@ extension Ports {
             case .done(let page, _):
                 found += page.items.map(\.record.number)
                 guard found.count <= limit else {
-                    let rule = "must be given: the customer has more than the \(limit) numbers of one request"
+                    let rule = "must be listed; the customer has more than the \(limit) numbers allowed per request"
                     return .rejected(.field(FieldError(field: "numbers", value: "", rule: rule)))
                 }
                 guard let next = page.next else { return .done(found, isRepetition: false) }

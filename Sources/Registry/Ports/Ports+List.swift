@@ -12,13 +12,13 @@ public struct PortsQuery: Hashable, Sendable {
     }
 
     public var side: Side
-    /// `nil` for the caller's own; a system administrator's `nil` means all.
+    /// The carrier. `nil` means the caller's own, or all carriers for a system administrator.
     public var ocn: OCN?
     /// Whether to list ports that ended, the last ones first, instead of those under way, the next deadline first.
     public var isEnded: Bool
     /// In this state only.
     public var state: PortState?
-    /// Where the page before ended.
+    /// The cursor from the previous page.
     public var after: PortsCursor?
     public var limit: Int
 
@@ -37,7 +37,7 @@ public struct PortsCursor: Hashable, Sendable, CustomStringConvertible {
         self.row = row
     }
 
-    /// Reads what `description` writes.
+    /// Parses the format that `description` produces.
     public init?(_ text: String) {
         guard text.utf8.count <= 128, let row = Hexadecimal.decode(text), RegistryIndex.portNumber(of: row) != nil
         else {

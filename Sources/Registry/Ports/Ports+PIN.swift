@@ -13,7 +13,7 @@ public struct IssuedPIN: Sendable {
     public let cooling: Int64
 }
 
-/// How a number's porting PIN stands, for whoever may get one.
+/// The status of a number's porting PIN, for callers that are allowed to request one.
 public struct PINStatus: Sendable {
     /// `nil` when there is none that opens anything.
     public let setAt: Timestamp?
@@ -89,7 +89,7 @@ extension Ports {
         return .done(status, isRepetition: false)
     }
 
-    /// How the PIN stands in a record that was just read; `nil` for whoever is not to learn it.
+    /// Returns the PIN status from a record that was just read, or `nil` if the caller is not allowed to see it.
     public func pinStatus(in record: NumberRecord, caller: Caller) -> PINStatus? {
         guard records.denial(of: .setPIN, caller: caller, resource: record.resource) == nil else { return nil }
         let now = records.now

@@ -48,14 +48,13 @@ public final class Ports: Sendable {
 
     // MARK: - Moving
 
-    /// Asks for a number on behalf of another carrier.
+    /// Requests a port of a number to another carrier.
     ///
-    /// A right PIN moves it, at once or after the policy's cooling time; without one the losing carrier is asked. The
-    /// record's `port` says how it went.
+    /// A correct PIN ports the number immediately or after the policy's hold period. If `pin` is `nil`, the losing
+    /// carrier is asked for approval. The record's `port` holds the outcome.
     ///
-    /// `ocn`: The gaining carrier; `nil` for the caller's own.
-    /// `pin`: `nil` when none was shown.
-    /// `isSimple`: Whether it is a simple port in the sense of 47 CFR 52.35.
+    /// `ocn` is the gaining carrier, or `nil` for the caller's own. `isSimple` says whether this is a simple port under
+    /// 47 CFR 52.35.
     public func request(
         of number: TelephoneNumber,
         to ocn: OCN?,

@@ -33,7 +33,7 @@ public enum Answer<Value: Sendable>: Sendable {
         return withoutValue() ?? .unreadable
     }
 
-    /// The same answer to whoever asked for something else; `nil` for one that has a value.
+    /// Converts a failure to another value type. Returns `nil` if this result has a value.
     func withoutValue<Other>() -> Answer<Other>? {
         switch self {
         case .done: nil

@@ -46,7 +46,7 @@ struct Command<Record: StoredRecord>: Sendable {
         }
     }
 
-    /// What an outcome means to whoever asked.
+    /// Converts an outcome to the result for the caller.
     func answer(_ outcome: Outcome, written: WrittenRecord<Record>? = nil) -> Answer<Versioned<Record>> {
         switch outcome {
         case .chosen(let accepted):

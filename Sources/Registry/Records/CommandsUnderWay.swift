@@ -5,7 +5,7 @@ import Synchronization
 /// A command enters before it looks at the tables, and leaves when its outcome is there.
 final class CommandsUnderWay: Sendable {
     private struct State {
-        /// Which generation whoever enters now belongs to.
+        /// The generation that newly entering commands belong to.
         var generation: UInt64 = 0
         /// How many of each generation are under way; generations that are gone are not here.
         var counts: [UInt64: Int] = [:]
@@ -32,7 +32,7 @@ final class CommandsUnderWay: Sendable {
         for continuation in ready { continuation.resume() }
     }
 
-    /// Comes back when everybody who entered before has left. Whoever enters meanwhile is not waited for.
+    /// Waits until all commands that entered before this call have left. Commands that enter later are not awaited.
     func drained() async {
         await withCheckedContinuation { continuation in
             let ready = state.withLock { state -> [CheckedContinuation<Void, Never>] in

@@ -21,7 +21,7 @@ final class EntropyPool: Sendable {
             if state.used == state.words.count {
                 let result = state.words.withUnsafeMutableBytes { getentropy($0.baseAddress, $0.count) }
                 // It fails only for a bad pointer, a longer request, or a kernel without the call.
-                precondition(result == 0, "the system has no random numbers")
+                precondition(result == 0, "the system's random number generator failed")
                 state.used = 0
             }
             defer {

@@ -12,7 +12,7 @@ public struct Readiness: Hashable, Sendable {
     init(_ status: ReplicaStatus, isLoaded: Bool) {
         reads = isLoaded && status.isQuorumReachable
         changes = isLoaded && status.canChange
-        problem = changes ? nil : isLoaded ? Self.problem(status) : "the tables are being loaded"
+        problem = changes ? nil : isLoaded ? Self.problem(status) : "this node is still loading its tables"
     }
 
     private static func problem(_ status: ReplicaStatus) -> String {
@@ -21,16 +21,16 @@ public struct Readiness: Hashable, Sendable {
             return "this node was removed from the cluster"
         }
         guard member.isVoter else {
-            return "this node has no vote yet: e164 cluster promote \(status.node) gives it one"
+            return "this node has no vote yet: run e164 cluster promote \(status.node)"
         }
         guard status.isQuorumReachable else { return "too few nodes can be reached" }
         switch status.storeTrouble {
-        case .full: return "this node's disk is nearly full: changes go on as soon as there is room"
-        case .silent: return "this node's disk does not answer"
+        case .full: return "this node's disk is nearly full: writes resume when space is freed"
+        case .silent: return "this node's disk is not responding"
         case nil:
             return """
                 changes need \(status.quorumSize) nodes that can store them, and there are \(status.storingVoters): \
-                look at the disks of the others
+                check the other nodes' disks
                 """
         }
     }

@@ -49,7 +49,7 @@ extension Records {
         return answers
     }
 
-    /// The same for whoever has no use for the new records, which are not read again then.
+    /// Runs commands in bulk without reading the new records back, for callers that do not need them.
     func runInBulk<Record>(_ commands: [Command<Record>]) async -> [BulkAnswer<Record>] {
         await underOrders(timely(commands), { $0.refusal }) { commands in
             zip(commands, await outcomes(of: commands)).map { command, outcome in

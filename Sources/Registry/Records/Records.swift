@@ -2,9 +2,10 @@ import Numbering
 import Paxos
 import Replication
 
-/// The one way from a decision to a register, with what every decision needs: the tables, the bounds, time and chance.
+/// The single path from a decision to a stored record. Provides what every decision needs: the reference tables,
+/// limits, clock and randomness.
 ///
-/// What was chosen goes over into `tables`, so that whoever asks this node next finds it.
+/// Chosen values are copied into `tables`, so the next request to this node sees them.
 public final class Records: Sendable {
     /// Area codes, OCNs, API keys, accounts and sessions as this node knows them.
     public let tables: ReferenceData
@@ -109,7 +110,7 @@ public final class Records: Sendable {
         }
     }
 
-    /// Why a caller may never do this to any number, so that nothing slow is done for whoever may not.
+    /// Returns the reason the caller can never perform this operation on any number, so that slow work can be skipped.
     func earlyDenial(of operation: Numbering.Operation, _ number: TelephoneNumber, _ caller: Caller) -> Refusal? {
         let resource = AuthorisationTable.Resource(ocn: caller.ocn, number: number, customer: caller.customer)
         guard let denial = denial(of: operation, caller: caller, resource: resource) else { return nil }

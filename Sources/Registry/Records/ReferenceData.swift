@@ -193,7 +193,7 @@ public final class ReferenceData: Sendable {
         tables.withLock { $0.accounts[mail] }
     }
 
-    /// All accounts by mail address, the disabled ones included.
+    /// All accounts, including disabled ones, sorted by email address.
     public var accounts: [Versioned<AccountRecord>] {
         let all = tables.withLock { Array($0.accounts.values) }
         return all.sorted { $0.record.mail < $1.record.mail }
@@ -204,7 +204,7 @@ public final class ReferenceData: Sendable {
         tables.withLock { $0.sessions[id] }
     }
 
-    /// By the time of the log-in.
+    /// All sessions, sorted by login time.
     var sessions: [Versioned<SessionRecord>] {
         let all = tables.withLock { Array($0.sessions.values) }
         return all.sorted { ($0.record.createdAt, $0.record.id.low) < ($1.record.createdAt, $1.record.id.low) }

@@ -40,7 +40,8 @@ public struct RegistryLimits: Hashable, Sendable {
     /// Numbers of a granted block that are named because somebody else has them.
     public var contaminatedNumbers = 1_000
 
-    /// Log-ins, and likewise codes, that one client address may try; many people may share one.
+    /// The rate limit on login attempts, and separately on code attempts, per client address. Many users can share an
+    /// address.
     public var attemptsPerAddress = RateLimit(burst: 30, perMinute: 30)
     /// The same for one account or number, from anywhere.
     public var attemptsPerHolder = RateLimit(burst: 10, perMinute: 10)

@@ -46,7 +46,7 @@ struct RehearsedRegisters: Registers {
     /// Nobody hears of what is not written.
     func observe(kinds: Set<Character>, _ handler: @escaping @Sendable (RegisterKey, Accepted) -> Void) {}
 
-    /// Nothing is forgotten for a rehearsal.
+    /// A dry run removes no index rows.
     func forgetIndex(_ rows: [[UInt8]]) async {}
 
     // MARK: - As they are

@@ -3,7 +3,7 @@ import Paxos
 import Replication
 import Wire
 
-/// A number that was given back, and when last: for whoever must know whether it still belongs to whom it once did.
+/// A disconnected number and the time of its latest disconnection, for checking whether it may have been reassigned.
 ///
 /// Source: 47 CFR 52.15(f)(8), the Reassigned Numbers Database.
 public struct Disconnection: Hashable, Sendable {
@@ -15,15 +15,15 @@ public struct Disconnection: Hashable, Sendable {
     public let isReassigned: Bool
 }
 
-/// Which numbers that were given back to list.
+/// Selects the disconnected numbers to list.
 public struct DisconnectionQuery: Hashable, Sendable {
-    /// `nil` for the caller's own; a system administrator's `nil` means all.
+    /// The carrier. `nil` means the caller's own, or all carriers for a system administrator.
     public var ocn: OCN?
     /// From this instant on; `nil` for ever.
     public var since: Timestamp?
     /// Before this instant.
     public var before: Timestamp?
-    /// Where the page before ended.
+    /// The cursor from the previous page.
     public var after: DisconnectionCursor?
     public var limit: Int
 
@@ -32,7 +32,8 @@ public struct DisconnectionQuery: Hashable, Sendable {
     }
 }
 
-/// Where a list of numbers that were given back goes on: first those that rest, then those that once were a carrier's.
+/// A position in the list of disconnected numbers, which covers aging numbers first and then numbers that a carrier
+/// formerly held.
 public struct DisconnectionCursor: Hashable, Sendable, CustomStringConvertible {
     fileprivate var isPast: Bool
     /// The row of the index.
@@ -43,7 +44,7 @@ public struct DisconnectionCursor: Hashable, Sendable, CustomStringConvertible {
         self.row = row
     }
 
-    /// Reads what `description` writes.
+    /// Parses the format that `description` produces.
     public init?(_ text: String) {
         guard let kind = text.first, "ap".contains(kind), let row = Hexadecimal.decode(text.dropFirst()),
             (1...64).contains(row.count)
@@ -55,9 +56,9 @@ public struct DisconnectionCursor: Hashable, Sendable, CustomStringConvertible {
 }
 
 extension Reports {
-    /// Lists numbers that were given back, each with the last time that it was.
+    /// Lists disconnected numbers, each with the time of its latest disconnection.
     ///
-    /// A local read of the index; the dates come from the numbers' histories.
+    /// Reads the local index. The dates come from the numbers' histories.
     public func disconnections(
         _ query: DisconnectionQuery,
         caller: Caller

@@ -1,7 +1,7 @@
 import Numbering
 import Wire
 
-/// Looks back at how numbers are used, and which were given back.
+/// Produces number utilization and disconnection reports.
 public final class Reports: Sendable {
     let records: Records
     let blocks: Blocks
@@ -68,7 +68,7 @@ public final class Reports: Sendable {
         return page(rows, isLast: rest.count <= query.limit, census)
     }
 
-    /// Blocks with a holder, each with all of its numbers, whoever has them.
+    /// Reports on each held block, counting all of its numbers regardless of their current carrier.
     private func utilisationByBlock(_ query: ReportQuery) async -> Page<UtilisationRow, String> {
         let blocks = await blocks.list(
             BlockQuery(

@@ -54,7 +54,7 @@ public enum ReportGrouping: String, CaseIterable, Sendable {
     case block
 }
 
-/// One row of a report of utilisation.
+/// One row of a utilization report.
 public struct UtilisationRow: Sendable {
     /// The OCN, area code or block.
     public let key: String
@@ -82,7 +82,7 @@ public struct UtilisationRow: Sendable {
 /// Which rows a report should have.
 public struct ReportQuery: Hashable, Sendable {
     public var grouping: ReportGrouping
-    /// `nil` for the caller's own; a system administrator's `nil` means all.
+    /// The carrier. `nil` means the caller's own, or all carriers for a system administrator.
     public var ocn: OCN?
     /// Under +1.
     public var areaCode: UInt16?

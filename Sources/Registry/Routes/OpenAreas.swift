@@ -1,6 +1,6 @@
 import Numbering
 
-/// The beginnings of numbers that can be in use, for whoever asks digit by digit, as resolvers of names do.
+/// The prefixes of numbers that can be in use, for clients that query digit by digit, such as DNS resolvers.
 struct OpenAreas: Sendable {
     /// Open area codes, with their country codes.
     private var codes: Set<UInt64> = []

@@ -16,15 +16,15 @@ public final class Routes: Sendable {
     let records: Records
     private let hasCaughtUp = Atomic(false)
 
-    /// The most changes of a neighbour that a node may not know yet when it begins to answer.
+    /// The maximum number of changes by which a node can lag a peer when it starts answering queries.
     private static let greatestLag: UInt64 = 1_000
 
     init(records: Records) {
         self.records = records
     }
 
-    /// Whether this node's copy is worth asking: it has caught up with a neighbour since it started, and its store has lost
-    /// nothing. A node that is cut off later goes on answering.
+    /// Whether this node's replica can serve queries: it has caught up with a peer since it started, and its store has
+    /// lost no data. A node that is partitioned later keeps answering.
     public var isReady: Bool {
         guard records.tables.isLoaded else { return false }
         let status = records.status
@@ -38,7 +38,7 @@ public final class Routes: Sendable {
         return true
     }
 
-    /// Why somebody may not ask; `nil` for whoever may. `caller`: `nil` for the public.
+    /// Returns the reason the caller cannot query this number, or `nil` if it can. `caller` is `nil` for the public.
     public func denial(of number: TelephoneNumber, caller: Caller?) -> Refusal? {
         records.denial(of: .showNumber, caller: caller, resource: .init(number: number))
     }

@@ -17,7 +17,7 @@ public struct ScryptCost: Hashable, Sendable {
         self.parallelism = parallelism
     }
 
-    /// N 2^15, r 8, p 1: 32 MiB and about 95 ms of one core (2 GHz server core, optimised build).
+    /// N 2^15, r 8, p 1: 32 MiB and about 95 ms of one core (2 GHz server core, optimized build).
     public static let standard = ScryptCost(logRounds: 15, blockSize: 8, parallelism: 1)
 
     /// The bytes of memory that a computation needs.

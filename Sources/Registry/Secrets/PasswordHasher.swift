@@ -2,10 +2,10 @@ import Dispatch
 import Foundation
 import Synchronization
 
-/// Computes slow hashes on threads of its own, a few at a time.
+/// Computes slow hashes on dedicated threads, a few at a time.
 ///
-/// A flood of log-ins takes no more than half of the machine's cores, at a priority below that of consensus, and no more
-/// memory than so many computations need; who comes when the queue is full is sent away at once.
+/// A flood of logins uses at most half of the machine's cores, at a lower priority than consensus, and only the memory
+/// that those computations need. Requests are rejected immediately when the queue is full.
 public final class PasswordHasher: Sendable {
     /// The queue is full.
     public struct Overload: Error {}

@@ -19,7 +19,7 @@ enum PasswordRule {
             return field("must have at least 4 different characters")
         }
         guard password.lowercased() != name.text else {
-            return field("must not be the name that it belongs to")
+            return field("must not be the same as the login name")
         }
         return nil
     }

@@ -4,10 +4,11 @@ import Paxos
 import Replication
 import Wire
 
-/// Seals secrets that every node has to know, so that a hash will not do: those of webhooks and of identity providers.
+/// Encrypts webhook and identity provider secrets, which every node needs in full and so cannot be hashed.
 ///
-/// The key that seals them lies in a register of its own, which every node has and no backup. Whoever reads a node's disk
-/// can read them; whoever finds a backup can't, and a cluster that is restored from it can't use them in the old one's name.
+/// The encryption key has its own record, which is stored on every node but never in a backup. An attacker with a
+/// node's disk can read the secrets, but one with a backup cannot, and a restored cluster cannot use them to
+/// impersonate the original.
 struct SecretSeal: Sendable {
     let records: Records
 
@@ -29,7 +30,7 @@ struct SecretSeal: Sendable {
         await madeKey().map { Array(HMAC<SHA256>.authenticationCode(for: Array(purpose.utf8), using: $0)) }
     }
 
-    /// The key, made by whoever needs it first.
+    /// Returns the key, creating it on first use.
     private func madeKey() async -> Answer<SymmetricKey> {
         if let knownKey { return .done(knownKey, isRepetition: false) }
         let fresh = records.identifiers.bytes(32)

@@ -6,7 +6,7 @@ import Numbering
 /// The id finds the record, the secret is 256 random bits in base 32. Only the SHA-256 of the whole is stored.
 public struct SessionToken: Sendable {
     public let id: Identifier
-    /// The whole token. A secret: for whoever logged in, and nobody and nothing else.
+    /// The complete token. It is a secret: show it only to the user who logged in.
     public let text: String
 
     static let prefix = "e164s_"

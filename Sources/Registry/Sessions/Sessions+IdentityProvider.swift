@@ -25,7 +25,7 @@ public enum ProviderRefusal: Error, Hashable, Sendable {
     /// The answer is none to this visitor's request of the last minutes.
     case outOfDate
     case problem(ProviderProblem)
-    /// The carrier has no account with this mail address that opens anything.
+    /// The carrier has no usable account with this email address.
     case noAccount(MailAddress, OCN)
     /// The account was somebody else's before.
     case otherPerson(MailAddress)
@@ -36,7 +36,7 @@ extension Sessions {
     /// Whether there is any provider to log in by.
     public var hasProviders: Bool { records.tables.hasIdentityProviders }
 
-    /// Where somebody with this mail address logs in; `nil` where no provider is known.
+    /// Returns the provider's login URL for an email address, or `nil` if the address has no provider.
     public func providerAddress(
         for mail: MailAddress,
         _ visit: ProviderVisit,
@@ -80,12 +80,12 @@ extension Sessions {
         _ slot: UInt64
     ) async -> Result<ProvidedIdentity, ProviderProblem> {
         guard answer.issuer.map({ $0 == issuer }) ?? true else {
-            return .failure(ProviderProblem("The answer is another provider's."))
+            return .failure(ProviderProblem("The response came from a different identity provider."))
         }
         guard let code = answer.code else {
             let isRefusal = answer.error == "access_denied"
             return .failure(
-                ProviderProblem(isRefusal ? "The provider did not let you in." : "The provider could not log you in.")
+                ProviderProblem(isRefusal ? "The provider denied access." : "The provider could not log you in.")
             )
         }
         switch await identityProviders.logIn(provider, visit, slot: slot) {
@@ -95,7 +95,7 @@ extension Sessions {
                 guard provider.serves(identity.mail) else {
                     let domains = provider.mailDomains.joined(separator: ", ")
                     return .failure(
-                        ProviderProblem("\(identity.mail) is no address of \(domains), for which the provider is good.")
+                        ProviderProblem("\(identity.mail) is not in this provider's email domains (\(domains)).")
                     )
                 }
                 return .success(identity)

@@ -19,8 +19,8 @@ public enum LogInStep: Sendable {
 }
 
 extension Sessions {
-    /// Opens a session for whoever knows the password; `.passkeyNeeded` for roles that need a passkey besides, and
-    /// `.identityProviderNeeded` for people whose carrier wants them to log in by its identity provider.
+    /// Opens a session if the password is correct. Returns `.passkeyNeeded` for roles that also require a passkey, and
+    /// `.identityProviderNeeded` if the user's carrier requires login through its identity provider.
     public func logIn(
         _ name: LogInName,
         password: String,
@@ -153,7 +153,7 @@ extension Sessions {
     }
 }
 
-/// Whoever logs in, in the terms of sessions and messages.
+/// The user who is logging in, as sessions and messages identify them.
 struct LogInHolder {
     var caller: Caller
     var holder: SessionHolder

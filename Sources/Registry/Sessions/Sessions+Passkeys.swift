@@ -4,9 +4,9 @@ import Wire
 
 /// Logging in with a passkey: alone, or after the password.
 extension Sessions {
-    /// Opens a session for whoever's device signed and made sure of the person. Nobody has to type a name.
+    /// Opens a session from a passkey signature with user verification. No login name is needed.
     ///
-    /// `secret`: What the challenge was made from.
+    /// `secret` is the value that the challenge was derived from.
     public func logIn(
         with answer: PasskeyAnswer,
         challengedBy secret: String,
@@ -64,7 +64,7 @@ extension Sessions {
         }
     }
 
-    // MARK: - Looking after them
+    // MARK: - Managing passkeys
 
     /// Adds a passkey to the caller's account.
     public func add(

@@ -9,9 +9,11 @@ import Wire
 /// Sources: RFC 8252 for programs that listen on loopback; RFC 7636 for the challenge, so that a code is good for that
 /// program alone.
 extension Sessions {
-    /// A code that a program changes into a session of the caller's: whoever knows what `challenge` is the SHA-256 of.
+    /// Issues a code that a program can exchange for a session of the caller's. The program must present the value
+    /// whose SHA-256 hash is `challenge`.
     ///
-    /// `session`: The caller's own. The program's lasts no longer than what opened this one, as an identity provider.
+    /// `session` is the caller's own session. The program's session does not outlast what opened it, such as an
+    /// identity provider.
     public func allowProgram(
         challenge: String,
         _ request: RegistryRequest,
@@ -23,7 +25,7 @@ extension Sessions {
         }
         guard challenge.utf8.count == 43 else {
             return .rejected(
-                .field(FieldError(field: "challenge", value: challenge, rule: "must be a SHA-256 in base64url"))
+                .field(FieldError(field: "challenge", value: challenge, rule: "must be a base64url-encoded SHA-256 hash"))
             )
         }
         let answer = await records.latest(RegisterKeys.key(mail), as: AccountRecord.self)

@@ -37,10 +37,10 @@ public final class Sessions: Sendable {
         self.policy = policy
     }
 
-    /// Who shows this token, an API key's or a session's.
+    /// Authenticates an API key or session token.
     ///
-    /// A key or a session that this node has not heard of yet, or that is newer than what it knows of its holder, is looked
-    /// up at a quorum: whoever logged in or made a key at one node can go on at another at once.
+    /// If this node does not know the key or session yet, or it is newer than this node's record of its holder, it is
+    /// fetched with a quorum read. A key or session created on one node therefore works on the others immediately.
     public func authentication(by token: Substring) async throws(AuthenticationError) -> Authentication {
         guard SessionToken.isToken(token) else {
             return Authentication(caller: try await keyHolder(token), session: nil)
@@ -105,7 +105,7 @@ public final class Sessions: Sendable {
         }
     }
 
-    // MARK: - Looking after one's own
+    // MARK: - Managing the caller's sessions
 
     /// The caller's open sessions, oldest first, as far as this node knows.
     public func list(of caller: Caller) -> Answer<[Versioned<SessionRecord>]> {

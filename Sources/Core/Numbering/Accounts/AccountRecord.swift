@@ -1,6 +1,6 @@
-/// Somebody who acts for a carrier, for a carrier's customer or for the registry.
+/// A person who acts for a carrier, a carrier's customer or the registry.
 ///
-/// Subscribers have no account: their number is theirs.
+/// Subscribers have no account record. They log in with their number.
 public struct AccountRecord: LogInRecord {
     /// The key. It never changes.
     public var mail: MailAddress
@@ -8,13 +8,13 @@ public struct AccountRecord: LogInRecord {
     public var name: String
     /// Any but `.subscriber`.
     public var role: Role
-    /// The carrier that the person acts for; `nil` for system administrators only.
+    /// The carrier that the person acts for; `nil` only for system administrators.
     public var ocn: OCN?
     /// The carrier's customer that the person belongs to; `nil` for the other roles.
     public var customer: CustomerID?
-    /// Whether the person has shown, by a code that was sent there, that the mail address is theirs.
+    /// Whether the user has verified the email address by entering a code that was sent to it.
     public var isVerified: Bool
-    /// A disabled account opens nothing: no password, no session, no API key that it owns.
+    /// Disabling an account also disables its password, its sessions and the API keys that it owns.
     public var isDisabled: Bool
     public var createdAt: Timestamp
 
@@ -22,9 +22,9 @@ public struct AccountRecord: LogInRecord {
     public var passwordAttempts: AttemptCounter
     public var accessCode: OneTimeCode?
     public var sessionGeneration: UInt32
-    /// At most `Passkey.limit`, in the order of their making.
+    /// At most `Passkey.limit` passkeys, in creation order.
     public var passkeys: [Passkey] = []
-    /// Whom the carrier's identity provider has logged in with this account; `nil` for nobody yet.
+    /// The identity provider user that this account is bound to, or `nil` if it is not bound yet.
     public var providerName: ProviderName?
     /// When the password was last reset by a code; `nil` when it never was. Accepting a first invitation is no reset.
     public var passwordResetAt: Timestamp?
@@ -32,7 +32,7 @@ public struct AccountRecord: LogInRecord {
     public var provenance: Provenance
     public var requests: RequestRing
 
-    /// An account that nobody can log in to yet.
+    /// Creates an account that has no credentials yet.
     public init(
         mail: MailAddress,
         name: String,
@@ -59,7 +59,7 @@ public struct AccountRecord: LogInRecord {
         sessionGeneration = 0
     }
 
-    /// Who acts when the account's holder has logged in.
+    /// The caller that represents the account's logged-in user.
     public var caller: Caller {
         var caller = Caller(role: role, ocn: ocn, actor: mail.text, account: mail, customer: customer)
         caller.credential.passwordResetAt = passwordResetAt
@@ -70,10 +70,10 @@ public struct AccountRecord: LogInRecord {
         AuthorisationTable.Resource(ocn: ocn, account: mail)
     }
 
-    /// What the table of rights calls it to look after this account.
+    /// The operation that authorizes managing this account.
     public var administration: Operation { Self.administration(of: role) }
 
-    /// Carriers look after the accounts of their customers themselves.
+    /// Returns the operation that authorizes managing accounts with `role`. Carriers manage their customers' accounts.
     public static func administration(of role: Role) -> Operation {
         role == .customer ? .inviteCustomer : .manageAccounts
     }

@@ -1,17 +1,17 @@
 /// A record whose holder logs in with a password: an account, or a number for its subscriber.
 public protocol LogInRecord: RegistryRecord {
-    /// The password as a slow salted hash; `nil` when none was set, and nothing is the right one then.
+    /// The password's slow salted hash. If `nil`, no password is set and none matches.
     var password: [UInt8]? { get set }
-    /// Wrong passwords in a row.
+    /// Consecutive failed password attempts.
     var passwordAttempts: AttemptCounter { get set }
     /// A code that was sent to the holder and not used yet; `nil` when there is none.
     var accessCode: OneTimeCode? { get set }
-    /// Sessions of another generation are over: raising it logs out everywhere.
+    /// Only sessions of this generation are valid, so incrementing it logs the user out everywhere.
     var sessionGeneration: UInt32 { get set }
 
-    /// What the record is to the table of rights.
+    /// The record as a resource in the authorization table.
     var resource: AuthorisationTable.Resource { get }
-    /// Whether the holder may log in at an instant, given the right password and no lock-out.
+    /// Whether the holder can log in at `now`, assuming a correct password and no lockout.
     func admitsLogIn(at now: Timestamp) -> Bool
     /// Whether a password reset may give the holder a password. If not, only an invitation or a sign-up can.
     var admitsReset: Bool { get }
@@ -20,7 +20,7 @@ public protocol LogInRecord: RegistryRecord {
 }
 
 extension LogInRecord {
-    /// Takes a new password over: whoever knew the old one, or guessed at it, is out.
+    /// Replaces the password, locking out anyone who knew or was guessing the old one.
     mutating func replacePassword(by hash: [UInt8]) {
         password = hash
         passwordAttempts = .none
@@ -33,7 +33,7 @@ extension NumberRecord: LogInRecord {
         AuthorisationTable.Resource(ocn: ocn, number: number, customer: customer)
     }
 
-    /// A number that rests, or that nobody has, has no subscriber.
+    /// An aging or unassigned number has no subscriber.
     public func admitsLogIn(at now: Timestamp) -> Bool {
         switch effectiveState(at: now) {
         case .assigned, .suspended, .intermediate: true
@@ -59,7 +59,7 @@ extension NumberRecord: LogInRecord {
         requests.disown(Requester(subscriber))
     }
 
-    /// Who acts when the number's subscriber has logged in.
+    /// The caller that represents the number's logged-in subscriber.
     public var subscriber: Caller {
         Caller(role: .subscriber, ocn: ocn, actor: number.description, number: number)
     }

@@ -1,7 +1,7 @@
-/// Gives an available number to a carrier.
+/// Allocates an available number to a carrier.
 ///
-/// Somebody who takes a number after its aging gets a new record: nothing of the last holder's data is left in it but
-/// the carrier it was first taken from, and the requests that the record remembers.
+/// A number that is allocated after aging gets a new record. Nothing of the previous holder remains except the number's
+/// original carrier and the remembered requests.
 public struct AllocateNumber: Sendable {
     public var context: CommandContext
     public var number: TelephoneNumber
@@ -13,7 +13,7 @@ public struct AllocateNumber: Sendable {
     public var policy: NumberingPolicy
     /// Values for the new record.
     public var changes: NumberChanges
-    /// A mail address that the new subscriber has shown to be theirs; `nil` when that was not asked.
+    /// The new subscriber's verified email address, or `nil` if none was required.
     public var contact: MailAddress?
     /// The hash of the password that a new subscriber chose at sign-up; `nil` for a number without a subscriber account.
     public var password: [UInt8]?
@@ -44,7 +44,7 @@ public struct AllocateNumber: Sendable {
         self.ocnRecord = ocnRecord
     }
 
-    /// Decides from the number's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the number's current record and version (`nil` and 0 if it has no record).
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         let digest = digest
         if let answer = repetition(digest: digest, in: current) {
@@ -110,7 +110,8 @@ public struct AllocateNumber: Sendable {
 
     // MARK: - Refusals
 
-    /// What can be said without the number's record. Worth asking before a round is spent on the command.
+    /// The refusal that can be determined without the number's record, if any. Check it before spending a consensus
+    /// round.
     public var refusalWithoutRecord: Refusal? {
         let resource = AuthorisationTable.Resource(ocn: ocn, number: number)
         if let denial = context.denial(of: .allocateNumber, resource: resource) {

@@ -1,6 +1,6 @@
 extension CommandContext {
-    /// The number's record as it is now, with what time alone did to its port, once it is clear that the caller's role
-    /// may do this at all and that somebody has the number.
+    /// Returns the number's current record with any time-based port transitions applied, after checking that the
+    /// caller's role permits the operation and that the number is held.
     func portable(_ current: NumberRecord?, for operation: Operation) throws(Refusal) -> NumberRecord {
         if AuthorisationTable.permission(for: operation, role: caller.role) == .denied {
             throw .denied(.roleNotPermitted(caller.role, operation))
@@ -11,7 +11,7 @@ extension CommandContext {
         return current
     }
 
-    /// Refuses whom the table of rights does not let do something to what this OCN, this subscriber or this customer has.
+    /// Throws unless the authorization table permits the operation on this OCN's, subscriber's or customer's resource.
     func authorise(
         _ operation: Operation,
         _ number: TelephoneNumber,
@@ -25,7 +25,7 @@ extension CommandContext {
         throw denial == .denied(.otherOCN) || denial == .denied(.otherNumber) ? .notHolder : denial
     }
 
-    /// The party of a port that the caller is, when this carrier is the one that an operation is for.
+    /// Returns the caller's party in a port, for an operation that belongs to this carrier.
     func party(_ carrier: PortParty) -> PortParty {
         switch caller.role {
         case .systemAdministrator, .auditor: .registry
@@ -39,7 +39,7 @@ extension CommandContext {
         max(now, record.updatedAt)
     }
 
-    /// Signs what a command made of a number's record.
+    /// Signs the record that a command produced.
     func signed(
         _ record: NumberRecord,
         _ operation: Operation,

@@ -1,11 +1,11 @@
-/// What the commands that take an available number have in common.
+/// Logic shared by the commands that take an available number.
 extension CommandContext {
-    /// Why a claim fails whatever the number's record says; `nil` when the record must be asked.
+    /// Returns the reason a claim fails regardless of the number's record, or `nil` if the record decides.
     func refusalWithoutRecord(of operation: Operation, claim: NumberClaim) -> Refusal? {
         denial(of: operation, resource: .init(ocn: claim.ocn, number: claim.number)) ?? claim.refusal
     }
 
-    /// Why the number's record, its block or its version forbid it; `nil` when nothing does.
+    /// Returns the reason the number's record, block or version prevents the claim, if any.
     func refusalOfTaking(
         _ current: NumberRecord?,
         by operation: Operation,

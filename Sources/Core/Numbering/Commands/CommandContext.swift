@@ -1,12 +1,12 @@
-/// What every command carries: who asks, by which request, when and where.
+/// The context of every command: the caller, request ID, time and node.
 public struct CommandContext: Hashable, Sendable {
     public var requestID: RequestID
     public var caller: Caller
-    /// By what the proposing node takes the time.
+    /// The current time on the proposing node.
     public var now: Timestamp
     /// The proposing node.
     public var node: UInt16
-    /// The version the caller saw (HTTP `If-Match`); 0 for "no record", `nil` when any will do.
+    /// The version that the caller expects (HTTP `If-Match`): 0 for no record, or `nil` for any version.
     public var expectedVersion: UInt64?
 
     public init(
@@ -23,7 +23,7 @@ public struct CommandContext: Hashable, Sendable {
         self.expectedVersion = expectedVersion
     }
 
-    /// Begins the digest of a request: the operation, and on whose behalf it is asked.
+    /// Starts a request digest with the operation and the principal that requested it.
     func digest(of operation: Operation) -> RequestDigest {
         var digest = RequestDigest()
         digest.combine(operation.rawValue)
@@ -34,12 +34,13 @@ public struct CommandContext: Hashable, Sendable {
     /// The owner of the request id.
     public var requester: Requester { Requester(caller) }
 
-    /// The answer when the record remembers the requester's use of this request id; `nil` when the request is new to it.
+    /// Returns the decision for an idempotent retry, or `nil` if the record does not remember this requester's request
+    /// ID.
     ///
-    /// A record that changed too often to remember everything takes a change of a named version only: should that be a
-    /// repetition of a forgotten request, the version is not the present one any more.
+    /// A record that has changed too often to remember every request accepts only changes that name a version. If such
+    /// a change retries a forgotten request, its version no longer matches.
     ///
-    /// `right`: What the caller must be permitted, where that differs from the recorded operation.
+    /// `right` is the permission that the caller needs, if it differs from the recorded operation.
     func repetition<Record: RegistryRecord>(
         of operation: Operation,
         permittedAs right: Operation? = nil,
@@ -97,11 +98,10 @@ public struct CommandContext: Hashable, Sendable {
         }
     }
 
-    /// The audit data of the version that follows `previous`.
+    /// Returns the audit data for the version that follows `previous`.
     ///
-    /// Time never goes back, even when this node's clock is behind that of the node that wrote before.
-    ///
-    /// `isAttempt`: Whether the version only counts an attempt; see `Provenance.trailingAttempts`.
+    /// The time never decreases, even if this node's clock is behind the previous writer's. Set `isAttempt` if the
+    /// version only counts an attempt; see `Provenance.trailingAttempts`.
     func provenance(of operation: Operation, after previous: Provenance?, isAttempt: Bool = false) -> Provenance {
         var provenance = Provenance(
             time: max(now, previous?.time ?? .epoch),

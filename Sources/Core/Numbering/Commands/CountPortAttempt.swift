@@ -1,11 +1,11 @@
-/// Counts what a gaining carrier tries with PINs, in its OCN's record: before a PIN is compared, and again when it is
-/// known how that went.
+/// Counts a gaining carrier's PIN attempts in its OCN record: once before the PIN is compared, and again when the
+/// result is known.
 ///
-/// Not a request of anybody's: it is not remembered among the record's requests. An attempt of which nothing is heard
-/// after it began, as when its node died, counts as under way until the hour is over.
-/// Rule K2 of `docs/PORTING.md`: twenty for a gaining OCN in an hour.
+/// This is not a client request, so the record does not remember it. An attempt that never reports a result, for
+/// example because its node crashed, counts as in progress until the hour ends. Rule K2 of `docs/PORTING.md` allows 20
+/// per gaining OCN per hour.
 public struct CountPortAttempt: Sendable {
-    /// What is counted.
+    /// The stage of the attempt to count.
     public enum Event: Hashable, Sendable {
         case begins
         case endsWell
@@ -20,7 +20,7 @@ public struct CountPortAttempt: Sendable {
         self.event = event
     }
 
-    /// Decides from the OCN's present record and its version.
+    /// Decides the outcome from the OCN's current record and version.
     public func decide(current: OCNRecord?, version: UInt64) -> Decision<OCNRecord> {
         guard let current else {
             return .refuse(.notFound)
@@ -42,7 +42,7 @@ public struct CountPortAttempt: Sendable {
         switch event {
         case .begins:
             guard attempts.failures + attempts.underWay < PortAttempts.limit else {
-                // Some of those under way may yet turn out right.
+                // Some attempts in progress may still turn out to be correct.
                 return .refuse(.rateLimited(until: time.adding(milliseconds: 1_000)))
             }
             attempts.underWay += 1

@@ -2,10 +2,10 @@
 public enum Decision<Record: Sendable>: Sendable {
     /// Propose this as the next version.
     case write(Record)
-    /// The request took effect before: answer success with what it brought about. Nothing is written.
+    /// The request has already taken effect, so report success and write nothing.
     ///
-    /// The record is the present one. `firstVersion` is the version that the request produced; it is `nil` when the record
-    /// already was as requested, or no longer knows that version.
+    /// The record is the current one. `firstVersion` is the version that the request produced, or `nil` if the record
+    /// already matched the request or no longer remembers that version.
     case repeated(Record, firstVersion: UInt64? = nil)
     /// Nothing changes.
     case refuse(Refusal)

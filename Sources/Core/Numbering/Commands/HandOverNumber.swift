@@ -1,7 +1,6 @@
-/// Gives a number to another carrier at once: the present carrier's doing, or a system administrator's.
+/// Transfers a number to another carrier immediately, at the request of its current carrier or a system administrator.
 ///
-/// A lock against porting holds here too, for everybody: an administrator who has to move a locked number lifts the lock
-/// first, for the history to see.
+/// A port lock applies to every caller. An administrator must remove the lock first, so that the history shows it.
 /// Source: RFC 8396, section 4.2.3.1.
 public struct HandOverNumber: Sendable {
     public var context: CommandContext
@@ -17,7 +16,7 @@ public struct HandOverNumber: Sendable {
         self.gainingRecord = gainingRecord
     }
 
-    /// Decides from the number's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the number's current record and version (`nil` and 0 if it has no record).
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         var digest = context.digest(of: .handOverNumber)
         digest.combine(gaining.description)

@@ -1,16 +1,16 @@
-/// Puts a one-time code into a record whose holder is to set a password with it. It takes the place of an earlier one.
+/// Stores a one-time code for setting a password, replacing any earlier code.
 ///
-/// Either somebody who may asks the holder in, or anybody asks on the holder's behalf, who has forgotten the password:
-/// the code goes to the holder and to nobody else.
+/// The code is either an invitation from an authorized caller or a password reset, which anyone can request. It is sent
+/// only to the holder.
 ///
-/// A reset code for a number without a subscriber account is never sent, and `SetPassword` does not accept it. It is stored
-/// anyway: a number's version is public, and one that stood still would reveal that there is no account.
+/// A reset code for a number without a subscriber account is never sent, and `SetPassword` does not accept it. It is
+/// stored anyway: a number's version is public, and an unchanged version would reveal that there is no account.
 public struct IssueAccessCode: Sendable {
     public var context: CommandContext
     public var purpose: OneTimeCode.Purpose
     /// The code's slow salted hash.
     public var hash: [UInt8]
-    /// The contact that the code is to go to, of a number; `nil` for the number itself.
+    /// For a number, the contact to send the code to, or `nil` for the number itself.
     public var contact: ContactKind?
     /// Whether a message can reach the holder. If not, an invitation works only by showing its code to the inviter.
     public var isDeliverable = true
@@ -78,7 +78,7 @@ public struct IssueAccessCode: Sendable {
         operation: Operation,
         refusal: (Record) -> Refusal?
     ) -> Decision<Record> {
-        // Without the hash: a client that repeats the request has a new code made for it.
+        // The digest omits the hash because a new code is generated each time a client retries.
         var digest = context.digest(of: operation)
         digest.combine("code")
         digest.combine(purpose.rawValue)
@@ -118,7 +118,7 @@ public struct IssueAccessCode: Sendable {
 }
 
 extension CommandContext {
-    /// The refusal for a record that is not there: who may do nothing of the kind is not told that it is not.
+    /// Returns the refusal for a missing record, without revealing its absence to an unauthorized caller.
     func denialOfNothing(_ operation: Operation) -> Refusal? {
         denial(
             of: operation,

@@ -1,8 +1,8 @@
-/// Counts an attempt to log in, and decides whether it succeeds.
+/// Counts a login attempt and decides whether it succeeds.
 ///
-/// The password is compared beforehand, outside: that takes long, and a decision must not. What counts is the order in
-/// the register: of a thousand attempts at once, at any nodes, five wrong ones are counted and the rest meets the lock.
-/// The request id must be the node's own: one that a client chooses would let it try many passwords as one request.
+/// The password is compared before the command runs, because hashing is slow and decisions must be fast. The record
+/// serializes attempts: of 1,000 concurrent wrong guesses on any nodes, five are counted and the rest are locked out.
+/// The node must generate the request ID. Otherwise a client could try many passwords as a single request.
 public struct LogIn: Sendable {
     public var context: CommandContext
     /// The hash that the password was compared with; `nil` when the record had none.
@@ -15,17 +15,17 @@ public struct LogIn: Sendable {
         self.isCorrect = isCorrect
     }
 
-    /// Decides from the holder's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the holder's current record and version (`nil` and 0 if it has no record).
     ///
-    /// A wrong password is written: whoever asks knows that it was one. A right one is written only when it ends a
-    /// count of wrong ones.
+    /// A wrong password is always recorded before the caller learns that it was wrong. A correct password is recorded
+    /// only when it resets the count of failed attempts.
     public func decide<Record: LogInRecord>(current: Record?, version: UInt64) -> Decision<Record> {
         let digest = context.digest(of: .logIn)
         if let answer = context.repetition(of: .logIn, digest: digest, in: current) {
             return answer
         }
-        // A holder without a password is guessed at like any other: a number's version is public, and one that stood
-        // still would tell that there is none.
+        // Attempts are counted even if the holder has no password. A number's version is public, and an unchanged
+        // version would reveal that none is set.
         guard let current, current.password == comparedHash, comparedHash != nil || !isCorrect,
             current.admitsLogIn(at: context.now)
         else {

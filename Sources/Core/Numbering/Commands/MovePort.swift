@@ -1,18 +1,18 @@
-/// Takes a port that was asked for a step further: one of the edges of `PortLifeCycle`.
+/// Advances a requested port along one edge of `PortLifeCycle`.
 public struct MovePort: Sendable {
-    /// What is done.
+    /// The action to take.
     public enum Step: Hashable, Sendable {
-        /// The losing carrier agrees. `dueAt`: a time not later than the present due time; `nil` for that one.
+        /// The losing carrier approves. `dueAt` must not be later than the current due date; `nil` keeps that date.
         case approve(dueAt: Timestamp?)
-        /// The losing carrier refuses.
+        /// The losing carrier rejects the port.
         case reject(PortCause)
-        /// The losing carrier objects to what was asked for or approved.
+        /// The losing carrier disputes a requested or approved port.
         case dispute(PortCause)
-        /// The gaining carrier takes its request back, or the subscriber stops the port.
+        /// The gaining carrier withdraws its request, or the subscriber stops the port.
         case cancel
-        /// Whoever cancelled it undoes that.
+        /// Undoes a cancellation. Only the party that canceled the port can do this.
         case restore
-        /// The gaining carrier asks again after a refusal, or goes on after a conflict.
+        /// The gaining carrier resubmits after a rejection or proceeds after a conflict.
         case resubmit
 
         public var operation: Operation {
@@ -37,12 +37,12 @@ public struct MovePort: Sendable {
     public var context: CommandContext
     public var number: TelephoneNumber
     public var step: Step
-    /// The gaining carrier's entry in the OCN table, as far as the port was known; `nil` when it was not.
+    /// The gaining carrier's entry in the OCN table, or `nil` if the port was not known in advance.
     public var gainingRecord: OCNRecord?
     public var policy: PortingPolicy
-    /// Where the number is.
+    /// The business calendar of the number's location.
     public var calendar: BusinessCalendar
-    /// What the gaining carrier corrects when it asks again; `nil` leaves what it gave.
+    /// Corrected details for a resubmission, or `nil` to keep the existing ones.
     public var details: PortDetails?
 
     public init(
@@ -63,7 +63,7 @@ public struct MovePort: Sendable {
         self.details = details
     }
 
-    /// Decides from the number's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the number's current record and version (`nil` and 0 if it has no record).
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         var digest = context.digest(of: step.operation)
         digest.combine(step.cause?.rawValue)
@@ -84,7 +84,7 @@ public struct MovePort: Sendable {
             guard let port = record.port else {
                 throw .portState(.idle)
             }
-            // What an order has let go of is ordered, or asked for, anew.
+            // A number that was removed from an order needs a new order or port request.
             guard port.order == nil || port.isOpen else {
                 throw .portState(port.state)
             }
@@ -103,7 +103,7 @@ public struct MovePort: Sendable {
         }
     }
 
-    /// Which of the carriers the step is for.
+    /// The carrier that can take this step.
     private var carrier: PortParty {
         switch step {
         case .approve, .reject, .dispute: .losing
@@ -111,7 +111,7 @@ public struct MovePort: Sendable {
         }
     }
 
-    // MARK: - Which edge
+    // MARK: - Choosing the edge
 
     private func permitted(_ port: NumberPort, at time: Timestamp) throws(Refusal) -> PortMove {
         let party = context.party(carrier)
@@ -136,9 +136,9 @@ public struct MovePort: Sendable {
         throw refusal
     }
 
-    /// Whether a condition holds.
+    /// Returns whether a condition holds. `false` means that another edge applies.
     ///
-    /// - Throws: why not, where the caller can do something about it; `false` means that another edge is the one.
+    /// - Throws: The reason the condition fails, if the caller can act on it.
     private func meets(
         _ condition: PortGuard,
         _ port: NumberPort,
@@ -152,7 +152,7 @@ public struct MovePort: Sendable {
         case .conflictCause: return try permits(\.permitsConflict)
         case .beforeNoonOfDayBefore:
             let end = calendar.noonOfBusinessDay(before: port.dueAt)
-            // A request that is not approved has its own deadline; before that there is always time to object.
+            // An unapproved request has its own deadline, and can always be disputed before then.
             guard time < end || port.state == .requested else { throw .portTooLate(since: end) }
             return true
         case .firstConflict: return !port.wasDisputed
@@ -176,7 +176,7 @@ public struct MovePort: Sendable {
         case .conflictForBoth: return !(port.cause?.isForLosingCarrierToEnd ?? false)
         case .neverApproved: return port.approvedAt == nil
         case .onceApproved: return port.approvedAt != nil
-        // Of requests, and of time alone.
+        // These conditions apply only to new requests and time-based transitions.
         case .rightPIN, .noCooling, .cooling, .withoutPIN, .due, .unanswered, .silenceApproves, .silenceRefuses,
             .conflictOver:
             return false
@@ -190,7 +190,7 @@ public struct MovePort: Sendable {
         return true
     }
 
-    /// When an approved number is to move.
+    /// Returns the due date of an approved port.
     private func dueAt(_ port: NumberPort, at time: Timestamp) throws(Refusal) -> Timestamp {
         guard case .approve(let dueAt?) = step else {
             return port.dueAt
@@ -203,7 +203,7 @@ public struct MovePort: Sendable {
         return dueAt
     }
 
-    // MARK: - What it does
+    // MARK: - Effects
 
     private func apply(_ move: PortMove, to current: NumberRecord, at time: Timestamp) -> NumberRecord {
         var record = current
@@ -242,7 +242,7 @@ public struct MovePort: Sendable {
         return record
     }
 
-    /// What was cooling cools anew; what was waiting has a business day again where its time ran out meanwhile.
+    /// Restores a port. A hold period restarts. A waiting port whose deadline has passed gets another business day.
     private func restore(_ port: inout NumberPort, at time: Timestamp) {
         guard port.state != .cooling else {
             port.dueAt = time.adding(milliseconds: max(policy.cooling, policy.carefulCooling))

@@ -1,6 +1,6 @@
-/// Makes an API key, or changes the name, scopes and expiry of one. The secret, role and OCN of a key never change.
+/// Creates an API key, or updates its name, scopes and expiration. A key's secret, role and OCN never change.
 ///
-/// Nobody can give a key more than they have: neither a higher role, nor another OCN, nor wider scopes, nor a longer life.
+/// A caller cannot give a key more than it has itself: no higher role, other OCN, wider scopes or later expiration.
 public struct PutAPIKey: Sendable {
     public var context: CommandContext
     /// Public part of the key, 4 to 32 of `a`-`z` and `0`-`9`.
@@ -42,7 +42,7 @@ public struct PutAPIKey: Sendable {
         self.expiresAt = expiresAt
     }
 
-    /// Decides from the key's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the key's current record and version (`nil` and 0 if it has no record).
     public func decide(current: APIKeyRecord?, version: UInt64) -> Decision<APIKeyRecord> {
         let digest = digest
         if let answer = context.repetition(of: .manageAPIKeys, digest: digest, in: current) {
@@ -101,7 +101,7 @@ public struct PutAPIKey: Sendable {
         Operation.allCases.filter(scopes.contains)
     }
 
-    /// Salt and hash are left out: a client that repeats the request has a new secret made for it.
+    /// The request digest. It omits the salt and hash because a new secret is generated each time a client retries.
     private var digest: RequestDigest {
         var digest = context.digest(of: .manageAPIKeys)
         if let edit {
@@ -126,14 +126,14 @@ public struct PutAPIKey: Sendable {
             return denial
         }
         guard caller.role.mayGrant(role), !role.isServed else {
-            return field("role", role.rawValue, "cannot be given by this caller")
+            return field("role", role.rawValue, "cannot be granted by this caller")
         }
         guard (ocn == nil) == role.isForAllCarriers, ocn?.isAllocatable ?? true else {
-            return field("ocn", ocn?.description ?? "", "must be a company's; administrators and auditors have none")
+            return field("ocn", ocn?.description ?? "", "must identify a carrier; omit it for administrators and auditors")
         }
         guard (4...32).contains(id.utf8.count), id.utf8.allSatisfy({ FieldText.isSmall($0) || FieldText.isDigit($0) })
         else {
-            return field("id", id, "must be 4 to 32 small letters and digits")
+            return field("id", id, "must be 4 to 32 lowercase letters and digits")
         }
         if let problem = FieldText.problem(in: name, length: 1...100) {
             return field("name", name, problem)
@@ -147,10 +147,10 @@ public struct PutAPIKey: Sendable {
         }
         for scope in sortedScopes {
             guard scope.isScope(of: role) else {
-                return field("scopes", scope.rawValue, "is not permitted to the key's role")
+                return field("scopes", scope.rawValue, "is not permitted for the key's role")
             }
             guard context.caller.hasScope(scope) else {
-                return field("scopes", scope.rawValue, "cannot be given by this caller")
+                return field("scopes", scope.rawValue, "cannot be granted by this caller")
             }
         }
         return nil
@@ -158,7 +158,7 @@ public struct PutAPIKey: Sendable {
 
     private var refusalBySecret: Refusal? {
         guard (16...64).contains(salt.count), secretHash.count == 32 else {
-            return field("secret", "", "must have a salt of 16 to 64 bytes and a hash of 32")
+            return field("secret", "", "must have a salt of 16 to 64 bytes and a hash of 32 bytes")
         }
         guard expiresAt.map({ context.now < $0 }) ?? true else {
             return field("expiresAt", expiresAt?.description ?? "", "must be in the future")
@@ -177,7 +177,7 @@ public struct PutAPIKey: Sendable {
             return .revoked(since: revokedAt)
         }
         guard current.role == role, current.ocn == ocn else {
-            return field("role", role.rawValue, "of an existing key cannot change, nor its OCN")
+            return field("role", role.rawValue, "and OCN of an existing key cannot be changed")
         }
         return nil
     }

@@ -1,8 +1,7 @@
-/// Makes an account, or changes the name, role, OCN and standing of one.
+/// Creates an account, or updates its name, role, OCN and status.
 ///
-/// System administrators look after all accounts, OCN managers after the OCN administrators of their OCN, and each carrier
-/// after the accounts of its customers.
-/// See `docs/ACCOUNTS.md`.
+/// System administrators manage all accounts, OCN managers manage their OCN's administrators, and each carrier manages
+/// its customers' accounts. See `docs/ACCOUNTS.md`.
 public struct PutAccount: Sendable {
     public var context: CommandContext
     public var mail: MailAddress
@@ -11,7 +10,7 @@ public struct PutAccount: Sendable {
     public var ocn: OCN?
     /// The OCN's entry in the OCN table; `nil` when it has none.
     public var ocnRecord: OCNRecord?
-    /// For the role of that name.
+    /// The customer, for the `customer` role.
     public var customer: CustomerID?
     public var isDisabled: Bool
     /// What the request itself said, when the values above were merged with the present record's; `nil` when they were not.
@@ -39,7 +38,7 @@ public struct PutAccount: Sendable {
         self.isDisabled = isDisabled
     }
 
-    /// Decides from the account's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the account's current record and version (`nil` and 0 if it has no record).
     public func decide(current: AccountRecord?, version: UInt64) -> Decision<AccountRecord> {
         let digest = digest
         if let answer = context.repetition(of: operation, digest: digest, in: current) {
@@ -67,7 +66,7 @@ public struct PutAccount: Sendable {
         record.ocn = ocn
         record.customer = customer
         if isDisabled, !record.isDisabled {
-            // Nothing that was open before opens again when the account is enabled.
+            // Existing sessions must stay invalid if the account is enabled again.
             record.sessionGeneration &+= 1
             record.accessCode = nil
         }
@@ -94,7 +93,7 @@ public struct PutAccount: Sendable {
         digest.combine(role.rawValue)
         digest.combine(ocn?.description)
         digest.combine(isDisabled ? "disabled" : "enabled")
-        // Only where it is said: the others keep the digests that older nodes gave them.
+        // Included only when set, so that other requests keep the digests that older nodes computed.
         if let customer { digest.combine(customer.description) }
         return digest
     }
@@ -107,18 +106,18 @@ public struct PutAccount: Sendable {
             return denial
         }
         guard role != .subscriber else {
-            return field("role", role.rawValue, "is a number's, not an account's")
+            return field("role", role.rawValue, "applies only to numbers, not to accounts")
         }
         guard caller.role.mayAdminister(role) else {
-            return field("role", role.rawValue, "cannot be given by this caller")
+            return field("role", role.rawValue, "cannot be granted by this caller")
         }
         guard (ocn == nil) == role.isForAllCarriers else {
-            return field("ocn", ocn?.description ?? "", "must be a company's; administrators and auditors have none")
+            return field("ocn", ocn?.description ?? "", "must identify a carrier; omit it for administrators and auditors")
         }
         guard customer?.ocn == (role == .customer ? ocn : nil) else {
-            return field("customer", customer?.description ?? "", "must be the carrier's, for the role customer alone")
+            return field("customer", customer?.description ?? "", "must belong to the carrier and is only for the customer role")
         }
-        // An inactive OCN keeps its numbers, so somebody must be able to look after them.
+        // An inactive OCN keeps its numbers, so it still needs accounts to manage them.
         if let ocn, ocnRecord?.ocn != ocn || !ocn.isAllocatable {
             return .ocnUnknown(ocn)
         }
@@ -138,13 +137,13 @@ public struct PutAccount: Sendable {
         guard context.caller.role.mayAdminister(current.role) else {
             return .denied(.roleNotPermitted(context.caller.role, operation))
         }
-        // Each kind is looked after by others.
+        // Customer accounts and staff accounts are managed by different roles.
         guard (role == .customer) == (current.role == .customer) else {
-            return field("role", role.rawValue, "cannot become or cease to be a customer's; make another account")
+            return field("role", role.rawValue, "cannot be changed to or from customer; create another account")
         }
-        // Otherwise the last administrator could lock the door from outside.
+        // Otherwise the last administrator could lock themselves out.
         if context.caller.account == mail, isDisabled || role != current.role {
-            return field("mail", mail.text, "is the caller's own: its role and standing are for others to change")
+            return field("mail", mail.text, "is your own; you cannot change your own role or status")
         }
         return nil
     }

@@ -1,22 +1,22 @@
-/// What becomes of a carrier's identity provider; what is `nil` stays.
+/// Changes to a carrier's identity provider. Properties that are `nil` are left unchanged.
 public struct IdentityProviderEdit: Hashable, Sendable {
     public var issuer: String?
     public var clientID: String?
-    /// Sealed; `.some(nil)` for none.
+    /// The encrypted client secret; `.some(nil)` removes it.
     public var clientSecret: [UInt8]??
     public var mailDomains: [String]?
     public var isRequired: Bool?
-    /// Takes the provider away, and leaves the domains.
+    /// Whether to remove the provider. The domains are kept.
     public var isRemoval = false
 
     /// Changes nothing.
     public init() {}
 }
 
-/// Sets a carrier's identity provider, and which mail domains are the carrier's.
+/// Sets a carrier's identity provider and email domains.
 ///
-/// The domains are for whoever is responsible for all carriers: a carrier that could take another company's would have its people
-/// sent to a provider of its own.
+/// Only a role that oversees all carriers can assign domains. Otherwise a carrier could claim another company's domain
+/// and send that company's users to its own provider.
 public struct PutIdentityProvider: Sendable {
     public var context: CommandContext
     public var ocn: OCN
@@ -31,7 +31,7 @@ public struct PutIdentityProvider: Sendable {
         self.edit = edit
     }
 
-    /// Decides from the provider's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the provider's current record and version (`nil` and 0 if it has no record).
     public func decide(current: IdentityProviderRecord?, version: UInt64) -> Decision<IdentityProviderRecord> {
         let digest = digest
         if let answer = context.repetition(of: .manageIdentityProvider, digest: digest, in: current) { return answer }
@@ -64,13 +64,13 @@ public struct PutIdentityProvider: Sendable {
         record.isRequired = edit.isRequired ?? (record.isRequired && !record.mailDomains.isEmpty)
         if record.issuer != former.issuer || record.clientID != former.clientID {
             record.generation &+= 1
-            // It is between the carrier and the former provider, and nothing for another one to see.
+            // The secret was shared with the previous provider and must not be sent to the new one.
             record.clientSecret = nil
         }
         if let clientSecret = edit.clientSecret { record.clientSecret = clientSecret }
     }
 
-    /// Without the secret: a client that repeats the request has it sealed anew.
+    /// The request digest. It omits the secret, which is encrypted again each time a client retries.
     private var digest: RequestDigest {
         var digest = context.digest(of: .manageIdentityProvider)
         digest.combine(edit.issuer)
@@ -90,10 +90,10 @@ public struct PutIdentityProvider: Sendable {
         guard let mailDomains = edit.mailDomains else { return nil }
         if let denial = context.denial(of: .assignMailDomains, resource: .init(ocn: ocn)) { return denial }
         if let wrong = mailDomains.first(where: { MailAddress("a@" + $0) == nil || !$0.contains(".") }) {
-            return Self.field("mailDomains", wrong, "must be domains of mail addresses, as carrier-a.example")
+            return Self.field("mailDomains", wrong, "must be email domains, such as carrier-a.example")
         }
         guard mailDomains.count <= Self.greatestDomainCount else {
-            return Self.field("mailDomains", "", "must be \(Self.greatestDomainCount) domains at most")
+            return Self.field("mailDomains", "", "must have at most \(Self.greatestDomainCount) domains")
         }
         return nil
     }
@@ -104,25 +104,25 @@ public struct PutIdentityProvider: Sendable {
                 return field(
                     "issuer",
                     issuer,
-                    "must be a URL as https://login.carrier-a.example, as the provider writes it"
+                    "must be the provider's exact issuer URL, such as https://login.carrier-a.example"
                 )
             }
-            // As it is compared with what stands in tokens: `WebAddress` only adds a slash that is missing.
+            // The issuer is compared exactly with the one in tokens. `WebAddress` only adds a missing slash.
             guard address.text == issuer || address.text == issuer + "/" else {
-                return field("issuer", issuer, "must have its host in small letters")
+                return field("issuer", issuer, "must have a lowercase host name")
             }
         }
         guard (record.issuer == nil) == record.clientID.isEmpty else {
             return record.issuer == nil
-                ? field("issuer", "", "is missing: client id and issuer belong together")
-                : field("clientID", "", "is missing: the provider shows it where you registered the registry")
+                ? field("issuer", "", "is required when a client ID is set")
+                : field("clientID", "", "is required; copy it from this registry's application at the provider")
         }
         if !record.clientID.isEmpty {
             let problem = FieldText.problem(in: record.clientID, length: 1...greatestClientIDLength)
             if let problem { return field("clientID", record.clientID, problem) }
         }
         guard !record.isRequired || record.issuer != nil && !record.mailDomains.isEmpty else {
-            return field("required", "true", "takes a provider and a mail domain: until then nobody could log in")
+            return field("required", "true", "needs a provider and an email domain; otherwise no user could log in")
         }
         return nil
     }

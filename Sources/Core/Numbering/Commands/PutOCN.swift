@@ -1,7 +1,8 @@
-/// Adds an OCN, or changes what a draft says about one.
+/// Adds an OCN, or updates it from a draft.
 ///
 /// A carrier sets its own routing, and its OCN managers set its contacts. Only the registry changes the rest.
-/// Deactivating it freezes allocation, not ports out: a closing sees to it that no allocation is under way any more.
+/// Deactivation stops allocations but not port-outs. It runs in two phases to ensure that no allocation is still in
+/// progress.
 public struct PutOCN: Sendable {
     public var context: CommandContext
     public var ocn: OCN
@@ -9,7 +10,7 @@ public struct PutOCN: Sendable {
     /// Whether an OCN without a record is refused instead of added.
     public var mustExist: Bool
 
-    /// The greatest number of contacts.
+    /// The maximum number of contacts.
     public static let maximumContactCount = 10
 
     public init(context: CommandContext, ocn: OCN, draft: OCNDraft, mustExist: Bool = false) {
@@ -19,7 +20,7 @@ public struct PutOCN: Sendable {
         self.mustExist = mustExist
     }
 
-    /// Decides from the OCN's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the OCN's current record and version (`nil` and 0 if it has no record).
     public func decide(current: OCNRecord?, version: UInt64) -> Decision<OCNRecord> {
         let operation = operation
         var digest = context.digest(of: operation)
@@ -70,7 +71,7 @@ public struct PutOCN: Sendable {
 
     private static func refusal(of record: OCNRecord) -> Refusal? {
         guard record.ocn.isAllocatable else {
-            return field("ocn", record.ocn.description, "must stand for one company")
+            return field("ocn", record.ocn.description, "must identify a single company")
         }
         if let problem = FieldText.problem(in: record.company, length: 1...100) {
             return field("company", record.company, problem)

@@ -1,11 +1,11 @@
-/// Holds a number back, whatever its state, as after fraud. Its data stay; a reservation ends.
+/// Quarantines a number in any state, for example after fraud. Its data is kept, and any reservation ends.
 ///
-/// `ResumeNumber` gives it back to its carrier, `ReleaseNumber` to everybody after aging.
-/// Rule S1 of `docs/RULES.md`.
+/// `ResumeNumber` returns it to its carrier, and `ReleaseNumber` makes it available after aging. Rule S1 of
+/// `docs/RULES.md`.
 public struct QuarantineNumber: Sendable {
     public var context: CommandContext
     public var number: TelephoneNumber
-    /// The id and GUSI of a number that nobody has.
+    /// The ID and GUSI to use if the number is unassigned.
     public var id: Identifier
     public var gusi: Identifier
 
@@ -16,7 +16,7 @@ public struct QuarantineNumber: Sendable {
         self.gusi = gusi
     }
 
-    /// Decides from the number's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the number's current record and version (`nil` and 0 if it has no record).
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         let digest = context.digest(of: .quarantineNumber)
         if let answer = context.repetition(of: .quarantineNumber, digest: digest, in: current) {

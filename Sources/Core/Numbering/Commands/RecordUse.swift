@@ -1,9 +1,9 @@
-/// Writes down that an API key or a session was used, unless that was written not long ago.
+/// Records the use of an API key or session, unless a use was recorded recently.
 ///
-/// Not a request of anybody's: it is not remembered among them, and doing it twice is doing it once.
+/// This is not a client request, so the record does not remember it. It is idempotent.
 public struct RecordUse: Sendable {
     public var context: CommandContext
-    /// How old the last use written may get before another one is, in milliseconds.
+    /// The minimum time between recorded uses, in milliseconds.
     public var interval: Int64
 
     public init(context: CommandContext, interval: Int64) {
@@ -11,7 +11,7 @@ public struct RecordUse: Sendable {
         self.interval = interval
     }
 
-    /// How old an API key's last use may get: an hour.
+    /// The interval for API keys: one hour.
     public static let apiKeyInterval: Int64 = 3_600_000
 
     public func decide(current: APIKeyRecord?, version: UInt64) -> Decision<APIKeyRecord> {

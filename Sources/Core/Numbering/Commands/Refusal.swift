@@ -1,14 +1,14 @@
-/// Why a command changes nothing. Every case has a stable `code`; the HTTP status stands beside it.
+/// The reason a command made no change. Each case has a stable `code` and documents its HTTP status.
 public enum Refusal: Error, Hashable, Sendable {
-    /// Somebody has the number. HTTP 409.
+    /// The number is already held. HTTP 409.
     case taken(holder: OCN, since: Timestamp)
-    /// The number is held for somebody else. HTTP 409.
+    /// The number is reserved for another party. HTTP 409.
     case reserved(until: Timestamp)
-    /// The number is resting after release. HTTP 409.
+    /// The number is aging after release. HTTP 409.
     case aging(until: Timestamp)
     /// The number's state does not permit the command. HTTP 409.
     case state(NumberState)
-    /// Nobody has the number. HTTP 404.
+    /// The number is not assigned. HTTP 404.
     case notAssigned
     /// A lock forbids it. HTTP 409.
     case locked(NumberLocks)
@@ -20,18 +20,18 @@ public enum Refusal: Error, Hashable, Sendable {
     case versionMismatch(current: UInt64)
     /// The number is in a block of another carrier. HTTP 409.
     case blockHeldBy(OCN)
-    /// The number's block is changing hands: nobody gets a number of it for the moment. HTTP 409.
+    /// The number's block is being transferred, so its numbers cannot be allocated for now. HTTP 409.
     case blockChanging
-    /// Nobody holds the block. HTTP 409.
+    /// No carrier holds the block. HTTP 409.
     case blockNotHeld
     /// Too many numbers of the block are in use to donate it. HTTP 409.
     case contaminated(inUse: Int, limit: Int)
-    /// The record changed so often lately that it can't remember all requests: only a change of a named version is sure
-    /// not to be a repetition that it has forgotten. HTTP 429.
+    /// The record has changed too often recently to remember every request, so a change must name a version to rule out
+    /// a forgotten retry. HTTP 429.
     case tooManyChanges(until: Timestamp)
-    /// The OCN is not in the table, or stands for no company. HTTP 422.
+    /// The OCN is not in the table or does not identify a company. HTTP 422.
     case ocnUnknown(OCN)
-    /// The OCN gets no more numbers. HTTP 422.
+    /// The OCN is inactive and cannot receive numbers. HTTP 422.
     case ocnInactive(OCN)
     /// The area code of a number outside +1 is closed; under +1 that is rule N4. HTTP 422.
     case areaCodeClosed
@@ -45,17 +45,17 @@ public enum Refusal: Error, Hashable, Sendable {
     case notFound
     /// The API key or the certificate was revoked before. HTTP 409.
     case revoked(since: Timestamp)
-    /// There is such a record already. HTTP 409.
+    /// The record already exists. HTTP 409.
     case exists
     /// The account is disabled. HTTP 409.
     case disabled
-    /// Nobody can log in like this; whether it is the name or the password is not told. HTTP 401.
+    /// The login name or password is wrong. The refusal does not reveal which. HTTP 401.
     case wrongCredentials
-    /// The password is right, and the role needs a passkey besides. HTTP 403.
+    /// The password is correct, but the role also requires a passkey. HTTP 403.
     case passkeyNeeded
-    /// The password or passkey is right, and the carrier wants its people to log in by its identity provider. HTTP 403.
+    /// The password or passkey is correct, but the carrier requires login through its identity provider. HTTP 403.
     case identityProviderNeeded
-    /// The code is wrong, used up or too old, or there is none; which of these is not told. HTTP 403.
+    /// The code is wrong, used, expired or was never issued. The refusal does not reveal which. HTTP 403.
     case wrongCode
     /// Too many wrong attempts. HTTP 429.
     case lockedOut(until: Timestamp)
@@ -67,25 +67,25 @@ public enum Refusal: Error, Hashable, Sendable {
     case portPending(since: Timestamp)
     /// The port's state, or the party that asks, does not permit it. HTTP 409.
     case portState(PortState)
-    /// It is too early for it. HTTP 409.
+    /// It is too early for this port action. HTTP 409.
     case portTooEarly(until: Timestamp)
-    /// It is too late for it. HTTP 409.
+    /// It is too late for this port action. HTTP 409.
     case portTooLate(since: Timestamp)
-    /// The number is part of a port order, which has to let go of it first. HTTP 409.
+    /// The number is part of a port order and must be removed from it first. HTTP 409.
     case portOrdered(Identifier)
-    /// What becomes of the number is in a port order that was not looked at yet: look, and run the command again. HTTP 503.
+    /// The number depends on a port order that has not been read yet. Read it and run the command again. HTTP 503.
     case portOrderUnread(Identifier)
     /// The number is at another carrier than the others of its order. HTTP 409.
     case otherCarrier(OCN)
-    /// The PIN is wrong, used up or too old, or there is none; which of these is not told. HTTP 403.
+    /// The PIN is wrong, used, expired or was never issued. The refusal does not reveal which. HTTP 403.
     case wrongPIN(attemptsLeft: Int)
-    /// Time alone would have made it possible, and this node's clock is not to be trusted: another node can do it. HTTP 503.
+    /// The command depends on an expiration, and this node's clock is skewed. Retry on another node. HTTP 503.
     case clockOff
-    /// The carrier has had what it may take of the open pool in a month. HTTP 409.
+    /// The carrier has reached its monthly open pool quota. HTTP 409.
     case poolLimit(Int, until: Timestamp)
-    /// Numbers still name the customer. HTTP 409.
+    /// Numbers are still assigned to the customer. HTTP 409.
     case hasNumbers
-    /// What was compared beforehand is not in the record any more: compare again. Nothing was counted. HTTP 503.
+    /// The secret was replaced after it was compared, so compare again. No attempt was counted. HTTP 503.
     case secretReplaced
     /// An API key that expires can't let a person in, because accounts do not expire. HTTP 403.
     case keyExpires(at: Timestamp)

@@ -1,14 +1,14 @@
-/// Asks for a number on behalf of another carrier, with the porting PIN or without it.
+/// Requests a port of a number to another carrier, with or without the porting PIN.
 ///
-/// The PIN is compared beforehand, outside, as a password is (`LogIn`): that takes long, and a decision must not. Check,
-/// attempt counter and move are this one change of the number's register. What counts is the order in the register: of a
-/// thousand wrong PINs at once, at any nodes, five are counted and the rest meets the lock-out.
+/// Like a password (`LogIn`), the PIN is compared before the command runs, because hashing is slow and decisions must
+/// be fast. The check, attempt count and port are a single change to the number's record, which serializes attempts: of
+/// 1,000 concurrent wrong PINs on any nodes, five are counted and the rest are locked out.
 ///
-/// A request id that was used for a wrong PIN stays one, whatever PIN is shown with it later: nobody tries many PINs as
-/// one request. And a wrong PIN is written and answered in the same way whether or not there is one.
+/// A request ID that was used with a wrong PIN keeps that result whatever PIN is sent later, so a client cannot try
+/// many PINs as one request. A wrong PIN is recorded and reported the same way whether or not the number has a PIN.
 /// Source: RFC 9154; rules K1 to K3, T1, T3 and T5 of `docs/PORTING.md`.
 public struct RequestPort: Sendable {
-    /// What was found out about the PIN that somebody showed.
+    /// The result of comparing the submitted PIN.
     public struct Proof: Hashable, Sendable {
         /// The hash that it was compared with; `nil` when the record had none.
         public var comparedHash: [UInt8]?
@@ -26,14 +26,14 @@ public struct RequestPort: Sendable {
     public var gaining: OCN
     /// That carrier's entry in the OCN table; `nil` when it has none.
     public var gainingRecord: OCNRecord?
-    /// `nil` when no PIN was shown: the losing carrier is asked.
+    /// `nil` if no PIN was submitted, in which case the losing carrier must respond.
     public var proof: Proof?
     /// Whether it is a simple port in the sense of 47 CFR 52.35: one line, no complex change.
     public var isSimple: Bool
     public var policy: PortingPolicy
-    /// Where the number is.
+    /// The business calendar of the number's location.
     public var calendar: BusinessCalendar
-    /// What the losing carrier compares.
+    /// The details that the losing carrier validates against its customer service record (CSR).
     public var details: PortDetails
 
     public init(
@@ -58,9 +58,9 @@ public struct RequestPort: Sendable {
         self.details = details
     }
 
-    /// Decides from the number's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the number's current record and version (`nil` and 0 if it has no record).
     ///
-    /// A version whose operation is `refusePIN` says that the PIN was wrong.
+    /// A version with the operation `refusePIN` means that the PIN was wrong.
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         let digest = digest
         let wasWrong = current?.requests.entry(for: context.requestID, of: context.requester)?.operation == .refusePIN
@@ -114,7 +114,7 @@ public struct RequestPort: Sendable {
     private var digest: RequestDigest {
         var digest = context.digest(of: .requestPort)
         digest.combine(gaining.description)
-        // Never the PIN, of which a digest would tell too much.
+        // Never include the PIN, because its digest would leak information about it.
         digest.combine(proof == nil ? "asked" : "PIN")
         details.combine(into: &digest)
         if !isSimple { digest.combine("non-simple") }
@@ -166,9 +166,10 @@ public struct RequestPort: Sendable {
 }
 
 extension NumberPort {
-    /// The times of a request that the losing carrier is to answer, counted from `time`.
+    /// Sets the deadlines of a request that the losing carrier must answer, counted from `time`.
     ///
-    /// `days`: business days until the number moves; `nil` to keep as many as there were between request and due time.
+    /// `days` is the number of business days until the port, or `nil` to keep the existing interval between request and
+    /// due date.
     mutating func setDeadlines(
         days: Int,
         _ policy: PortingPolicy,

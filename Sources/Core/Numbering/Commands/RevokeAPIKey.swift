@@ -1,4 +1,4 @@
-/// Makes an API key unusable, for good.
+/// Permanently revokes an API key.
 public struct RevokeAPIKey: Sendable {
     public var context: CommandContext
     public var id: String
@@ -8,7 +8,7 @@ public struct RevokeAPIKey: Sendable {
         self.id = id
     }
 
-    /// Decides from the key's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the key's current record and version (`nil` and 0 if it has no record).
     public func decide(current: APIKeyRecord?, version: UInt64) -> Decision<APIKeyRecord> {
         var digest = context.digest(of: .manageAPIKeys)
         digest.combine("revoke")

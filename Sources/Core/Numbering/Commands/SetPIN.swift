@@ -1,7 +1,6 @@
-/// Puts a porting PIN into a number's record, in place of an earlier one.
+/// Stores a porting PIN in a number's record, replacing any earlier one.
 ///
-/// The PIN is made or checked, and hashed, beforehand, outside.
-/// Rules K1 to K3 of `docs/PORTING.md`.
+/// The PIN is generated or validated, and hashed, before the command runs. Rules K1 to K3 of `docs/PORTING.md`.
 public struct SetPIN: Sendable {
     public var context: CommandContext
     public var number: TelephoneNumber
@@ -9,7 +8,7 @@ public struct SetPIN: Sendable {
     /// The PIN's slow salted hash.
     public var hash: [UInt8]
     public var policy: PortingPolicy
-    /// The customer for many of whose numbers the PIN is; `nil` for a PIN of this number alone.
+    /// The customer whose numbers share the PIN, or `nil` if it is for this number only.
     public var customer: CustomerID?
 
     public init(
@@ -30,9 +29,9 @@ public struct SetPIN: Sendable {
 
     private var operation: Operation { customer == nil ? .setPIN : .setCustomerPIN }
 
-    /// Decides from the number's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the number's current record and version (`nil` and 0 if it has no record).
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
-        // Without the hash: a client that repeats the request has a new PIN made for it.
+        // The digest omits the hash because a new PIN is generated each time a client retries.
         var digest = context.digest(of: operation)
         digest.combine(kind.rawValue)
         if let answer = context.repetition(of: operation, digest: digest, in: current) {
@@ -94,7 +93,7 @@ public struct ClearPIN: Sendable {
         self.number = number
     }
 
-    /// Decides from the number's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the number's current record and version (`nil` and 0 if it has no record).
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         let digest = context.digest(of: .clearPIN)
         if let answer = context.repetition(of: .clearPIN, digest: digest, in: current) {

@@ -1,9 +1,9 @@
-/// Sets a password, by a code that was sent to the holder or by the password it replaces.
+/// Sets a password, given either a code that was sent to the holder or the current password.
 ///
-/// Either is compared beforehand, outside, as in `LogIn`; and as there the request id must be the node's own. The new
-/// password ends every session, every lock-out and every code.
+/// As in `LogIn`, the proof is compared before the command runs, and the node must generate the request ID. Setting the
+/// password ends all sessions, clears any lockout and invalidates any code.
 public struct SetPassword: Sendable {
-    /// What the holder showed.
+    /// The kind of proof that the holder submitted.
     public enum Proof: Sendable {
         case accessCode
         case password
@@ -31,9 +31,10 @@ public struct SetPassword: Sendable {
         self.newHash = newHash
     }
 
-    /// Decides from the holder's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the holder's current record and version (`nil` and 0 if it has no record).
     ///
-    /// A wrong proof is written, as it counts. The password was set only if the record has `newHash`.
+    /// A wrong proof is recorded because it counts as an attempt. The password was set only if the record has
+    /// `newHash`.
     public func decide<Record: LogInRecord>(current: Record?, version: UInt64) -> Decision<Record> {
         let digest = context.digest(of: .setPassword)
         if let answer = context.repetition(of: .setPassword, digest: digest, in: current) {

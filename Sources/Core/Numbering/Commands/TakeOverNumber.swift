@@ -1,14 +1,14 @@
-/// Enters a number as another system has it: in any state, since any day, ported or not.
+/// Migrates a number from another system's inventory, with its state, assignment date and porting status.
 ///
-/// It overwrites nothing that was done here. A number that somebody has stays as it is, unless it came from an inventory of
-/// the same carrier and nothing has changed it since: so an inventory can be taken over again, as it was or corrected.
+/// It never overwrites changes made in this registry. A held number is left unchanged unless it came from the same
+/// carrier's inventory and has not changed since. An inventory can therefore be migrated again, unchanged or corrected.
 /// Rule S7 of `docs/RULES.md`.
 public struct TakeOverNumber: Sendable {
     public var context: CommandContext
-    /// The number, and the carrier that has it there; no carrier for what the registry itself uses or holds back.
+    /// The number and its carrier in the source system. Numbers that the registry uses or quarantines have no carrier.
     public var claim: NumberClaim
     public var entry: InventoryEntry
-    /// What the inventory is called, for the number's history: its beginning, without what nobody would see.
+    /// The inventory's name for the number's history, truncated and without invisible characters.
     public let source: String?
     /// The aging policy of the number's area code.
     public var agingPolicy: AgingPolicy
@@ -37,7 +37,7 @@ public struct TakeOverNumber: Sendable {
         self.gusi = gusi
     }
 
-    /// Decides from the number's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the number's current record and version (`nil` and 0 if it has no record).
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         let digest = digest
         if let answer = context.repetition(of: .takeOverNumber, digest: digest, in: current) {
@@ -84,7 +84,7 @@ public struct TakeOverNumber: Sendable {
 
     // MARK: - The record
 
-    /// What a number that nobody has here begins with.
+    /// Returns the initial record for a number that is not held in this registry.
     private func fresh(after current: NumberRecord?) -> NumberRecord {
         let provenance = context.provenance(of: .takeOverNumber, after: current?.provenance)
         var record = NumberRecord(
@@ -101,7 +101,7 @@ public struct TakeOverNumber: Sendable {
         return record
     }
 
-    /// A record with everything in it that the inventory says, and what it does not say as it was.
+    /// Returns the record with the inventory's values applied and all other fields unchanged.
     private func filled(_ record: NumberRecord) -> NumberRecord {
         var record = record
         record.state = entry.state
@@ -116,13 +116,13 @@ public struct TakeOverNumber: Sendable {
         return record
     }
 
-    // MARK: - States that end by themselves
+    // MARK: - States that expire
 
     private var isTemporary: Bool {
         entry.state == .reserved || entry.state == .aging
     }
 
-    /// When it ends if nobody says so.
+    /// The default expiration time of the state.
     private var standardEnd: Timestamp {
         context.now.adding(
             days: entry.state == .reserved
@@ -130,7 +130,7 @@ public struct TakeOverNumber: Sendable {
         )
     }
 
-    /// The most days that are left of it.
+    /// The maximum number of days that the state can have left.
     private var maximumDays: Int {
         entry.state == .reserved
             ? ReserveNumber.maximumDays(of: claim.number) : AgingPolicy.maximumDays(for: entry.changes.businessClass)
@@ -138,7 +138,8 @@ public struct TakeOverNumber: Sendable {
 
     // MARK: - Refusals
 
-    /// What can be said without the number's record. Worth asking before a round is spent on the command.
+    /// The refusal that can be determined without the number's record, if any. Check it before spending a consensus
+    /// round.
     public var refusalWithoutRecord: Refusal? {
         denial ?? problem.map { .field($0) } ?? claim.refusal ?? entry.changes.refusalOfCustomer(of: claim.ocn)
             ?? (isPorted ? nil : claim.refusalByBlock)
@@ -148,7 +149,7 @@ public struct TakeOverNumber: Sendable {
         context.denial(of: .takeOverNumber, resource: .init(ocn: claim.ocn, number: claim.number))
     }
 
-    /// Whether another carrier's block does not stand in the way.
+    /// Whether the number counts as ported, so that another carrier's block does not prevent the migration.
     private var isPorted: Bool {
         entry.isPorted || entry.portedFrom != nil || (entry.originalOCN ?? claim.ocn) != claim.ocn
     }
@@ -156,10 +157,10 @@ public struct TakeOverNumber: Sendable {
     /// What is wrong with the entry itself.
     private var problem: FieldError? {
         if entry.state == .available {
-            return FieldError(field: "state", value: "available", rule: "must be that of a number that somebody has")
+            return FieldError(field: "state", value: "available", rule: "must be the state of a number in use")
         }
         if claim.ocn == nil, entry.state != .administrative, entry.state != .quarantined {
-            return FieldError(field: "ocn", value: "", rule: "must say whose the number is")
+            return FieldError(field: "ocn", value: "", rule: "must identify the number's carrier")
         }
         if let carrier = entry.portedFrom, carrier == claim.ocn {
             return FieldError(field: "ported_from", value: carrier.description, rule: "must be another carrier")
@@ -176,10 +177,10 @@ public struct TakeOverNumber: Sendable {
         }
         let error = { FieldError(field: "state_until", value: end.description, rule: $0) }
         guard isTemporary else {
-            return error("must be empty: only reserved and aging numbers become available by themselves")
+            return error("must be empty unless the number is reserved or aging")
         }
         guard end > context.now else {
-            return error("is over: the number is available by now")
+            return error("is in the past, so the number is already available")
         }
         guard end <= context.now.adding(days: maximumDays) else {
             return error("must be within \(maximumDays) days")
@@ -187,7 +188,7 @@ public struct TakeOverNumber: Sendable {
         return nil
     }
 
-    /// Why the number stays as it is here.
+    /// Returns the reason the existing record cannot be overwritten.
     private func refusal(by present: NumberRecord?) -> Refusal? {
         guard let present, !present.isAvailable(at: context.now) else {
             return nil
@@ -204,7 +205,7 @@ public struct TakeOverNumber: Sendable {
             FieldError(
                 field: change.field.name,
                 value: change.new ?? "",
-                rule: "is not what the registry has, and the number has been changed there: change it there"
+                rule: "differs from the registry, where the number has since been changed; update it there"
             )
         )
     }

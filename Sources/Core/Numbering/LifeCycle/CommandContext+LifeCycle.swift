@@ -1,11 +1,10 @@
 extension CommandContext {
-    /// Decides a command on a number that somebody has or that is held back: what all of them ask before they do
-    /// anything, in this order: was it done before, is there such a number, may the caller, may it be done in this
-    /// state, did the caller see this version.
+    /// Decides a command on a held or quarantined number. It checks, in order, for an idempotent retry, that the number
+    /// exists, that the caller is authorized, that the state allows the command and that the version matches.
     ///
-    /// `digest`: The request's content.
-    /// `change`: Makes the next version of the record but for its state, which follows from the row; `nil` when the
-    /// record is already as asked for. It may refuse for reasons of its own.
+    /// `digest` identifies the request's content. `change` produces the next version of the record except for its
+    /// state, which comes from the life cycle row. It returns `nil` if the record already matches the request, and can
+    /// refuse for its own reasons.
     func decide(
         _ operation: Operation,
         digest: RequestDigest,
@@ -70,7 +69,7 @@ extension CommandContext {
         }
     }
 
-    /// Why the caller may not do something to a number that somebody holds; `nil` when the caller may.
+    /// Returns the reason the caller cannot perform the operation on a held number, or `nil` if it can.
     private func refusalAsHolder(of record: NumberRecord, operation: Operation) -> Refusal? {
         guard let denial = denial(of: operation, resource: record.resource) else {
             return nil
@@ -80,7 +79,7 @@ extension CommandContext {
 }
 
 extension NumberRecord {
-    /// Why somebody who wants an available number can't have this one in its present state.
+    /// Returns the reason the number cannot be taken in its current state.
     func refusalOfTaking(at now: Timestamp) -> Refusal {
         let state = effectiveState(at: now)
         switch state {
@@ -98,7 +97,7 @@ extension NumberRecord {
         }
     }
 
-    /// A record of the same number with nothing of a holder in it but what the history of the number needs.
+    /// Returns a record for the same number without any holder data except what the history needs.
     func emptied(id: Identifier, gusi: Identifier, state: NumberState, ocn: OCN?, at time: Timestamp) -> NumberRecord {
         var record = NumberRecord(
             id: id,

@@ -1,11 +1,11 @@
-/// Something that people are told about. Values go into templates; those that are secrets only into messages that
-/// are secret themselves.
+/// An event that users are notified of. Its values fill in templates. Secret values appear only in messages marked
+/// secret.
 public enum NotificationEvent: Hashable, Sendable {
-    /// Somebody is asked in, and sets a password with the code. `inviter`: as the history names whoever asks.
+    /// An invitation, with a code for setting a password. `inviter` is the actor's name as shown in the history.
     case invitation(role: Role, inviter: String, code: String, expires: Timestamp)
     /// A carrier tried to invite an address that already has an account elsewhere in the registry.
     case addressInUse(carrier: String)
-    /// Somebody asked to set a new password.
+    /// A password reset was requested.
     case passwordReset(code: String, expires: Timestamp)
     /// The password was changed, and every session is over.
     case passwordChanged
@@ -13,7 +13,7 @@ public enum NotificationEvent: Hashable, Sendable {
     case subscriberPasswordReset(number: TelephoneNumber)
     /// Too many wrong passwords: logging in is locked until a time.
     case wrongPasswords(until: Timestamp)
-    /// A code that proves that whoever enters it reads this address, or hears this number.
+    /// A code that proves control of this email address or phone number.
     case accessCode(code: String, expires: Timestamp)
     /// The porting PIN of a number was set, or cleared.
     case pinChanged(number: TelephoneNumber, isSet: Bool)
@@ -23,7 +23,7 @@ public enum NotificationEvent: Hashable, Sendable {
     case blockRequested(carrier: String, areaCode: String, purpose: String)
     /// `outcome`: a sentence.
     case blockRequestAnswered(areaCode: String, outcome: String)
-    /// Where the number's subscriber is reached was changed, or taken away.
+    /// A subscriber's contact was changed or removed.
     case contactChanged(number: TelephoneNumber, isSet: Bool)
     /// A carrier asked for the number without a PIN.
     case portRequested(number: TelephoneNumber, gaining: String, deadline: Timestamp)
@@ -33,10 +33,10 @@ public enum NotificationEvent: Hashable, Sendable {
     /// `reason`: a sentence.
     case portRejected(number: TelephoneNumber, gaining: String, reason: String)
     case portStopped(number: TelephoneNumber, gaining: String)
-    /// A carrier ordered many numbers for an instant. `due`: as clocks show it where the numbers are.
+    /// A carrier placed a port order. `due` is the due date in the numbers' local time.
     case portOrderRequested(OrderedNumbers, gaining: String, due: String)
     case portOrderApproved(OrderedNumbers, gaining: String, due: String)
-    /// The order has another time.
+    /// The order was rescheduled.
     case portOrderMoved(OrderedNumbers, gaining: String, due: String)
     case portOrderCompleted(OrderedNumbers, gaining: String, losing: String)
     /// The numbers are not in the order any more. `reason`: a sentence.
@@ -44,11 +44,11 @@ public enum NotificationEvent: Hashable, Sendable {
     /// Too many wrong PINs: porting by PIN is locked until a time.
     case wrongPINs(number: TelephoneNumber, until: Timestamp)
     case portLockChanged(number: TelephoneNumber, isLocked: Bool)
-    /// The number was given back, and nobody can have it before a time.
+    /// The number was released and cannot be assigned again before `until`.
     case released(number: TelephoneNumber, until: Timestamp)
-    /// A carrier's last certificate for signed calls ends at a time.
+    /// A carrier's last call-signing certificate is about to expire.
     case certificateEnding(ocn: OCN, ends: Timestamp)
-    /// An administrator wants to know whether messages arrive.
+    /// A test message that an administrator sends to check delivery.
     case test
 
     /// The event's name in lists and in message ids.
@@ -92,7 +92,7 @@ public enum NotificationEvent: Hashable, Sendable {
         }
     }
 
-    /// After when the message is of no use any more; `nil` when it never is.
+    /// The time after which the message is useless, or `nil` if it never expires.
     public var expires: Timestamp? {
         switch self {
         case .invitation(_, _, _, let expires), .passwordReset(_, let expires), .accessCode(_, let expires): expires

@@ -1,16 +1,16 @@
-/// What the two desks, and subscribers, do with a port order: for all that is in it, or for some numbers.
+/// An action by either carrier or a subscriber on a port order, for all or some of its numbers.
 public struct ChangePortOrder: Sendable {
-    /// What is done.
+    /// The action to take.
     public enum Step: Hashable, Sendable {
         /// The losing carrier agrees.
         case approve
-        /// The losing carrier refuses: before it has agreed for a cause of requests, later for one of conflicts, and where the
-        /// PIN was shown only for one that makes the PIN worthless.
+        /// The losing carrier rejects numbers. It needs a rejection cause before approval and a conflict cause
+        /// afterward. If a PIN was submitted, the cause must be one that invalidates the PIN.
         case reject(PortCause)
-        /// The gaining carrier takes numbers back, or a subscriber stops the port of a number.
+        /// The gaining carrier withdraws numbers, or a subscriber stops the port of a number.
         case cancel
-        /// The whole order gets another time. The gaining carrier can choose any, and an earlier one has to be agreed to
-        /// anew; the losing one can put it off until the rules' last day.
+        /// Reschedules the whole order. The gaining carrier can choose any due date, but an earlier one needs a new
+        /// approval. The losing carrier can postpone the order up to the last day that the rules allow.
         case move(to: Timestamp)
     }
 
@@ -20,10 +20,10 @@ public struct ChangePortOrder: Sendable {
     public var numbers: [TelephoneNumber]?
     /// The carrier's remarks; `nil` keeps its earlier ones. A subscriber's are ignored.
     public var remarks: String?
-    /// The customer that all of `numbers` are for, by their records; `nil` when there is none, or nobody looked.
+    /// The customer that all of `numbers` belong to, or `nil` if there is none or it was not looked up.
     public var customer: CustomerID?
     public var policy: PortingPolicy
-    /// Where the numbers are.
+    /// The business calendar of the numbers' location.
     public var calendar: BusinessCalendar
 
     public init(
@@ -42,7 +42,7 @@ public struct ChangePortOrder: Sendable {
         self.calendar = calendar
     }
 
-    /// Decides from the order's present record and its version; without a record they are `nil` and 0.
+    /// Decides the outcome from the order's current record and version (`nil` and 0 if it has no record).
     public func decide(current: PortOrderRecord?, version: UInt64) -> Decision<PortOrderRecord> {
         let digest = digest
         // The losing carrier reschedules by its right to approve.
@@ -83,7 +83,7 @@ public struct ChangePortOrder: Sendable {
         }
     }
 
-    /// What the table of rights calls it, and the history: the same as for single ports.
+    /// The operation used for authorization and history, which is the same as for single ports.
     private var operation: Operation {
         switch step {
         case .approve: .approvePort
@@ -107,9 +107,9 @@ public struct ChangePortOrder: Sendable {
         return digest
     }
 
-    // MARK: - Who
+    // MARK: - Authorization
 
-    /// - Throws: when the caller is none of those who may do this.
+    /// Returns the caller's party in the order, or throws if the caller is not allowed to take this step.
     private func party(in order: PortOrderRecord) throws(Refusal) -> PortParty {
         switch step {
         case .approve, .reject:
@@ -141,7 +141,7 @@ public struct ChangePortOrder: Sendable {
         throw denial == .denied(.otherOCN) || denial == .denied(.otherNumber) ? .notHolder : denial
     }
 
-    // MARK: - What
+    // MARK: - Validation
 
     private func apply(to order: inout PortOrderRecord, at time: Timestamp, by party: PortParty) throws(Refusal) {
         if case .move(let dueAt) = step {
@@ -194,7 +194,7 @@ public struct ChangePortOrder: Sendable {
     ) throws(Refusal) {
         guard numbers == nil else {
             throw .field(
-                FieldError(field: "numbers", value: "", rule: "must be left out: an order has one time for all of them")
+                FieldError(field: "numbers", value: "", rule: "must be omitted; all numbers in an order share one due date")
             )
         }
         if let refusal = PortOrderRecord.refusal(ofTime: dueAt, at: time) {
@@ -205,7 +205,7 @@ public struct ChangePortOrder: Sendable {
         }
         let last = calendar.end(ofBusinessDays: policy.otherDays, after: order.placedAt)
         if party == .losing, dueAt < order.dueAt || dueAt > max(last, order.dueAt) {
-            let rule = "must be \(order.dueAt) to \(max(last, order.dueAt)): ask the other carrier for another time"
+            let rule = "must be \(order.dueAt) to \(max(last, order.dueAt)); ask the other carrier for a different due date"
             throw .field(FieldError(field: "dueAt", value: dueAt.description, rule: rule))
         }
         let isEarlier = dueAt < order.dueAt
@@ -222,7 +222,7 @@ public struct ChangePortOrder: Sendable {
         order.state = .requested
     }
 
-    /// Nobody was asked, so nobody is asked anew; but those who can stop it keep their time.
+    /// Reschedules an order that needed no approval. It still needs none, but the time allowed for stopping it is kept.
     private func move(
         _ order: inout PortOrderRecord,
         with pin: PortOrderPIN,
@@ -235,12 +235,12 @@ public struct ChangePortOrder: Sendable {
                 FieldError(
                     field: "dueAt",
                     value: dueAt.description,
-                    rule: "is for the other carrier to change: it has the PIN"
+                    rule: "can only be changed by the other carrier, which has the PIN"
                 )
             )
         }
         guard dueAt >= pin.coolsUntil else {
-            let rule = "must be \(pin.coolsUntil) or later: until then subscribers can stop it"
+            let rule = "must be \(pin.coolsUntil) or later; subscribers can stop the port until then"
             throw .field(FieldError(field: "dueAt", value: dueAt.description, rule: rule))
         }
         order.dueAt = dueAt
@@ -250,7 +250,7 @@ public struct ChangePortOrder: Sendable {
 }
 
 extension PortOrderRecord {
-    /// Whether the losing carrier can take numbers out for a cause. `hasAgreed`: to those numbers.
+    /// Whether the losing carrier can remove numbers for a cause. `hasAgreed` says whether it has approved them.
     public func permits(_ cause: PortCause, afterAgreeing hasAgreed: Bool) -> Bool {
         guard pin == nil else {
             return cause.permitsStoppingPIN
@@ -260,7 +260,7 @@ extension PortOrderRecord {
 }
 
 extension FieldError {
-    /// Of a cause that can't be given here.
+    /// Creates the error for a cause that is not allowed here.
     init(permitted: [PortCause], given cause: PortCause?) {
         let names = permitted.map(\.rawValue).joined(separator: ", ")
         self.init(field: "cause", value: cause?.rawValue ?? "", rule: "must be one of " + names)

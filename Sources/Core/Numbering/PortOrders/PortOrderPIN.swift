@@ -1,10 +1,10 @@
-/// A PIN that was shown for an order. Its numbers need no answer of the losing carrier.
+/// A PIN submitted with an order. Its numbers need no response from the losing carrier.
 ///
-/// Source: rules K2 and K3 of `docs/PORTING.md`, which hold for an order as for a single port.
+/// Source: rules K2 and K3 of `docs/PORTING.md`, which apply to orders as they do to single ports.
 public struct PortOrderPIN: Hashable, Sendable {
-    /// What the PINs of the numbers have as their hash; `nil` once the numbers are bound, which uses their PINs up.
+    /// The hash shared by the numbers' PINs, or `nil` once the numbers are bound, which consumes their PINs.
     public var hash: [UInt8]?
-    /// Until then subscribers can stop it: it gets no earlier time.
+    /// The end of the hold period, during which subscribers can stop the port. The due date cannot be earlier.
     public var coolsUntil: Timestamp
 
     public init(hash: [UInt8]?, coolsUntil: Timestamp) {
@@ -14,9 +14,9 @@ public struct PortOrderPIN: Hashable, Sendable {
 }
 
 extension NumberRecord {
-    /// What keeps a PIN that is right for others from moving this number with them at `dueAt`; empty when nothing does.
+    /// Returns the reasons, if any, that a PIN valid for other numbers cannot port this number with them at `dueAt`.
     ///
-    /// `hash`: that of the PIN that was shown.
+    /// `hash` is the hash of the submitted PIN.
     public func obstacles(
         toMovingBy hash: [UInt8],
         dueAt: Timestamp,
@@ -38,13 +38,13 @@ extension NumberRecord {
         return [.field(FieldError(field: "dueAt", value: dueAt.description, rule: rule))]
     }
 
-    /// Until when a port by the number's PIN would wait at least.
+    /// Returns the earliest end of the hold period for a port that uses the number's PIN.
     public func coolsUntil(_ policy: PortingPolicy, at now: Timestamp) -> Timestamp {
         now.adding(milliseconds: pin.map { policy.cooling(after: $0, portProtection, at: now) } ?? 0)
     }
 }
 
 extension PortCause {
-    /// Whether the losing carrier can stop numbers for it whose PIN was shown: only where the PIN proves nothing.
+    /// Whether the losing carrier can use this cause to stop a PIN port. Only causes that invalidate the PIN qualify.
     public var permitsStoppingPIN: Bool { self == .numberNotServed || self == .notAuthorised }
 }

@@ -1,4 +1,4 @@
-/// What a number's record remembers to keep it from being ported by the wrong people.
+/// The state in a number's record that protects it against unauthorized ports.
 public struct PortProtection: Hashable, Sendable {
     /// Wrong PINs, and the lock-out that follows from five of them.
     public var attempts: AttemptCounter
@@ -10,9 +10,9 @@ public struct PortProtection: Hashable, Sendable {
     /// When the subscriber's password was last replaced by way of a code, as that version's time; `nil` when never.
     public var passwordResetAt: Timestamp?
 
-    /// Nothing happened.
+    /// The initial state.
     public static let none = PortProtection(attempts: .none)
-    /// Wrong PINs up to a lock-out.
+    /// The number of wrong PINs that triggers a lockout.
     public static let attemptsPerLock: UInt32 = 5
     /// How long PIN porting is locked then, in milliseconds: an hour.
     public static let lock: Int64 = 3_600_000
@@ -23,7 +23,7 @@ public struct PortProtection: Hashable, Sendable {
         self.contactChangedAt = contactChangedAt
     }
 
-    /// How many wrong PINs are let pass until the next lock-out.
+    /// The number of wrong PINs left before the next lockout.
     public var attemptsLeft: Int {
         Int(Self.attemptsPerLock - attempts.failures % Self.attemptsPerLock)
     }
@@ -37,15 +37,15 @@ public struct PortProtection: Hashable, Sendable {
     }
 }
 
-/// Wrong PINs that one gaining carrier showed, at whatever numbers, and the lock-out that follows from twenty in an hour.
+/// A gaining carrier's wrong PINs across all numbers. Twenty in one hour trigger a lockout.
 ///
-/// An attempt is counted as under way before the PIN is compared, so that many at once, at any nodes, can't be more than
-/// the limit. It is part of the OCN's record, so trying at another node is no fresh start.
-/// Rule K2 of `docs/PORTING.md`.
+/// An attempt is counted as in progress before the PIN is compared, so concurrent attempts on any nodes cannot exceed
+/// the limit. The count is part of the OCN's record, so switching nodes does not reset it. Rule K2 of
+/// `docs/PORTING.md`.
 public struct PortAttempts: Hashable, Sendable {
     /// Wrong PINs since `since`.
     public var failures: UInt32
-    /// Attempts that were begun since then and of which nothing was heard yet.
+    /// Attempts started since then whose result is not known yet.
     public var underWay: UInt32
     /// When the hour began.
     public var since: Timestamp
@@ -54,7 +54,7 @@ public struct PortAttempts: Hashable, Sendable {
 
     /// Wrong PINs of one carrier in an hour.
     public static let limit: UInt32 = 20
-    /// What counts as together, and how long a lock-out lasts, in milliseconds: an hour.
+    /// The length of the counting window and of a lockout, in milliseconds: one hour.
     public static let period: Int64 = 3_600_000
 
     public init(failures: UInt32 = 0, underWay: UInt32 = 0, since: Timestamp, lockedUntil: Timestamp? = nil) {

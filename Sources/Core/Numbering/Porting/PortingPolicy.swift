@@ -1,18 +1,19 @@
-/// How porting goes in this registry. The same on all nodes of a cluster. Times in milliseconds where not said otherwise.
+/// The registry's porting policy, which must be the same on all nodes. Times are in milliseconds unless noted.
 ///
 /// Source: rules K1 to K3 and T1 to T4 of `docs/PORTING.md`.
 public struct PortingPolicy: Hashable, Sendable {
     /// How long a PIN is good for, in days, 1...30.
     public var pinDays = 7
-    /// Whether people may think up a PIN. Whoever runs a node can search the hash of a short one, so it is off.
+    /// Whether users can choose their own PIN. Off by default, because a node operator could brute-force a short PIN's
+    /// hash.
     public var allowsChosenPINs = false
-    /// Between a right PIN and the move, at least.
+    /// The minimum hold period between a correct PIN and the port.
     public var cooling: Int64 = 0
     /// The same when something asks for care: a chosen PIN, or a changed PIN or contact or a password reset within `carefulDays`.
     public var carefulCooling: Int64 = 86_400_000
     /// How many days a change of PIN or contact, or a password reset, asks for care.
     public var carefulDays = 7
-    /// What the losing carrier's silence means.
+    /// What happens if the losing carrier does not respond.
     public var silence = PortSilence.approves
     /// Business days that the losing carrier has to answer.
     public var responseDays = 1
@@ -28,13 +29,13 @@ public struct PortingPolicy: Hashable, Sendable {
     public var restoreWindow: Int64 = 86_400_000
     /// For how many days a rejected or expired port can be asked for again.
     public var resubmissionDays = 30
-    /// Days beside Saturdays, Sundays and the federal holidays that are no business days, as "2026-12-24", ascending.
+    /// Non-business days in addition to weekends and federal holidays, such as "2026-12-24", in ascending order.
     public var holidays: [String] = []
 
-    /// The figures above.
+    /// Creates the default policy.
     public init() {}
 
-    /// The cooling time for a right PIN.
+    /// Returns the hold period that follows a correct PIN.
     public func cooling(after pin: PortingPIN, _ protection: PortProtection, at now: Timestamp) -> Int64 {
         let horizon = now.adding(days: -carefulDays)
         let changes = [protection.pinChangedAt, protection.contactChangedAt, protection.passwordResetAt]

@@ -18,9 +18,9 @@ public struct APIKeyRecord: RegistryRecord {
     public var expiresAt: Timestamp?
     /// `nil` while the key has not been revoked. A revoked key stays revoked.
     public var revokedAt: Timestamp?
-    /// The account that made the key, whose right to it the key's life depends on; `nil` for keys that no account made.
+    /// The account that created the key, or `nil` if none did. The key works only while that account is entitled to it.
     public var owner: MailAddress?
-    /// Written once an hour of use at most; `nil` before the first.
+    /// Updated at most once an hour; `nil` before the first use.
     public var lastUsedAt: Timestamp?
     /// The id of the API key that made this one, then of that key's maker, and so on. The key works only while all of them do.
     public var makers: [String] = []
@@ -66,18 +66,18 @@ public struct APIKeyRecord: RegistryRecord {
         self.requests = requests
     }
 
-    /// Whether the key opens anything at an instant.
+    /// Whether the key is valid at `now`.
     public func isUsable(at now: Timestamp) -> Bool {
         revokedAt == nil && expiresAt.map { now < $0 } ?? true
     }
 
-    /// Whether the account that made the key could still make it: the key falls with its owner.
+    /// Whether the key's owner is still entitled to create it. If not, the key stops working.
     public func isBacked(by owner: AccountRecord) -> Bool {
         !owner.isDisabled && owner.role.mayGrant(role)
             && (owner.role == .systemAdministrator || owner.ocn == ocn)
     }
 
-    /// Who acts when the key is used.
+    /// The caller that the key authenticates as.
     public var caller: Caller {
         var caller = Caller(role: role, ocn: ocn, actor: Self.actorPrefix + id, scopes: scopes, account: owner)
         caller.credential = Credential(expiresAt: expiresAt, makers: makers, withheldScopes: withheldScopes)

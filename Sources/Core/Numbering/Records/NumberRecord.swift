@@ -1,8 +1,8 @@
-/// What the registry knows about one number. A number that nobody ever took has no record.
+/// The registry's record of one number. A number that was never allocated has no record.
 ///
-/// The company's name (field `assignee`) is not stored: it is looked up in the OCN table when somebody asks, so it is
-/// right even after a company changed its name. The record's version belongs to the consensus layer.
-/// `NumberField` says who may see and change what.
+/// The company name (field `assignee`) is not stored. It is looked up in the OCN table on each read, so it stays
+/// correct after a company is renamed. The consensus layer owns the record's version. `NumberField` defines who can see
+/// and change each field.
 public struct NumberRecord: RegistryRecord {
     // MARK: Identity
 
@@ -12,9 +12,9 @@ public struct NumberRecord: RegistryRecord {
     /// Globally-unique subscriber id: made at allocation, kept through ports, replaced for the next holder.
     public var gusi: Identifier
 
-    // MARK: Life
+    // MARK: Life cycle
 
-    /// As stored; `effectiveState(at:)` is what counts.
+    /// The stored state. Use `effectiveState(at:)`, which accounts for expiration.
     public var state: NumberState
     /// When a reserved or aging number becomes available; `nil` in other states.
     public var stateUntil: Timestamp?
@@ -40,7 +40,7 @@ public struct NumberRecord: RegistryRecord {
     @Boxed public var certificate: NumberCertificate?
     /// `10025`, `10025-1234` or a Canadian postal code.
     public var locationZIP: String?
-    /// A place, as `New York, NY 10025, USA`; at most 100 characters.
+    /// A place, such as `New York, NY 10025, USA`; at most 100 characters.
     public var location: String?
     /// Operating Telephone Company number, 6 digits.
     public var otc: String?
@@ -64,36 +64,36 @@ public struct NumberRecord: RegistryRecord {
     public var reference: String?
     /// The carrier's customer that has the number.
     public var customer: CustomerID?
-    /// Where calls go, in place of what block and carrier say; `nil` follows those. `NumberRoute` has what counts.
+    /// An LRN that overrides the block's and carrier's, or `nil` to use theirs. `NumberRoute` has the effective value.
     public var routingNumber: TelephoneNumber?
 
     // MARK: Secrets, as salted hashes
 
-    /// Porting PIN; `nil` unless somebody wants to port the number.
+    /// The porting PIN, or `nil` unless one was issued for a port.
     @Boxed public var pin: PortingPIN?
     /// The subscriber's password for the web pages.
     public var password: [UInt8]?
     /// One-time code to set a password.
     @Boxed public var accessCode: OneTimeCode?
 
-    // MARK: The subscriber's log-in
+    // MARK: Subscriber login
 
     /// Wrong passwords in a row.
     public var passwordAttempts: AttemptCounter
-    /// Sessions of another generation, or of another GUSI, are over.
+    /// Sessions with a different generation or GUSI are invalid.
     public var sessionGeneration: UInt32
 
-    /// Where the subscriber is reached besides by the number.
+    /// The subscriber's contact addresses other than the number itself.
     @Boxed public var contacts: SubscriberContacts
 
     // MARK: Porting
 
     /// The port that is under way, or the last one; `nil` when there was none since the number was taken.
     @Boxed public var port: NumberPort?
-    /// Where calls went for the gaining carrier of `port` when it was asked for: for nodes that hear of the port before they
-    /// hear of the carrier's routing.
+    /// The gaining carrier's LRN when `port` was requested, for nodes that learn of the port before the carrier's
+    /// routing.
     public var gainingRoutingNumber: TelephoneNumber?
-    /// Wrong PINs, and changes that ask for care.
+    /// Wrong PINs, and recent changes that trigger extra port protection.
     @Boxed public var portProtection: PortProtection
 
     // MARK: Change

@@ -1,4 +1,4 @@
-/// What somebody says about an OCN; `nil` leaves what was said before.
+/// Changes to an OCN. Properties that are `nil` are left unchanged.
 public struct OCNDraft: Hashable, Sendable {
     public var company: String?
     /// `.some(nil)` clears it.
@@ -6,15 +6,15 @@ public struct OCNDraft: Hashable, Sendable {
     public var companyType: CompanyType?
     public var isActive: Bool?
     public var contacts: [OCNRecord.Contact]?
-    /// Where calls go unless the area code says otherwise. `.some(nil)` clears it.
+    /// The default LRN, used unless the area code has its own. `.some(nil)` clears it.
     public var routingNumber: TelephoneNumber??
-    /// Where calls of some area codes go; `nil` for one clears it. The others stay.
+    /// LRNs for specific area codes. A `nil` value clears that entry, and unlisted entries are kept.
     public var areaRouting: [AreaCode: TelephoneNumber?] = [:]
 
-    /// A draft that says nothing.
+    /// Creates an empty draft.
     public init() {}
 
-    /// Whether it says where calls go and nothing else: that is the carrier's own to say.
+    /// Whether the draft changes only routing, which the carrier can set itself.
     var isRouting: Bool {
         var rest = self
         rest.routingNumber = nil
@@ -29,7 +29,7 @@ public struct OCNDraft: Hashable, Sendable {
         return contacts != nil && rest == OCNDraft()
     }
 
-    /// The carrier's routing with what the draft says of it.
+    /// Returns the carrier's routing with the draft applied.
     func routing(after current: CarrierRouting) -> CarrierRouting {
         var routing = current
         routing.standard = routingNumber ?? current.standard
@@ -43,7 +43,7 @@ public struct OCNDraft: Hashable, Sendable {
         areaRouting.sorted { $0.key < $1.key }
     }
 
-    /// Adds the draft to a request's digest: what was asked, not what it came to.
+    /// Adds the draft to a request digest. The digest covers the request, not its result.
     func combine(into digest: inout RequestDigest) {
         digest.combine(company)
         digest.combine(state.map { $0 ?? "" })
@@ -55,7 +55,7 @@ public struct OCNDraft: Hashable, Sendable {
             digest.combine(contact.telephone?.digits)
         }
         digest.combine(contacts.map { "\($0.count)" })
-        // Only where it is said: requests without it keep the digests that older nodes gave them.
+        // Included only when set, so that other requests keep the digests that older nodes computed.
         if let routingNumber {
             digest.combine(routingNumber?.digits)
         }

@@ -2,14 +2,14 @@
 public struct Provenance: Hashable, Sendable {
     /// When the version was made, by the proposing node's clock; never before the version it follows.
     public var time: Timestamp
-    /// The account's mail address, or the API key as `"key:ab12"`.
+    /// The account's email address, or an API key in the form `"key:ab12"`.
     public var actor: String
     public var role: Role
     /// The node that proposed the version.
     public var node: UInt16
     public var operation: Operation
     public var requestID: RequestID
-    /// What the version was taken over from, as the name of an inventory's file; `nil` for everything else.
+    /// The source that the version was migrated from, such as an inventory file name; otherwise `nil`.
     public var source: String?
     /// How many versions in a row, ending with this one, only counted attempts: logins, wrong codes or PINs, reset requests.
     ///

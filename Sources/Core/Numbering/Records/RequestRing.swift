@@ -20,21 +20,23 @@ public struct RequestMark: Hashable, Sendable {
     }
 }
 
-/// The last requests that changed one record, oldest first: at least the last 8, and of the last minutes up to 64.
+/// The most recent requests that changed a record, oldest first: at least the last 8, and up to 64 from the last few
+/// minutes.
 ///
-/// A repeated request finds itself here and gets its old result instead of a second execution. What makes it certain is
-/// that a request is not forgotten while its client may still repeat it: see `crowdedUntil(_:at:)`.
+/// A retry that is found here gets its original result instead of running again. This is reliable because a request is
+/// not forgotten while its client may still retry it; see `crowdedUntil(_:at:)`.
 ///
-/// Clocks of nodes may differ by any amount, so each is compared with itself alone: a node forgets what came before a request
-/// of its own that its clock says is old.
+/// Node clocks may differ by any amount, so each is compared only with itself: a node forgets the entries before one of
+/// its own that is old by its own clock.
 ///
-/// Attempts (see `Provenance.trailingAttempts`) use spare room only, so strangers can't push a change out or crowd the ring.
+/// Attempts (see `Provenance.trailingAttempts`) use spare room only, so strangers can't push a change out or crowd the
+/// ring.
 ///
 /// Rule 27 of `docs/PROTOCOL.md`.
 public struct RequestRing: Hashable, Sendable {
-    /// So many requests are remembered whatever their age.
+    /// The number of requests that are kept regardless of age.
     public static let capacity = 8
-    /// So many at most.
+    /// The maximum number of requests kept.
     public static let maximumCount = 64
     /// How long a request is remembered at least, in milliseconds, as far as there is room: 10 minutes.
     public static let retention: Int64 = 600_000
@@ -110,8 +112,8 @@ public struct RequestRing: Hashable, Sendable {
     ///
     /// - Parameters:
     ///   - now: The clock of the proposing node.
-    ///   - node: The proposing node. Where it has no request in the ring, the oldest one's time has to do.
-    /// - Returns: Until when; `nil` when there is room.
+    ///   - node: The proposing node. Where it has no request in the ring, the oldest entry's time is used.
+    /// - Returns: The time until which the ring is full, or `nil` if it has room.
     public func crowdedUntil(_ now: Timestamp, at node: UInt16) -> Timestamp? {
         guard entries.count >= Self.maximumCount, !entries.contains(where: \.isAttempt), oldCount(at: node, now) == 0
         else {

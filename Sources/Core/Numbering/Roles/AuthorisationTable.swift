@@ -1,17 +1,17 @@
-/// Who may do what: the one table that decides for web, API and command line alike.
+/// The single authorization table for the console, API and CLI.
 ///
-/// `docs/ACCOUNTS.md` says who the roles are.
+/// `docs/ACCOUNTS.md` describes the roles.
 public enum AuthorisationTable {
-    /// What an operation is asked for: the OCN that holds (or is to hold) it, the number, and the account.
+    /// The target of an operation: the OCN that holds or will hold it, the number and the account.
     public struct Resource: Hashable, Sendable {
-        /// `nil` when nobody holds it.
+        /// `nil` if no carrier holds the resource.
         public var ocn: OCN?
         public var number: TelephoneNumber?
         public var account: MailAddress?
-        /// The customer whose it is; `nil` when it is none's.
+        /// The customer that owns the resource, if any.
         public var customer: CustomerID?
 
-        /// Something that belongs to nobody in particular, as the list of nodes.
+        /// A resource with no owner, such as the list of nodes.
         public static let common = Resource()
 
         public init(
@@ -40,7 +40,7 @@ public enum AuthorisationTable {
         }
     }
 
-    /// Reading is permitted by name, so that no new operation is by oversight.
+    /// Read operations are listed explicitly, so that a new operation is never permitted by accident.
     private static func auditorPermission(for operation: Operation) -> Permission {
         switch operation {
         case .showNumber, .findNumbers, .readHistory, .listHoldings, .showCluster, .readChanges, .listPorts, .logIn:
@@ -126,7 +126,7 @@ public enum AuthorisationTable {
         case .manageAccounts:  Row(.denied,      .denied, .ownOCN, .any)
         case .inviteSubscriber: Row(.denied,     .ownOCN, .ownOCN, .any)
         case .setContact:      Row(.ownNumber,   .ownOCN, .ownOCN, .any)
-        // A carrier that could would get the subscriber's password by way of a contact of its own.
+        // A carrier with this permission could add its own contact and use it to reset the subscriber's password.
         case .verifyContact:   Row(.ownNumber,   .denied, .denied, .any)
         case .removeContact:   Row(.ownNumber,   .denied, .denied, .any)
         case .logIn:           Row(.any,         .any,    .any,    .any)
@@ -136,7 +136,7 @@ public enum AuthorisationTable {
         case .readOutbox:      Row(.denied,      .denied, .denied, .any)
         case .setPIN:          Row(.ownNumber,   .ownOCN, .ownOCN, .any)
         case .clearPIN:        Row(.ownNumber,   .ownOCN, .ownOCN, .any)
-        // The OCN is the gaining carrier's here, and the present one's where it answers.
+        // The OCN is the gaining carrier's for a request, and the current carrier's for a response.
         case .requestPort:     Row(.ownNumber,   .ownOCN, .ownOCN, .any)
         case .refusePIN:       Row(.ownNumber,   .ownOCN, .ownOCN, .any)
         case .handOverNumber:  Row(.denied,      .ownOCN, .ownOCN, .any)
@@ -150,13 +150,13 @@ public enum AuthorisationTable {
         case .listPorts:       Row(.denied,      .ownOCN, .ownOCN, .any)
         case .changeMembership: Row(.denied,     .denied, .denied, .any)
         case .backUpCluster:   Row(.denied,      .denied, .denied, .any)
-        // As a carrier's own fields: not even the registry's business.
+        // Like a carrier's private fields, customers are closed even to the registry.
         case .manageCustomers: Row(.denied,      .ownOCN, .ownOCN, .denied)
         case .inviteCustomer:  Row(.denied,      .ownOCN, .ownOCN, .any)
         case .listOwnNumbers:  Row(.denied,      .denied, .denied, .denied, customer: .ownCustomer)
         case .setCustomerPIN:  Row(.denied,      .ownOCN, .ownOCN, .denied, customer: .ownCustomer)
         case .requestBlock:    Row(.denied,      .ownOCN, .ownOCN, .any)
-        // Whoever sets the provider can get in as anybody of the carrier.
+        // A user who can set the provider can log in as any of the carrier's users.
         case .manageIdentityProvider: Row(.denied, .denied, .ownOCN, .any)
         case .assignMailDomains: Row(.denied,    .denied, .denied, .any)
         case .eraseData:       Row(.denied,      .ownOCN, .ownOCN, .any)
@@ -170,7 +170,7 @@ public enum AuthorisationTable {
         var systemAdministrator: Permission
         var customer: Permission
 
-        /// `customer`: `nil` for each of the customer's numbers what a subscriber may for the own one.
+        /// If `customer` is `nil`, a customer gets the subscriber's permission for each of its numbers.
         init(
             _ subscriber: Permission,
             _ carrier: Permission,
@@ -187,10 +187,10 @@ public enum AuthorisationTable {
     }
 }
 
-/// How far a role's right to an operation goes.
+/// The extent of a role's permission for an operation.
 public enum Permission: String, CaseIterable, Sendable {
     case denied
-    /// Whatever it is, whoever holds it.
+    /// Any resource, regardless of its holder.
     case any
     /// What the caller's OCN holds or is to hold.
     case ownOCN
@@ -203,7 +203,7 @@ public enum Permission: String, CaseIterable, Sendable {
     /// What belongs to the caller's customer.
     case ownCustomer
 
-    /// The same right of a subscriber's, for a customer.
+    /// The customer's equivalent of this subscriber permission.
     fileprivate var ofCustomer: Permission {
         switch self {
         case .ownNumber: .ownCustomer
@@ -215,7 +215,7 @@ public enum Permission: String, CaseIterable, Sendable {
 
 /// Why a caller may not do something. HTTP 403.
 public enum AuthorisationError: Error, Hashable, Sendable {
-    /// The role never may.
+    /// The role is never allowed to perform the operation.
     case roleNotPermitted(Role, Operation)
     /// The API key is not meant for the operation.
     case outsideScopes(Operation)
@@ -227,6 +227,6 @@ public enum AuthorisationError: Error, Hashable, Sendable {
     case otherAccount
     /// The subscriber has a number already.
     case quotaReached
-    /// Another party sets and lifts these locks.
+    /// Only another party can set or remove these locks.
     case otherLock(NumberLocks)
 }

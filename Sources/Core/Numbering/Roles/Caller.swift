@@ -1,15 +1,16 @@
-/// Who asks, as established by a password or an API key.
+/// The authenticated originator of a request.
 public struct Caller: Hashable, Sendable {
     public var role: Role
-    /// The carrier the caller acts for; for a subscriber, the registrar whose node serves them. `nil` for nobody's.
+    /// The carrier that the caller acts for, or `nil` if none. For a subscriber, the registrar whose node serves them.
     public var ocn: OCN?
-    /// The account's mail address, the API key as `"key:ab12"`, or the subscriber's number; for the history.
+    /// The name recorded in the history: an account's email address, an API key (`"key:ab12"`) or a subscriber's
+    /// number.
     public var actor: String
     /// The number a subscriber holds; `nil` for a subscriber who has none yet, and for the other roles.
     public var number: TelephoneNumber?
     /// The operations the caller's API key is limited to; `nil` for no limit beyond the role's.
     public var scopes: [Operation]?
-    /// The account that is logged in, or that the API key belongs to; `nil` for subscribers and for keys of nobody's.
+    /// The logged-in account or the API key's owner; `nil` for subscribers and for keys without an owner.
     public var account: MailAddress?
     /// The customer that the caller belongs to; `nil` for the other roles.
     public var customer: CustomerID?
@@ -33,7 +34,7 @@ public struct Caller: Hashable, Sendable {
         self.customer = customer
     }
 
-    /// The carrier that the caller speaks for; `nil` for whoever is served by one.
+    /// The carrier that the caller acts for, or `nil` if the caller is served by a carrier.
     public var carrier: OCN? { role.isServed ? nil : ocn }
 
     /// Whether a number is the caller's, as its subscriber or its customer.
@@ -45,7 +46,7 @@ public struct Caller: Hashable, Sendable {
         }
     }
 
-    /// Whether the caller acts for this carrier; for `nil` nobody does.
+    /// Whether the caller acts for this carrier. Always `false` for `nil`.
     public func isCarrier(_ carrier: OCN?) -> Bool {
         switch role {
         case .carrier, .ocnManager: carrier != nil && ocn == carrier

@@ -1,4 +1,4 @@
-/// What somebody can ask of the registry. The unit of authorisation, of API key scopes, and of the history.
+/// An action that a caller can request. Operations are the unit of authorization, API key scopes and history.
 public enum Operation: String, CaseIterable, Sendable {
     case showNumber
     case findNumbers
@@ -15,9 +15,9 @@ public enum Operation: String, CaseIterable, Sendable {
     case setAdministrative
     case quarantineNumber
     case takeOverNumber
-    /// Where calls go, for a carrier as a whole or a block of it.
+    /// Sets the LRN of a carrier or one of its blocks.
     case setRouting
-    /// By which a carrier signs calls.
+    /// Manages the certificates that a carrier signs calls with.
     case manageCertificates
     case readHistory
     case listHoldings
@@ -32,7 +32,7 @@ public enum Operation: String, CaseIterable, Sendable {
     case manageAccounts
     case inviteSubscriber
     case setContact
-    /// A code that went to a contact was shown, a wrong one included.
+    /// Submits a contact verification code, whether correct or not.
     case verifyContact
     case removeContact
     case logIn
@@ -44,7 +44,7 @@ public enum Operation: String, CaseIterable, Sendable {
     case setPIN
     case clearPIN
     case requestPort
-    /// A wrong PIN was shown: what the history says of a `requestPort` that failed so.
+    /// The history's name for a `requestPort` that failed because of a wrong PIN.
     case refusePIN
     case handOverNumber
     case approvePort
@@ -53,7 +53,7 @@ public enum Operation: String, CaseIterable, Sendable {
     case cancelPort
     case restorePort
     case resubmitPort
-    /// What time alone does to a port; nodes do it.
+    /// A time-based port transition, performed by a node.
     case completePort
     case listPorts
     case changeMembership
@@ -62,20 +62,20 @@ public enum Operation: String, CaseIterable, Sendable {
     case manageCustomers
     /// The accounts of a customer's people.
     case inviteCustomer
-    /// What a customer does; a carrier lists its holdings.
+    /// Lists a customer's numbers. Carriers list their holdings instead.
     case listOwnNumbers
     /// One porting PIN for many numbers of a customer.
     case setCustomerPIN
-    /// A carrier asks for a block; whoever manages blocks answers.
+    /// A carrier requests a block, and a role that manages blocks resolves the request.
     case requestBlock
-    /// Where a carrier's people log in with their company's account.
+    /// Configures single sign-on for a carrier's users.
     case manageIdentityProvider
-    /// Which domains of mail addresses are a carrier's.
+    /// Assigns email domains to a carrier.
     case assignMailDomains
     /// Removes personal data from a record and its history, for good.
     case eraseData
 
-    /// Whether an API key can be for it: whoever logs in, sets passwords and looks after sessions is a person.
+    /// Whether an API key can have this scope. Only people can log in, set passwords and manage sessions.
     public var isForAPIKeys: Bool {
         switch self {
         case .logIn, .setPassword, .setPasskey, .manageSessions, .refusePIN, .completePort: false

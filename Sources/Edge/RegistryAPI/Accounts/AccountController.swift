@@ -18,8 +18,8 @@ struct AccountController: Sendable {
                 "List accounts",
                 APIOperation(
                     query: [
-                        .ocn, .choice("role", Role.self, "With this role."),
-                        .query("customer", APISchemas.text(1...64), "Of this customer of the carrier, by id."),
+                        .ocn, .choice("role", Role.self, "Only accounts with this role."),
+                        .query("customer", APISchemas.text(1...64), "Only accounts of the customer with this ID."),
                         .cursor, .limit(1_000),
                     ],
                     answers: [.json("AccountPage")]
@@ -30,7 +30,7 @@ struct AccountController: Sendable {
                 .post,
                 "/v1/accounts",
                 .apiKey,
-                "Make an account",
+                "Create an account",
                 APIOperation(
                     body: .json("AccountDraft"),
                     answers: [.json("Account", .created)],
@@ -52,7 +52,7 @@ struct AccountController: Sendable {
                 .patch,
                 "/v1/accounts/{mail}",
                 .apiKey,
-                "Change an account",
+                "Update an account",
                 APIOperation(
                     body: .json("AccountChange", isRequired: false),
                     answers: [.json("Account")],
@@ -66,7 +66,7 @@ struct AccountController: Sendable {
                 .get,
                 "/v1/accounts/{mail}/history",
                 .apiKey,
-                "Show every version of an account",
+                "Show an account's history",
                 APIOperation(query: .historyPage, answers: [.json("History")]),
                 handle: history
             ),
@@ -102,7 +102,7 @@ struct AccountController: Sendable {
                 .delete,
                 "/v1/accounts/{mail}/passkeys",
                 .apiKey,
-                "Remove the passkeys of somebody who has lost them, and end their sessions",
+                "Remove an account's lost passkeys and end its sessions",
                 APIOperation(answers: [.json("Account")], takesVersion: true, hasVersion: true),
                 handle: removePasskeys
             ),
@@ -110,7 +110,7 @@ struct AccountController: Sendable {
                 .delete,
                 "/v1/accounts/{mail}/identity",
                 .apiKey,
-                "Forget whom the identity provider has logged in, and end the sessions",
+                "Unlink an account from its identity provider user and end its sessions",
                 APIOperation(answers: [.json("Account")], takesVersion: true, hasVersion: true),
                 handle: forgetIdentity
             ),
@@ -118,7 +118,7 @@ struct AccountController: Sendable {
                 .post,
                 "/v1/accounts/{mail}/invite",
                 .apiKey,
-                "Send a code to set a password with",
+                "Send a code for setting a password",
                 APIOperation(
                     body: .json("Nothing", isRequired: false),
                     answers: [.json("IssuedCode", .created)],
@@ -130,7 +130,7 @@ struct AccountController: Sendable {
                 .post,
                 "/v1/accounts/{mail}/reset",
                 .unchecked,
-                "Ask for a code in place of a forgotten password, or set a password with the code",
+                "Request a password reset code, or use one to set a password",
                 APIOperation(
                     body: .json("PasswordReset", isRequired: false),
                     answers: [.json("Told"), .json("Told", .accepted)],
@@ -271,7 +271,7 @@ struct AccountController: Sendable {
 }
 
 extension Response {
-    /// A code was made: when it ends, and the code itself when nobody delivers it.
+    /// Returns the response for a new code: its expiration, and the code itself if it is not delivered.
     static func issued(_ answer: Answer<IssuedCode>, _ command: RegistryRequest) throws(Problem) -> Response {
         let issued = try answer.get(command.id)
         return .json(.created, isRepetition: answer.isRepetition) { writer in
@@ -293,9 +293,9 @@ extension APIRequest {
         case telephone
     }
 
-    /// Without `code` and `password` asks for a code, with them sets the password.
+    /// Requests a code if `code` and `password` are absent, and sets the password if they are present.
     ///
-    /// `hasContacts`: whether the code can go to a contact, as `to` says.
+    /// `hasContacts` says whether `to` can direct the code to a contact.
     func resetPassword(
         of name: LogInName,
         hasContacts: Bool = false,
@@ -307,23 +307,23 @@ extension APIRequest {
         let code = try body.text("code")
         let password = try body.text("password")
         try body.finish()
-        guard address == nil || code == nil else { throw .field("to", "is for asking for a code only") }
+        guard address == nil || code == nil else { throw .field("to", "is allowed only when requesting a code") }
         if let code, let password {
             try await accounts.setPassword(of: name, code: code, to: password, from: origin).get()
-            return .told("the password is set; every session of before is over")
+            return .told("The password was set. All previous sessions have ended.")
         }
         guard code == nil, password == nil else {
-            throw .field(code == nil ? "code" : "password", "is required beside the other one")
+            throw .field(code == nil ? "code" : "password", "is required; send code and password together")
         }
-        // The same for everybody, whether there is somebody or not.
+        // The response is the same whether or not the user exists.
         let contact = address.flatMap { ContactKind(rawValue: $0.rawValue) }
         try await accounts.requestReset(of: name, to: contact, from: origin).get()
-        return .told("if there is somebody of this name, a code is on its way", status: .accepted)
+        return .told("If this user exists, a code is on its way.", status: .accepted)
     }
 }
 
 extension Response {
-    /// A sentence where there is nothing else to show.
+    /// Returns a response that contains only a message.
     static func told(_ detail: String, status: HTTPResponse.Status = .ok) -> Response {
         .json(status) { writer in
             writer.beginObject()

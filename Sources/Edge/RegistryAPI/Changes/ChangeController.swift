@@ -18,15 +18,15 @@ struct ChangeController: Sendable {
                 .get,
                 "/v1/changes",
                 .apiKey,
-                "Follow what changes, page by page or as a stream",
+                "Follow the change feed, by page or as a stream",
                 APIOperation(
                     query: [
                         .query(
                             "after",
                             #"{"type": "string", "minLength": 1}"#,
-                            "`next` of an earlier page, of any node; or latest. Everything without it."
+                            "The `next` value of a previous page from any node, or latest. Omit it to get all records."
                         ),
-                        .choice("kind", RegistryChange.Kind.self, "Of this kind only."),
+                        .choice("kind", RegistryChange.Kind.self, "Only changes of this kind."),
                         .limit(1_000),
                     ],
                     answers: [
@@ -51,7 +51,7 @@ struct ChangeController: Sendable {
             return .json { writer.write(page, to: &$0, caller: caller) }
         }
         let start = try Self.start(call.request.headers[.lastEventID] ?? query["after"])
-        // The first page decides whether there is an answer at all; after it, the status has been sent.
+        // Read the first page before responding, because an error cannot be reported once the status has been sent.
         let first = try await changes.list(
             from: start,
             kinds: kinds,
@@ -82,7 +82,7 @@ struct ChangeController: Sendable {
         case "latest": return .latest
         case .some(let text):
             guard let cursor = ChangeCursor(text) else {
-                throw .field("after", "must be latest, or the `next` of an earlier page", value: text)
+                throw .field("after", "must be latest, or the `next` value of a previous page", value: text)
             }
             return .cursor(cursor)
         }

@@ -4,10 +4,10 @@ import Numbering
 import Registry
 import ServiceLifecycle
 
-/// Sends the changes to one reader as server-sent events, as they become known here.
+/// Streams changes to one client as server-sent events, as this node learns of them.
 ///
-/// One page is in memory at a time, and the next one is read when the reader has taken it.
-/// Source: HTML Living Standard, section 9.2.
+/// Only one page is in memory at a time, and the next is read once the client has consumed it. Source: HTML Living
+/// Standard, section 9.2.
 struct ChangeStream: Sendable {
     let changes: Changes
     let writer: ChangeWriter
@@ -59,12 +59,12 @@ struct ChangeStream: Sendable {
         return buffer
     }
 
-    /// A comment, and the cursor: readers remember an id even where no event comes with it.
+    /// Returns a comment and the cursor. Clients remember an ID even if it comes without an event.
     private static func heartbeat(_ page: ChangePage) -> ByteBuffer {
         ByteBuffer(string: ": \(page.asOf)\nid: \(page.next)\n\n")
     }
 
-    /// Says that the reader's last event id meant nothing here: all records come again.
+    /// Tells the client that its last event ID is unknown here, so all records will be sent again.
     private static func restart(_ page: ChangePage) -> ByteBuffer {
         ByteBuffer(string: "event: restart\ndata: {\"asOf\":\"\(page.asOf)\"}\n\n")
     }

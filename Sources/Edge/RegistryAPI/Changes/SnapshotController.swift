@@ -6,9 +6,10 @@ import NIOCore
 import Numbering
 import Registry
 
-/// `/v1/snapshots/latest`: all records as one packed file, and where in the changes to go on from.
+/// `/v1/snapshots/latest`: all records as one compressed file, with the change feed cursor to resume from.
 ///
-/// It is made while it is read: nothing lies on the node's disk, and a look-up server elsewhere begins with what is true now.
+/// The file is generated as it is downloaded. It uses no disk space on the node, and a remote lookup server starts with
+/// current data.
 struct SnapshotController: Sendable {
     let changes: Changes
     let writer: ChangeWriter
@@ -21,13 +22,13 @@ struct SnapshotController: Sendable {
                 .get,
                 "/v1/snapshots/latest",
                 .apiKey,
-                "Get all records as a packed file",
+                "Download all records as a compressed file",
                 APIOperation(
                     query: [
                         .choice(
                             "format",
                             SnapshotFormat.self,
-                            "Lines of JSON as in the changes, or NPAC's download file of ported numbers."
+                            "JSON Lines, as in the change feed, or an NPAC bulk download file of ported numbers."
                         )
                     ],
                     answers: [.init(status: .ok, contents: [("application/gzip", nil)])]
@@ -37,14 +38,14 @@ struct SnapshotController: Sendable {
         ]
     }
 
-    /// Records of one piece, which is packed by itself.
+    /// The number of records per chunk. Each chunk is compressed separately.
     private static let pieceSize = 1_000
 
     private func latest(_ call: APIRequest) async throws(Problem) -> Response {
         let caller = try call.identifiedCaller()
         let format: SnapshotFormat = try call.query(["format"]).choice("format") ?? .ndjson
-        guard callRoutes.isReady else { throw Problem(.notReady, "another node may answer") }
-        // Before the first record is read: what changes meanwhile comes again, and nothing is missed.
+        guard callRoutes.isReady else { throw Problem(.notReady, "This node has not caught up. Retry on another node.") }
+        // Get the cursor before reading any record, so that concurrent changes are repeated rather than missed.
         let start = try await changes.list(from: .latest, limit: 1, caller: caller).get()
         let body = ResponseBody { output in
             if let heading = format.heading(start) { try await output.write(Self.packed(heading)) }
@@ -56,7 +57,7 @@ struct SnapshotController: Sendable {
                     limit: Self.pieceSize,
                     caller: caller
                 )
-                // A file that ends too early is no whole one, and its reader notices.
+                // A file that ends early is incomplete, and the client can detect that.
                 guard case .done(let page, _) = answer else { throw SnapshotEnded() }
                 let text = text(of: page, format, caller)
                 if text.readableBytes > 0 { try await output.write(Self.packed(text)) }
@@ -78,7 +79,7 @@ struct SnapshotController: Sendable {
         )
     }
 
-    /// The node can't read on, as when it is stopped.
+    /// The node cannot continue reading, for example because it is shutting down.
     private struct SnapshotEnded: Error {}
 
     private func text(of page: ChangePage, _ format: SnapshotFormat, _ caller: Caller) -> ByteBuffer {
@@ -107,11 +108,11 @@ struct SnapshotController: Sendable {
 
 /// How a snapshot is written.
 enum SnapshotFormat: String, CaseIterable, Sendable {
-    /// A line says where to go on; then a line for each record, as in the changes.
+    /// A line with the change feed cursor, then one line per record in the change feed's format.
     case ndjson
     case npac
 
-    /// What whoever answers for numbers has to know: nothing of keys, accounts and sessions.
+    /// The record kinds that a lookup server needs. Excludes API keys, accounts and sessions.
     var kinds: Set<RegistryChange.Kind> {
         switch self {
         case .ndjson: [.number, .block, .areaCode, .ocn]
@@ -132,6 +133,6 @@ enum SnapshotFormat: String, CaseIterable, Sendable {
 }
 
 extension HTTPField.Name {
-    /// Where in the changes to go on after a snapshot.
+    /// The header that carries the change feed cursor to resume from after a snapshot.
     static let changesCursor = HTTPField.Name.known("Changes-Cursor")
 }

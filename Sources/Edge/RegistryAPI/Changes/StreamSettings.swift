@@ -6,13 +6,13 @@ public struct StreamSettings: Sendable {
     public var maximumExports = 16
     /// Snapshots at a time. Each keeps a processor busy with compression.
     public var maximumSnapshots = 4
-    /// Something is sent at least so often, so that both ends notice when the other is gone.
+    /// The maximum time between writes, so that each end notices if the other disconnects.
     public var heartbeat: Duration = .seconds(15)
-    /// Between two looks at the feed while nothing comes.
+    /// The polling interval while the feed is idle.
     public var pause: Duration = .milliseconds(100)
     /// How often the key or session of a stream or download is checked again.
     public var credentialInterval: Duration = .seconds(1)
-    /// After this a stream ends, and the reader comes back.
+    /// The maximum duration of a stream. The client then reconnects.
     public var lifetime: Duration = .seconds(3_600)
     /// Changes that are held in memory for one stream.
     public var pageSize = 100

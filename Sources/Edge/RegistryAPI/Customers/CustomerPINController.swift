@@ -55,7 +55,7 @@ struct CustomerPINController: Sendable {
             writer.member("rejected", counts.rejected)
             writer.member("unknown", counts.unknown + counts.unavailable)
             writer.endObject()
-            // Those with the PIN are in `counts`: who asks for 20,000 numbers need not read all of them again.
+            // Numbers that got the PIN appear only in `counts`, so a 20,000-number request does not get them all back.
             writer.name("without")
             writer.beginArray()
             for result in issued.results where !result.isDone {

@@ -4,10 +4,10 @@ import Paxos
 import Registry
 
 extension APIRequest {
-    /// Which part of a history is asked for, and whether its chain of hashes is to be looked at.
+    /// Parses the requested part of a history and whether to verify its hash chain.
     func historyWindow() throws(Problem) -> (window: HistoryWindow, verify: Bool) {
         let query = try query(["cursor", "limit", "verify"])
-        let after = try query.value("cursor", "must be the `next` of an earlier page") { text in
+        let after = try query.value("cursor", "must be the `next` value of a previous page") { text in
             text.utf8.count <= 18 && text.utf8.allSatisfy { (0x30...0x39).contains($0) } ? UInt64(text) : nil
         }
         let maximum = records.limits.pageSize
@@ -17,14 +17,14 @@ extension APIRequest {
 }
 
 extension JSONWriter {
-    /// A number's versions, and with `verify` what the chain of hashes proves.
+    /// Writes a number's versions and, with `verify`, the result of checking the hash chain.
     mutating func history(_ history: NumberHistory, number: TelephoneNumber, verify: Bool) {
         self.history(history, key: ("number", number.description), verify: verify) { writer, change in
             writer.change(change.field.name, change.old, change.new)
         }
     }
 
-    /// The same of a record of a table.
+    /// Writes the history of a reference table record.
     mutating func history(_ history: TableHistory, key: (name: String, value: String), verify: Bool) {
         self.history(history, key: key, verify: verify) { writer, change in
             writer.change(change.field, change.old, change.new)
@@ -62,7 +62,7 @@ extension JSONWriter {
         endObject()
     }
 
-    /// The members before the changes, and the beginning of these.
+    /// Writes the members that precede the changes, and opens the changes.
     private mutating func begin(_ version: UInt64, _ provenance: Provenance) {
         member("version", version)
         member("time", provenance.time)
@@ -94,9 +94,9 @@ extension JSONWriter {
 
     private static func sentence(_ flaw: HistoryFlaw) -> String {
         switch flaw {
-        case .missing(let version): "version \(version) is missing: no node that was asked has it"
-        case .wrongHash(let version): "version \(version) does not have the hash that names it"
-        case .brokenChain(let version): "version \(version) does not follow from the one before"
+        case .missing(let version): "version \(version) is missing: none of the queried nodes has it"
+        case .wrongHash(let version): "version \(version) does not match its hash"
+        case .brokenChain(let version): "version \(version) does not link to the previous version"
         case .unreadable(let version): "version \(version) cannot be read by this node"
         }
     }

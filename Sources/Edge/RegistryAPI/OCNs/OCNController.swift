@@ -46,7 +46,7 @@ struct OCNController: Sendable {
                 .patch,
                 "/v1/ocns/{ocn}",
                 .apiKey,
-                "Change an OCN",
+                "Update an OCN",
                 APIOperation(
                     body: .json("OCNChange", isRequired: false),
                     answers: [.json("OCN")],
@@ -60,7 +60,7 @@ struct OCNController: Sendable {
                 .get,
                 "/v1/ocns/{ocn}/history",
                 .apiKey,
-                "Show every version of an OCN's record",
+                "Show an OCN's history",
                 APIOperation(query: .historyPage, answers: [.json("History")]),
                 handle: history
             ),
@@ -89,7 +89,7 @@ struct OCNController: Sendable {
     private func show(_ call: APIRequest) async throws(Problem) -> Response {
         _ = try call.query([])
         guard let entry = await records.ocn(try key(try call.parameter("ocn"))) else {
-            throw Problem(.noSuchResource, "the OCN has no record")
+            throw Problem(.noSuchResource, "This OCN is not registered.")
         }
         return .json(version: entry.version) { $0.ocn(entry, caller: call.caller, voters: records.voters) }
     }
@@ -143,7 +143,7 @@ struct OCNController: Sendable {
         if var areas = try body.object("routingNumbers") {
             for member in areas.takeRest() {
                 let name = "routingNumbers." + member.name
-                guard let areaCode = AreaCode(member.name) else { throw .field(name, "must be an area code, as 212") }
+                guard let areaCode = AreaCode(member.name) else { throw .field(name, "must be an area code, such as 212") }
                 draft.areaRouting[areaCode] = try BodyObject.routingNumber(member.value, name)
             }
         }

@@ -30,17 +30,17 @@ extension APISchemas {
             """
             {"type": "object", "additionalProperties": false, "properties": {
                 "numbers": {"type": ["array", "null"], "maxItems": \(RegistryLimits().customerPINSize),
-                    "items": {"type": "string"}, "description": "All of the customer's if missing."}}}
+                    "items": {"type": "string"}, "description": "Defaults to all of the customer's numbers."}}}
             """
         ),
         (
             "CustomerPIN",
             """
             {"type": "object", "required": ["pin", "expires_at", "counts", "without"], "properties": {
-                "pin": {"type": ["string", "null"], "description": "Shown this once."},
+                "pin": {"type": ["string", "null"], "description": "Shown only once."},
                 "kind": \(choice(PortingPIN.Kind.self)), "expires_at": \(time),
                 "counts": {"type": "object", "additionalProperties": \(count)},
-                "without": {"type": "array", "description": "The numbers that did not get it, each with the reason.",
+                "without": {"type": "array", "description": "The numbers that did not get the PIN, each with the reason.",
                     "items": {"type": "object", "required": ["number", "outcome"]}}}}
             """
         ),

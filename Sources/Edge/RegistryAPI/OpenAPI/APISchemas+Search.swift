@@ -25,7 +25,7 @@ extension APISchemas {
             {"type": "object", "required": ["kind", "key", "version", "time", "operation", "node", "record"],
             "properties": {
                 "kind": \(choice(RegistryChange.Kind.self)), "key": {"type": "string"}, "version": \(version),
-                "cursor": {"type": "string", "description": "Goes on after this change, with `after`."},
+                "cursor": {"type": "string", "description": "Pass as `after` to resume after this change."},
                 "time": \(time), "operation": \(choice(Numbering.Operation.self)), "node": {"type": "integer"},
                 "actor": {"type": "string"}, "role": \(choice(Role.self)), "requestId": {"type": "string"},
                 "record": {"type": "object"}}}
@@ -49,20 +49,20 @@ extension APISchemas {
             {"type": "object", "additionalProperties": false, "required": ["numbers"], "properties": {
                 "numbers": {"type": "array", "maxItems": 10000, "items": {"type": "string"}},
                 "since": {"type": ["string", "null"], "description":
-                    "Say of each number whether it was given back after this time, or after this day."}}}
+                    "Report whether each number was disconnected after this time or date."}}}
             """
         ),
         (
             "LookUpReport",
             """
             {"type": "object", "required": ["items", "asOf"], "properties": {"asOf": \(time), "items": {
-                "type": "array", "description": "A row for each text, in their order.", "items": {
+                "type": "array", "description": "One row per input, in the same order.", "items": {
                     "type": "object", "required": ["number"], "properties": {
-                        "number": {"type": "string", "description": "As it was sent, where it is none."},
+                        "number": {"type": "string", "description": "The original input if it is not a valid number."},
                         "state": \(optionalChoice(NumberState.self)), "ocn": \(optionalText),
                         "assignee": \(optionalText), "type": \(optionalChoice(LineType.self)),
                         "obstacles": {"type": "array", "description":
-                            "Codes of what keeps it from being ported now.", "items": {"type": "string"}},
+                            "Codes for why the number is not portable now.", "items": {"type": "string"}},
                         "isDisconnected": {"type": "boolean"},
                         "code": {"type": "string"}, "detail": \(optionalText)}}}}}
             """
@@ -133,7 +133,7 @@ extension APISchemas {
                 "rows": \(count), "changed": \(count), "unchanged": \(count), "rejected": \(count), "noHolder": \(count),
                 "unknown": \(count), "unavailable": \(count),
                 "unusedColumns": {"type": "array", "items": {"type": "string"}},
-                "standing": {"type": "array", "description": "Of a take-over: how the numbers stand in the registry now, or would.",
+                "standing": {"type": "array", "description": "Current or projected states after a migration.",
                     "items": {"type": "object", "required": ["ocn", "state", "count"], "properties": {
                         "ocn": \(optionalText), "state": \(choice(NumberState.self)), "count": \(count)}}},
                 "problems": {"type": "array", "items": {"type": "object", "required": ["line", "code", "detail"],
@@ -176,14 +176,14 @@ extension APISchemas {
             "History",
             """
             {"type": "object", "required": ["versions", "next", "asOf"], "properties": {
-                "next": {"type": ["string", "null"], "description": "The cursor of the next page; null at the end."},
+                "next": {"type": ["string", "null"], "description": "The next page's cursor; null on the last page."},
                 "asOf": \(time),
                 "versions": {"type": "array", "items": {"type": "object", "required": ["version", "time", "actor",
                     "role", "node", "operation", "requestId", "changes", "hash", "previousHash"], "properties": {
                         "version": \(version), "time": \(time), "actor": {"type": "string"},
                         "role": \(choice(Role.self)), "node": {"type": "integer"},
                         "operation": \(choice(Numbering.Operation.self)), "requestId": {"type": "string"},
-                        "source": {"type": "string", "description": "What a take-over took it from."},
+                        "source": {"type": "string", "description": "The source of an inventory migration."},
                         "changes": {"type": "array", "items": {"type": "object", "required": ["field", "old", "new"],
                             "properties": {"field": {"type": "string"}, "old": \(optionalText),
                                 "new": \(optionalText)}}},

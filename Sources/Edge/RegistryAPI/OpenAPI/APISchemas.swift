@@ -12,7 +12,7 @@ enum APISchemas {
             .init($0.name, read($0.schema))
         }
 
-    /// What stands in for the braces in paths.
+    /// The schemas of path parameters.
     static let pathSchemas: [String: String] = [
         "number": """
         {"type": "string", "minLength": \(numberLength.lowerBound), "maxLength": \(numberLength.upperBound),
@@ -31,9 +31,9 @@ enum APISchemas {
 
     // MARK: - Parts
 
-    /// The characters of a number as people write it, where the document gives bounds and the node holds to them.
+    /// The allowed length of a formatted number, where the document specifies bounds and the node enforces them.
     static let numberLength = 1...32
-    /// The same of a PIN, which may be missing.
+    /// The allowed length of a PIN, which can be empty.
     static let pinLength = 0...PINText.maximumBytes
 
     static let ocnText = #"{"type": "string", "pattern": "^[0-9A-Za-z]{4}$"}"#
@@ -70,7 +70,7 @@ enum APISchemas {
         """
         {"type": "object", "required": ["items", "next", "asOf"], "properties": {
             "items": {"type": "array", "items": {"$ref": "#/components/schemas/\(item)"}},
-            "next": {"type": ["string", "null"], "description": "The cursor of the next page; null at the end."},
+            "next": {"type": ["string", "null"], "description": "The next page's cursor; null on the last page."},
             "asOf": \(time)}}
         """
     }
@@ -79,12 +79,12 @@ enum APISchemas {
         .object([.init("$ref", .string("#/components/schemas/" + name))])
     }
 
-    /// Text of this file and its neighbours; a test reads all of it.
+    /// Parses schema text from this file and its extensions. A test parses every schema.
     static func read(_ text: String) -> JSONValue {
         do throws(JSONError) {
             return try JSONParser.parse(text)
         } catch {
-            preconditionFailure("a schema is JSON: \(error.detail) at line \(error.line) of \(text)")
+            preconditionFailure("a schema must be valid JSON: \(error.detail) at line \(error.line) of \(text)")
         }
     }
 }

@@ -4,12 +4,12 @@ import Hummingbird
 import Numbering
 import Registry
 
-/// Answers the requests of one route: finds out who calls, and turns problems into responses.
+/// Handles the requests for one route: authenticates the caller and converts problems to responses.
 struct RouteResponder: HTTPResponder {
     typealias Context = APIRequestContext
 
     let route: Route
-    /// The same route of a registry that writes nothing; `nil` where that can't be asked.
+    /// The dry-run version of the route, or `nil` if it does not support dry runs.
     let rehearsed: Route?
     let records: Records
     let sessions: Sessions
@@ -18,9 +18,9 @@ struct RouteResponder: HTTPResponder {
     func respond(to request: Request, context: APIRequestContext) async throws -> Response {
         var madeKey: Numbering.RequestID?
         do throws(Problem) {
-            // Before, an OCN or a key that exists may be missing here, and "unknown" would be a wrong and final answer.
+            // Until the tables are loaded, an existing OCN or key could be wrongly reported as unknown.
             guard route.access == .unchecked || records.tables.isLoaded else {
-                throw Problem(.notReady, "the tables are being loaded; another node may answer")
+                throw Problem(.notReady, "This node is still loading its tables. Retry on another node.")
             }
             let authentication = try await authentication(request)
             let sentKey = try idempotencyKey(request)
@@ -47,7 +47,7 @@ struct RouteResponder: HTTPResponder {
             return response
         } catch {
             var response = error.response(now: records.now)
-            // A client that brought no key needs this one to ask again.
+            // A client that sent no idempotency key needs this one to retry.
             if let madeKey { response.headers[.idempotencyKey] = madeKey.text }
             return response
         }
@@ -59,11 +59,11 @@ struct RouteResponder: HTTPResponder {
             .guarding(stream, for: call.caller.map { ($0, token) }, eventKind: .events)
     }
 
-    /// This route of a registry that writes nothing, where a dry run is asked for.
+    /// Returns the dry-run version of this route if the request asks for a dry run.
     private func rehearsal(_ request: Request) throws(Problem) -> Route? {
         guard route.isWrite, let text = request.uri.query, !text.isEmpty else { return nil }
         guard let rehearsed else {
-            // What would be written in spite of it is refused.
+            // Reject dry runs of operations that would write anyway.
             let isKnown = route.operation.query.contains { $0.name == "dryRun" }
             if !isKnown, request.uri.queryParameters["dryRun"] != nil { _ = try Query("dryRun=true", names: []) }
             return nil
@@ -75,26 +75,26 @@ struct RouteResponder: HTTPResponder {
         guard route.access != .unchecked else { return nil }
         guard let header = request.headers.value(.authorization) else {
             guard route.access == .anybody else {
-                throw Problem(.unauthorised, "send Authorization: Bearer <API key or session token>")
+                throw Problem(.unauthorised, "Send the header Authorization: Bearer <API key or session token>.")
             }
             return nil
         }
         guard let token = Self.bearerToken(header) else {
-            throw Problem(.unauthorised, "send Authorization: Bearer <API key or session token>")
+            throw Problem(.unauthorised, "Send the header Authorization: Bearer <API key or session token>.")
         }
         do throws(AuthenticationError) {
             return try await sessions.authentication(by: token)
         } catch {
             let thing = SessionToken.isToken(token) ? "session" : "API key"
             switch error {
-            case .unknownToken: throw Problem(.unauthorised, "this is no \(thing) of this registry")
-            case .revoked: throw Problem(.unauthorised, "the \(thing) was ended or revoked")
-            case .expired: throw Problem(.unauthorised, "the \(thing) has expired")
+            case .unknownToken: throw Problem(.unauthorised, "This registry does not recognize the \(thing).")
+            case .revoked: throw Problem(.unauthorised, "The \(thing) was ended or revoked.")
+            case .expired: throw Problem(.unauthorised, "The \(thing) has expired.")
             }
         }
     }
 
-    /// What follows the scheme, whose letters' case does not matter; `nil` for another scheme.
+    /// Returns the token after the case-insensitive scheme, or `nil` for another scheme.
     static func bearerToken(_ header: String) -> Substring? {
         let scheme = "bearer ".utf8
         let matches = header.utf8.count > scheme.count && zip(header.utf8, scheme).allSatisfy { $0 | 0x20 == $1 }
@@ -106,7 +106,7 @@ struct RouteResponder: HTTPResponder {
         guard let id = Numbering.RequestID(header) else {
             throw Problem(
                 .malformedHeader,
-                "Idempotency-Key must be 1 to 64 printable ASCII characters without spaces",
+                "Idempotency-Key must be 1 to 64 printable ASCII characters without spaces.",
                 [.init("header", .string("Idempotency-Key"))]
             )
         }
