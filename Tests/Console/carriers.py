@@ -36,13 +36,13 @@ def carrier_tests(demo, person, pages):
         set_text = "const area = document.getElementById('csv'); area.value = arguments[0];"
         page.driver.execute_script(set_text, "\n".join(rows) + "\n")
         page.find("button[value=dry]").click()
-        page.shows("What would happen").shows("2,998")
+        page.shows("Preview of changes").shows("2,998")
         # Each step of the bar is remembered, for it may be over before anybody looks.
         page.driver.execute_script(
             "window.steps = []; const bar = document.getElementById('import-progress');"
             "new MutationObserver(() => steps.push(bar.value)).observe(bar, {attributes: true});")
         page.find("button[value=real]").click()
-        page.shows("What happened").shows("2,998").shows("nonsense,WRONG")
+        page.shows("Results").shows("2,998").shows("nonsense,WRONG")
         assert page.driver.execute_script("return steps").count(ROWS) and 2_000 in page.driver.execute_script("return steps")
         cells = [[cell.text for cell in row.find_elements("css selector", "td")] for row in page.all("#rejects tbody tr")]
         assert [row[0] for row in cells] == ["2501", "2601"], cells
@@ -52,7 +52,7 @@ def carrier_tests(demo, person, pages):
         assert lines[0] == "number,cnam,notes,reason" and lines[1].startswith("nonsense,WRONG,,"), rejects
         corrected = rejects.replace("nonsense", f"+1{FIRST + 2_499}").replace("A NAME FAR TOO LONG FOR THIS", "SHORT")
         page.open("/import").driver.execute_script(set_text, corrected)
-        page.press("Import").shows("What happened")
+        page.press("Import numbers").shows("Results")
         assert not page.all("#rejects"), page.text
         page.open(f"/numbers/+1{FIRST + 2_599}").shows("SHORT")
         page.open(f"/numbers/+1{FIRST + 5}").shows("a note, with commas")
@@ -63,36 +63,36 @@ def carrier_tests(demo, person, pages):
         page = pages["carrier"].open("/import")
         rows = ["number,cnam"] + [f"+1{FIRST + ROWS + n},TICKED {n}" for n in range(4)]
         page.driver.execute_script("document.getElementById('csv').value = arguments[0];", "\n".join(rows))
-        page.press("Import").shows("What happened")
+        page.press("Import numbers").shows("Results")
         page.open("/numbers?q=ticked").find("[data-tick]").click()
         assert len(page.all("input[name=number]:checked")) == 4
         page.all("input[name=number]")[0].click()
         assert not page.find("[data-tick]").is_selected()
         page.driver.execute_script("document.querySelector('#actions [name=operation]').value = 'suspend'")
-        page.press("Try first").shows("What would happen").press("Carry out").shows("What happened")
+        page.press("Preview changes").shows("Preview of changes").press("Apply changes").shows("Results")
         page.open("/numbers?q=ticked&state=suspended").shows("3 shown")
         page.find("input[name=all]").click()
         page.driver.execute_script("document.querySelector('#actions [name=operation]').value = 'resume'")
-        page.press("Try first").shows("3 of 3").shows("Carry out").press("Carry out").shows("done")
+        page.press("Preview changes").shows("3 of 3").shows("Apply changes").press("Apply changes").shows("done")
         page.open("/numbers?q=ticked&state=assigned").shows("4 shown")
         page.open("/lookup").driver.execute_script(
             "document.getElementById('csv').value = arguments[0];", f"+1{FIRST + ROWS}\n+1{FIRST + ROWS + 9}\nnumber 7")
-        page.press("Look up").shows("What is known").shows("assigned").shows("available")
+        page.press("Look up").shows("Lookup results").shows("assigned").shows("available")
         assert not complaints(page.driver)
 
     @test("Who is a moment too late is told who was faster, and finds near equals")
     def _():
         number = "+12125550170"
         late = person(node=2, script=False, role="systemAdministrator").open("/numbers/" + number).fill(ocn="073H")
-        pages["carrier"].open("/numbers/" + number).press("Allocate").shows("The number is yours")
-        late.press("Allocate").shows("Taken by Verizon New York, Inc.").shows("Nothing was changed")
+        pages["carrier"].open("/numbers/" + number).press("Allocate number").shows("The number is yours")
+        late.press("Allocate number").shows("Taken by Verizon New York, Inc.").shows("Nothing was changed")
         late.find("a[href^='/find?like=']").click()
         late.shows("(212) 555-01")
         assert number not in [chip.get_attribute("href")[-12:] for chip in late.all(".chip")]
 
     @test("Values are checked by the registry's own rules while they are typed, and telephone numbers take their form")
     def _():
-        page = pages["carrier"].open("/numbers/+12125550172").press("Allocate").shows("The number is yours")
+        page = pages["carrier"].open("/numbers/+12125550172").press("Allocate number").shows("The number is yours")
         page.find("details.edit summary").click()
         page.fill(cnam="A NAME FAR TOO LONG FOR THIS")
         page.shows("at most 15 characters, not 28").shows('try "A NAME FAR TOO"')
@@ -104,15 +104,15 @@ def carrier_tests(demo, person, pages):
     @test("A carrier invites its subscriber, who sets a password with the access code and logs in")
     def _():
         number = "+12125550171"
-        page = pages["carrier"].open("/numbers/" + number).fill(cnam="ANN").press("Allocate").shows("The number is yours")
-        page.press("Invite the subscriber").shows("shown this once")
+        page = pages["carrier"].open("/numbers/" + number).fill(cnam="ANN").press("Allocate number").shows("The number is yours")
+        page.press("Invite subscriber").shows("shown only once")
         code = page.find("#secret").text
         guest = person(script=False)
         guest.open("/register?as=subscriber")
         guest.fill(name=number, code="0000-0000", password="words of mine", again="words of mine")
         guest.press("Set password").shows("not valid")
         guest.fill(name=number, code=code, password="words of mine", again="words of mine").press("Set password")
-        guest.fill(name=number, password="words of mine").press("Log in").shows("(212) 555-0171").shows("Get a PIN")
+        guest.fill(name=number, password="words of mine").press("Log in").shows("(212) 555-0171").shows("Generate PIN")
         # A code is good once.
         other = person(script=False).open("/register?as=subscriber")
         other.fill(name=number, code=code, password="words of others", again="words of others").press("Set password")
@@ -121,12 +121,12 @@ def carrier_tests(demo, person, pages):
     @test("A manager invites a clerk, who forgets the password and gets a new one; disabled, the clerk is out")
     def _():
         mail = "joe@verizon.example"
-        manager = person("ocnManager").open("/people").fill(mail=mail, name="Joe Roe").press("Invite").shows("shown this once")
+        manager = person("ocnManager").open("/people").fill(mail=mail, name="Joe Roe").press("Invite user").shows("shown only once")
         code = manager.find("#secret").text
         clerk = person()
         clerk.open("/register").fill(name=mail, code=code, password="the first words", again="the first words")
         clerk.press("Set password")
-        clerk.open("/forgot").fill(name=mail).press("Send a code").shows("a code is on its way")
+        clerk.open("/forgot").fill(name=mail).press("Send code").shows("a code is on its way")
         rows = pages["systemAdministrator"].open("/outbox").all("tbody tr")
         sent = next(row.text for row in rows if mail in row.text)
         code = re.search("[0-9A-Z]{4}-[0-9A-Z]{4}", sent).group()

@@ -56,7 +56,7 @@ def log_in(demo, person, administrator, manager, provider):
     administrator.open(carrier).fill(issuer=provider.issuer, clientID="registry", clientSecret="secret",
                                      mailDomains=manager["mail"].partition("@")[2])
     administrator.click(administrator.find("[action$='/identity-provider'] button")).shows("Saved")
-    administrator.press("Test it").shows("The provider answers")
+    administrator.press("Test connection").shows("Connection successful")
 
     page = person(node=2)
     # The provider's pages want a style sheet from the internet.
@@ -74,9 +74,9 @@ def log_in(demo, person, administrator, manager, provider):
     while not (address := REACHED.search(program.stderr.readline())):
         pass
     page.driver.get(address.group().strip())
-    page.press("Log in with your company").fill(mail=manager["mail"]).press("Go on")
+    page.press("Log in with your company").fill(mail=manager["mail"]).press("Continue")
     authorize()
-    page.shows("wants to act for").press("Allow it")
+    page.shows("is requesting access as").press("Allow access")
     page.wait(lambda: "You are logged in" in page.driver.page_source, "the browser does not go back to the program")
     assert manager["mail"] in program.stderr.read() and program.wait() == 0
     page.open("/me").shows("Command line").shows("company")

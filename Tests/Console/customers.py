@@ -34,7 +34,7 @@ def customer_tests(demo, person, look=lambda page, name: None):
         demo.call("POST", "/v1/orders", losing, {"operation": "allocate", "numbers": OWN, "fields": {"customer": customer}})
         demo.call("POST", "/v1/orders", losing, {"operation": "allocate", "numbers": [OTHER]})
         carrier = person("carrier").open("/customers/" + customer)
-        carrier.fill(mail="bea@bolt.example", name="Bea").press("Invite").shows("shown this once")
+        carrier.fill(mail="bea@bolt.example", name="Bea").press("Invite user").shows("shown only once")
         account = {"role": "customer", "mail": "bea@bolt.example", "password": "words of Bea"}
         page = person().open("/register")
         page.fill(name=account["mail"], code=carrier.find("#secret").text, password=account["password"], again=account["password"])
@@ -61,7 +61,7 @@ def customer_tests(demo, person, look=lambda page, name: None):
         confirm(page.open("/my-numbers"), "Unlock all", "Unlock 53 numbers?").shows("53 numbers, 0 locked by you.")
 
         carrier.open("/numbers?q=5570052").tick(OWN[52]).fill(operation="release")
-        confirm(carrier, "Carry out", "Release the selected numbers?").shows("What happened")
+        confirm(carrier, "Apply changes", "Release the selected numbers?").shows("Results")
 
     @test("An OCN manager sets the contacts that get port notices")
     def _():

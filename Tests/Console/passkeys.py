@@ -18,14 +18,14 @@ def passkey_tests(demo, person, pages):
         page.driver.add_virtual_authenticator(options)
         page.base = demo.address(1).replace("127.0.0.1", "localhost")
         page.log_in(demo.account("ocnManager"))
-        page.open("/me").fill(name="Test device").press("Add a passkey").shows("The passkey is added").shows("Test device")
+        page.open("/me").fill(name="Test device").press("Add a passkey").shows("Passkey added").shows("Test device")
         page.driver.delete_all_cookies()
         page.base = demo.address(2).replace("127.0.0.1", "localhost")
         page.open("/login").press("Log in with a passkey")
         page.wait(lambda: "/numbers" in page.path, "the passkey does not log in")
         page.open("/me").shows("Test device")
         page.click(page.find("[action$='/remove'] button"))
-        page.shows("The passkey is removed")
+        page.shows("Passkey removed")
 
     @test("The command line logs in through the browser, by a page that asks first")
     def _():
@@ -37,7 +37,7 @@ def passkey_tests(demo, person, pages):
             pass
         page = pages["systemAdministrator"]
         page.driver.get(address.group().strip().replace(demo.address(3), page.base))
-        page.shows("wants to act for").press("Allow it")
+        page.shows("is requesting access as").press("Allow access")
         page.wait(lambda: "You are logged in" in page.driver.page_source, "the browser does not go back to the program")
         said = program.stderr.read()
         assert program.wait() == 0 and "systemAdministrator" in said, said

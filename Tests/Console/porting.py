@@ -10,7 +10,7 @@ def porting_tests(demo, person, pages):
         """A clerk of the carrier that numbers are ported to."""
         if not clerk:
             admin = pages["systemAdministrator"].open("/people")
-            admin.fill(mail="clerk@telnyx.example", name="Clerk", ocn="073H").press("Invite").shows("shown this once")
+            admin.fill(mail="clerk@telnyx.example", name="Clerk", ocn="073H").press("Invite user").shows("shown only once")
             code = admin.find("#secret").text
             clerk.update(role="carrier", mail="clerk@telnyx.example", password="words of the clerk")
             guest = person()
@@ -23,14 +23,14 @@ def porting_tests(demo, person, pages):
         page = person(**options)
         page.open("/numbers/" + number).fill(mail="ann@home.example").press("Get this number")
         page.fill(code=page.find("#trial-code").text, cnam="ANN", password="plain words here", again="plain words here")
-        return page.press("Take the number").shows("The number is yours")
+        return page.press("Claim number").shows("The number is yours")
 
     def get_pin(page):
         """A PIN, which is shown once and is in no address."""
-        page.press("Get a PIN").shows("shown this once").shows("for another 6 d 23 h")
+        page.press("Generate PIN").shows("shown only once").shows("expires in 6 d 23 h")
         pin = page.find("#secret").text
         assert pin.replace("-", "") not in page.driver.current_url.replace("-", "")
-        page.press("Back to the number").shows("for another 6 d 23 h")
+        page.press("Back to the number").shows("expires in 6 d 23 h")
         assert pin not in page.driver.page_source
         return pin
 
@@ -38,7 +38,7 @@ def porting_tests(demo, person, pages):
         page.open("/ports/request").fill(number=number)
         if pin:
             page.fill(pin=pin)
-        page.press("Ask for it").shows("What happened")
+        page.press("Submit request").shows("Results")
         assert not pin or pin not in page.driver.page_source
         return page
 
@@ -47,9 +47,9 @@ def porting_tests(demo, person, pages):
         number = "+12125550160"
         page = subscribe(number)
         pin = get_pin(page)
-        other = ask(gaining(), number, pin).shows("moved")
+        other = ask(gaining(), number, pin).shows("ported")
         page.open("/my-number").shows("Telnyx").shows("ported from").shows("Completed")
-        page.open(f"/numbers/{number}/history").shows("Request port")
+        page.open(f"/numbers/{number}/history").shows("Port requested")
         other.open("/numbers").shows("(212) 555-0160")
         assert not complaints(page.driver) and not complaints(other.driver)
 
@@ -58,49 +58,49 @@ def porting_tests(demo, person, pages):
         number = "+12125550161"
         page = subscribe(number)
         page.find("details.setting-more summary").click()
-        page.shows("can find a PIN of few digits").fill(pin="111111").press("Set the PIN").shows("one repeated digit")
-        page.fill(pin="480215").press("Set the PIN").shows("Your PIN is set")
-        ask(gaining(), number, "480215").shows("cooling")
-        page.open("/my-number").shows("port pending").shows("Asked for with the right PIN")
-        page.press("Stop the port").shows("the port is stopped").shows("Stopped by the subscriber")
-        page.press("Undo the cancellation").shows("Stop the port").press("Lock against porting")
-        page.shows("The subscriber forbids porting").shows("Cancelled")
+        page.shows("could guess a short PIN").fill(pin="111111").press("Set PIN").shows("one repeated digit")
+        page.fill(pin="480215").press("Set PIN").shows("Your PIN is set")
+        ask(gaining(), number, "480215").shows("in hold period")
+        page.open("/my-number").shows("port pending").shows("Requested with a valid PIN")
+        page.press("Stop port").shows("was canceled").shows("Canceled by the subscriber")
+        page.press("Undo cancellation").shows("Stop port").press("Turn on port lock")
+        page.shows("Port lock set by the subscriber").shows("Canceled")
 
     @test("The losing carrier finds a request in its inbox and rejects it; the gaining one asks again")
     def _():
         number = "+12125550162"
         page = pages["carrier"].open("/numbers/" + number)
-        page.fill(cnam="INBOX").press("Allocate").shows("The number is yours")
-        other = ask(gaining(), number).shows("waiting for an answer")
-        page.open("/ports").shows("(212) 555-0162").shows("answer due")
+        page.fill(cnam="INBOX").press("Allocate number").shows("The number is yours")
+        other = ask(gaining(), number).shows("awaiting response")
+        page.open("/ports").shows("(212) 555-0162").shows("Response due")
         card = next(c for c in page.all(".port-card") if "(212) 555-0162" in c.text)
         card.find_element("css selector", "[name=cause] option[value='not-authorised']").click()
         page.click(card.find_element("css selector", "[action$='/port/reject'] button")).shows("rejected")
-        other.open("/ports?ended=1").shows("The subscriber did not ask for it").press("Ask again")
-        page.open("/numbers/" + number).shows("Waiting for an answer").press("Hand it over now")
-        page.shows("moved to Telnyx")
+        other.open("/ports?ended=1").shows("The subscriber did not authorize the port").press("Resubmit port")
+        page.open("/numbers/" + number).shows("Awaiting response").press("Port out now")
+        page.shows("was ported to Telnyx")
         other.open("/numbers/" + number).shows("Held by Telnyx")
 
     @test("Several numbers are asked for at once, each with its own answer")
     def _():
         for number in ["+12125550163", "+12125550164"]:
-            pages["carrier"].open("/numbers/" + number).press("Allocate").shows("The number is yours")
+            pages["carrier"].open("/numbers/" + number).press("Allocate number").shows("The number is yours")
         other = gaining().open("/ports/request")
         other.find("#port-form details summary").click()
-        other.fill(list="(212) 555-0163\n2125550164, 0000-0000-0000-0\nnonsense 1\n").press("Ask for it")
-        other.shows("waiting for an answer").shows("does not open").shows("nonsense 1")
+        other.fill(list="(212) 555-0163\n2125550164, 0000-0000-0000-0\nnonsense 1\n").press("Submit request")
+        other.shows("awaiting response").shows("Incorrect PIN").shows("nonsense 1")
 
     @test("Without JavaScript: get a PIN, port, stop a port, reject one, lock")
     def _():
         number = "+12125550165"
         page = subscribe(number, script=False)
-        page.press("Get a PIN").shows("shown this once")
+        page.press("Generate PIN").shows("shown only once")
         other = gaining(script=False)
-        ask(other, number, page.find("#secret").text).shows("moved")
-        page.open("/my-number").shows("Telnyx").press("Lock against porting").press("Lift port lock")
+        ask(other, number, page.find("#secret").text).shows("ported")
+        page.open("/my-number").shows("Telnyx").press("Turn on port lock").press("Turn off port lock")
         back = pages["carrier"].open("/ports/request")
-        back.fill(number=number).press("Ask for it").shows("waiting for an answer")
-        page.open("/my-number").press("Stop the port").shows("Stopped by the subscriber")
-        page.press("Undo the cancellation").shows("Waiting for an answer")
-        other.open("/ports").shows("(212) 555-0165").fill(cause="not-authorised").press("Reject").shows("rejected")
-        page.open("/my-number").shows("The subscriber did not ask for it")
+        back.fill(number=number).press("Submit request").shows("awaiting response")
+        page.open("/my-number").press("Stop port").shows("Canceled by the subscriber")
+        page.press("Undo cancellation").shows("Awaiting response")
+        other.open("/ports").shows("(212) 555-0165").fill(cause="not-authorised").press("Reject port").shows("rejected")
+        page.open("/my-number").shows("The subscriber did not authorize the port")

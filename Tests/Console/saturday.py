@@ -23,7 +23,7 @@ def saturday(program, look=lambda page, name: None):
 
     def invited(page, name, mail):
         """Somebody who was just invited on a page, logged in with a new password."""
-        page.shows("shown this once")
+        page.shows("shown only once")
         guest = person().open("/register")
         guest.fill(name=mail, code=page.find("#secret").text, password=f"words of {name}", again=f"words of {name}")
         guest.press("Set password").fill(name=mail, password=f"words of {name}").press("Log in")
@@ -31,7 +31,7 @@ def saturday(program, look=lambda page, name: None):
 
     try:
         administrator = person(demo.account("systemAdministrator")).open("/people")
-        administrator.fill(mail="tom@telnyx.example", name="Tom", ocn="073H").press("Invite")
+        administrator.fill(mail="tom@telnyx.example", name="Tom", ocn="073H").press("Invite user")
         gaining = invited(administrator, "Tom", "tom@telnyx.example")
         losing = person(demo.account("carrier"))
         firm = take_over(losing, invited, look)
@@ -46,15 +46,15 @@ def saturday(program, look=lambda page, name: None):
 
 def take_over(losing, invited, look):
     """A carrier gets the firm's numbers, and the firm's own people look after them."""
-    losing.open("/customers").fill(name="Acme Corp", reference="K-100").press("Add").shows("Added.")
+    losing.open("/customers").fill(name="Acme Corp", reference="K-100").press("Add customer").shows("Added.")
     losing.open("/import").paste("csv", ["number,cnam,customer"] + [f"{number},ACME CORP,K-100" for number in NUMBERS])
-    losing.press("Try first").shows("What would happen").shows("300")
+    losing.press("Preview changes").shows("Preview of changes").shows("300")
     look(losing, "import")
-    losing.press("Import").shows("What happened")
+    losing.press("Import numbers").shows("Results")
     losing.open("/customers").find("#results tbody a").click()
     losing.shows("(212) 556-0000")
     look(losing, "customer")
-    losing.fill(mail="ann@acme.example", name="Ann").press("Invite")
+    losing.fill(mail="ann@acme.example", name="Ann").press("Invite user")
     firm = invited(losing, "Ann", "ann@acme.example").shows("My numbers").shows("(212) 556-0000")
     look(firm, "my-numbers")
     return firm
@@ -62,11 +62,11 @@ def take_over(losing, invited, look):
 
 def order(gaining, look):
     """Another carrier orders them, after a check that finds one that nobody has; the address of the order."""
-    gaining.open("/ports").press("Order many").paste("csv", NUMBERS + ["+12125569999"])
+    gaining.open("/ports").press("New port order").paste("csv", NUMBERS + ["+12125569999"])
     gaining.fill(due="2027-01-16T22:00", reference="PO-7", name="Acme Corp", accountNumber="4711")
-    gaining.press("Check first").shows("The number is not assigned").shows("Saturday, 16 January 2027, 22:00 New York time")
+    gaining.press("Check portability").shows("The number is not assigned").shows("Sat, Jan 16, 2027, 10:00 PM ET")
     look(gaining, "order-checked")
-    gaining.press("Order the other 300 numbers").shows("300 numbers ordered").shows("Waits for Verizon New York")
+    gaining.press("Submit order for 300 numbers").shows("Port order submitted for 300 numbers").shows("Waiting for Verizon New York")
     look(gaining, "ordered")
     return gaining.path
 
@@ -75,20 +75,20 @@ def answer(losing, gaining, firm, path, look):
     """The losing desk rejects one number, which is ordered again with the right account, and agrees to all others."""
     firm.open("/my-numbers").shows("Telnyx LLC has asked to port 300 of your numbers on Sat, Jan 16, 10:00 PM ET")
     look(firm, "my-numbers-asked-for")
-    losing.open("/ports").shows("Waits for you")
+    losing.open("/ports").shows("Waiting for you:")
     look(losing, "losing-desk")
     losing.click(losing.find(".port-card h3 a")).fill(cause="account-number-mismatch")
     losing.tick(WRONG)
-    losing.press("Reject").shows("1 number rejected").shows("The account number does not match")
+    losing.press("Reject numbers").shows("1 number rejected").shows("The account number does not match")
     look(losing, "rejected")
-    gaining.open(path).press("Order the rejected ones again").fill(accountNumber="4712")
+    gaining.open(path).press("Resubmit rejected numbers").fill(accountNumber="4712")
     look(gaining, "corrected")
-    gaining.press("Order them").shows("1 number ordered")
+    gaining.press("Submit port order").shows("Port order submitted for 1 number")
     for address in [card.get_attribute("href") for card in losing.open("/ports").all(".port-card h3 a")]:
         losing.driver.get(address)
-        losing.press("Let them all go").shows("They move by themselves")
+        losing.press("Approve all numbers").shows("The numbers port automatically")
     look(losing, "agreed")
-    gaining.open("/ports").shows("Moving this week")
+    gaining.open("/ports").shows("Due this week")
     look(gaining, "gaining-desk")
 
 
@@ -104,9 +104,9 @@ def move(demo, administrator, gaining, losing, firm, path, look):
     demo.set_clocks(EVENING.replace(minute=59))
     demo.kill(1)
     # Clocks follow within a tenth of a second.
-    gaining.wait(lambda: "nothing can stop them" in gaining.open(path).text, "the order is not closed")
+    gaining.wait(lambda: "can no longer be stopped" in gaining.open(path).text, "the order is not closed")
     look(gaining, "about-to-move")
-    administrator.open("/cluster").shows("2 of 3 nodes are here")
+    administrator.open("/cluster").shows("2 of 3 nodes are online")
     look(administrator, "cluster")
     assert not held(2) and not held(3), "numbers moved before their time"
     demo.set_clocks(EVENING.replace(minute=59, second=58))
@@ -118,6 +118,6 @@ def move(demo, administrator, gaining, losing, firm, path, look):
         gaining.wait(lambda: held(node) == set(NUMBERS), f"not all numbers have moved at node {node}")
     gaining.open("/numbers").shows("(212) 556-0007")
     look(gaining, "gaining-numbers")
-    losing.open("/numbers?q=acme").shows("No number is like this")
+    losing.open("/numbers?q=acme").shows("No numbers match")
     firm.open("/my-numbers").shows("No numbers yet")
     look(firm, "my-numbers-after")

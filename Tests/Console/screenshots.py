@@ -38,17 +38,17 @@ PAGES = [
 ]
 # What is done on a page before it is looked at.
 STEPS = {
-    "experiment": lambda page: page.press("Race").shows("Got it."),
+    "experiment": lambda page: page.press("Start race").shows("Won the number."),
     "subscribe": lambda page: page.fill(mail="ann@home.example").press("Get this number"),
-    "code": lambda page: page.fill(name="+12125550199").press("Send a code").shows("a code is on its way"),
+    "code": lambda page: page.fill(name="+12125550199").press("Send code").shows("a code is on its way"),
     "contact": lambda page: page.driver.execute_script("document.querySelector('#contact details').open = true")
-    or page.fill(mail="jane@home.example").press("Send a code by mail").shows("waits for its code"),
+    or page.fill(mail="jane@home.example").press("Email a code").shows("awaiting verification"),
     "port-results": lambda page: page.driver.execute_script("document.querySelector('#port-form details').open = true")
-    or page.fill(list="(646) 555-0123\n2125550110, 0000-0000-0000-0\nnonsense 1\n").press("Ask for it").shows("What happened"),
-    "pin": lambda page: page.press("Get a PIN").shows("shown this once"),
-    "order-results": lambda page: page.fill(areaCode="212", count="12").press("Try first").shows("What would happen"),
+    or page.fill(list="(646) 555-0123\n2125550110, 0000-0000-0000-0\nnonsense 1\n").press("Submit request").shows("Results"),
+    "pin": lambda page: page.press("Generate PIN").shows("shown only once"),
+    "order-results": lambda page: page.fill(areaCode="212", count="12").press("Preview changes").shows("Preview of changes"),
     "import-results": lambda page: page.fill(csv="number,cnam\n+12125550120,ONE\nnonsense,TWO\n+12125550121,A NAME FAR TOO LONG\n")
-    .press("Try first").shows("What would happen"),
+    .press("Preview changes").shows("Preview of changes"),
 }
 LOOKS = [("desktop", 1280, 860), ("phone", 390, 844)]
 TALLEST = 2600
@@ -113,19 +113,19 @@ def fill(demo):
                 (102, "RIVER CAFE", "voip", "11201", ""), (103, "HUDSON BOOKS", "landline", "10014", "shop"),
                 (104, "QUEENS TAXI", "mobile", "11101", "fleet"), (105, "N Y DENTAL", "landline", "10016", ""),
                 (106, "PIER 40", "voip", "10014", ""), (107, "OLD NAME", "mobile", "10025", ""),
-                (108, "CITY FLOWERS", "landline", "10003", "")])).press("Import")
-        page.open("/numbers/+12125550102").press("Suspend")
-        page.open("/numbers/+12125550105").press("Give back")
-        page.open("/numbers/+12125550106").press("Lock against porting")
+                (108, "CITY FLOWERS", "landline", "10003", "")])).press("Import numbers")
+        page.open("/numbers/+12125550102").press("Suspend number")
+        page.open("/numbers/+12125550105").press("Release number")
+        page.open("/numbers/+12125550106").press("Turn on port lock")
         page.open(NUMBER)
         page.find("details.edit summary").click()
-        page.fill(cnam="JANE SMITH").press("Save")
+        page.fill(cnam="JANE SMITH").press("Save changes")
         page.open("/numbers/+12125550110").press("Reserve for 45 days")
-        page.open("/keys").fill(name="Billing system").press("Make the key")
+        page.open("/keys").fill(name="Billing system").press("Create API key")
         # Another carrier asks for numbers; one moves by PIN.
-        page.open("/numbers/+12125550107").press("Get a PIN")
+        page.open("/numbers/+12125550107").press("Generate PIN")
         moved = page.find("#secret").text
-        page.open(NUMBER).press("Get a PIN")
+        page.open(NUMBER).press("Generate PIN")
         demo.call("POST", "/v1/ports", demo.carrier("073H"), {"ports": [
             {"number": "+12125550101"}, {"number": "+12125550103"}, {"number": "+12125550104"},
             {"number": "+12125550107", "pin": moved}]})
@@ -140,9 +140,9 @@ def fill(demo):
         demo.call("POST", f"/v1/numbers/{number}/port", demo.carrier("073H"), {"pin": pin})
         admin = Page(driver, demo.address()).log_in(demo.account("systemAdministrator"))
         for block in ["1212555-0", "1212556-1", "1646301-2", "1315220-4"]:
-            admin.open("/blocks").fill(block=block, ocn="9104").press("Grant")
+            admin.open("/blocks").fill(block=block, ocn="9104").press("Grant block")
         page = Page(driver, demo.address()).log_in(demo.account("carrier"))
-        page.open("/orders").fill(areaCode="646", count="700").press("Carry out")
+        page.open("/orders").fill(areaCode="646", count="700").press("Submit order")
     finally:
         driver.quit()
 

@@ -132,8 +132,8 @@ def tests(demo, person):
         page.open("/find?areaCode=646").find(".chip").click()
         page.fill(mail="ann@home.example").press("Get this number")
         code = page.find("#trial-code").text
-        page.fill(code=code, cnam="ANN", password="plain words here", again="plain words here").press("Take the number")
-        page.shows("The number is yours").shows("Lock against porting")
+        page.fill(code=code, cnam="ANN", password="plain words here", again="plain words here").press("Claim number")
+        page.shows("The number is yours").shows("Turn on port lock")
 
     @test("The map shows area codes, and a click on one asks for its numbers")
     def _():
@@ -147,11 +147,11 @@ def tests(demo, person):
     @test("A carrier takes a number, edits it and finds the change in its history")
     def _():
         page = pages["carrier"].open("/numbers/+12125550142")
-        page.fill(cnam="ACME CORP").press("Allocate").shows("The number is yours").shows("agreed by 2 of 3 nodes")
+        page.fill(cnam="ACME CORP").press("Allocate number").shows("The number is yours").shows("agreed by 2 of 3 nodes")
         page.find("details.edit summary").click()
         page.find("#edit-location_zip").send_keys("10025")
         page.wait(lambda: "New York" in page.text, "the place is not filled in while typing")
-        page.fill(cnam="ACME & SONS").press("Save").shows("Saved.").shows("ACME & SONS").shows("Chain verified")
+        page.fill(cnam="ACME & SONS").press("Save changes").shows("Saved.").shows("ACME & SONS").shows("Chain verified")
         page.open("/numbers").shows("(212) 555-0142")
         page.find("main input[name=q]").send_keys("ACME")
         page.wait(lambda: len(page.all("#results tbody tr")) == 1, "the filter does not follow")
@@ -159,8 +159,8 @@ def tests(demo, person):
     @test("Life-cycle buttons ask before they act, and say what was decided")
     def _():
         page = pages["carrier"].open("/numbers/+12125550142")
-        page.press("Suspend").shows("Out of service").press("Resume").shows("Back in service")
-        page.press("Lock against porting").shows("The carrier forbids porting").press("Lift port lock")
+        page.press("Suspend number").shows("Number suspended").press("Resume service").shows("Service resumed")
+        page.press("Turn on port lock").shows("Port lock set by the carrier").press("Turn off port lock")
 
     @test("Numbers are picked in the grid by dragging")
     def _():
@@ -169,25 +169,25 @@ def tests(demo, person):
         from selenium.webdriver.common.action_chains import ActionChains
         ActionChains(page.driver).click_and_hold(cells[0]).move_to_element(cells[1]).move_to_element(cells[2]).release().perform()
         page.wait(lambda: page.find("#selected-count").text == "3", "three are not selected")
-        page.press("Allocate").shows("3 numbers are yours")
+        page.press("Allocate numbers").shows("3 numbers are yours")
 
     @test("An order is tried first, then carried out in the background with progress")
     def _():
         page = pages["carrier"].open("/orders")
-        page.fill(areaCode="212", count="1500").press("Try first").shows("What would happen")
-        page.open("/orders").fill(areaCode="212", count="1500").press("Carry out")
+        page.fill(areaCode="212", count="1500").press("Preview changes").shows("Preview of changes")
+        page.open("/orders").fill(areaCode="212", count="1500").press("Submit order")
         page.wait(lambda: "1500 of 1500" in page.text and page.all(".tag-ok"), "the order does not end")
 
     @test("An import says what is wrong with which row")
     def _():
         page = pages["carrier"].open("/import")
-        page.fill(csv="number,cnam\n+12125550143,ONE\nnonsense,TWO\n").press("Try first").shows("What would happen")
-        page.press("Import").shows("What happened").shows("nonsense,TWO")
+        page.fill(csv="number,cnam\n+12125550143,ONE\nnonsense,TWO\n").press("Preview changes").shows("Preview of changes")
+        page.press("Import numbers").shows("Results").shows("nonsense,TWO")
 
     @test("An API key is shown once")
     def _():
         page = pages["carrier"].open("/keys")
-        page.fill(name="Browser test").press("Make the key")
+        page.fill(name="Browser test").press("Create API key")
         token = page.find("#secret").text
         request = urllib.request.Request(demo.address() + "/v1/session", headers={"Authorization": "Bearer " + token})
         assert json.load(urllib.request.urlopen(request))["ocn"] == "9104"
@@ -204,17 +204,17 @@ def tests(demo, person):
     @test("A subscriber locks the number and changes the caller name")
     def _():
         page = pages["subscriber"].open("/my-number")
-        page.press("Lock against porting").shows("The subscriber forbids porting")
+        page.press("Turn on port lock").shows("Port lock set by the subscriber")
         page.find("details.edit summary").click()
-        page.fill(cnam="JANE").press("Save").shows("Saved.")
-        page.press("Lift port lock")
+        page.fill(cnam="JANE").press("Save changes").shows("Saved.")
+        page.press("Turn off port lock")
 
     @test("An administrator adds a carrier, grants it a block, and invites somebody")
     def _():
         page = pages["systemAdministrator"].open("/ocns")
-        page.fill(ocn="7777", company="Browser Telecom").press("Add").shows("Added.")
-        page.open("/blocks").fill(block="1907221-3", ocn="7777").press("Grant").shows("Browser Telecom")
-        page.open("/people").fill(mail="new@demo.example", name="New Person", ocn="7777").press("Invite").shows("shown this once")
+        page.fill(ocn="7777", company="Browser Telecom").press("Add carrier").shows("Added.")
+        page.open("/blocks").fill(block="1907221-3", ocn="7777").press("Grant block").shows("Browser Telecom")
+        page.open("/people").fill(mail="new@demo.example", name="New Person", ocn="7777").press("Invite user").shows("shown only once")
         code = page.find("#secret").text
         guest = person()
         guest.open("/register")
@@ -229,17 +229,17 @@ def tests(demo, person):
     @test("Two carriers race for one number: one gets it, and the rounds are drawn")
     def _():
         page = pages["systemAdministrator"].open("/experiment")
-        page.press("Race").shows("Got it.").shows("Taken by")
+        page.press("Start race").shows("Won the number.").shows("Taken by")
         assert page.all("#sequence .message")
 
     @test("A node that is cut off decides nothing; brought back, it does")
     def _():
         page = pages["systemAdministrator"].open("/experiment")
         page.all("button[name=cut][value='1']")[2].click()
-        page.shows("Node n3 is cut off")
-        page.open("/experiment").shows("cut off")
+        page.shows("Node n3 is disconnected")
+        page.open("/experiment").shows("disconnected")
         page.find("button[name=cut][value='0']").click()
-        page.shows("Node n3 is back")
+        page.shows("Node n3 is reconnected")
 
     @test("Escape, slash and tab do what keyboards do")
     def _():
@@ -257,22 +257,22 @@ def tests(demo, person):
     def _():
         page = person("carrier", script=False)
         page.open("/find?areaCode=212&contains=LAW").shows("(212)")
-        page.open("/numbers/+12125550150").fill(cnam="PLAIN").press("Allocate").shows("The number is yours")
+        page.open("/numbers/+12125550150").fill(cnam="PLAIN").press("Allocate number").shows("The number is yours")
         page.open("/numbers").fill(q="PLAIN").press("Filter").shows("(212) 555-0150")
-        page.open("/numbers/+12125550150").press("Give back").shows("Given back")
-        page.open("/orders").fill(areaCode="212", count="2").press("Try first").shows("What would happen")
+        page.open("/numbers/+12125550150").press("Release number").shows("Number released")
+        page.open("/orders").fill(areaCode="212", count="2").press("Preview changes").shows("Preview of changes")
 
     @test("A session goes on at another node after its own was killed, and the administrator sees it go and come back")
     def _():
         watcher = person("systemAdministrator", node=2)
-        watcher.open("/cluster").shows("All 3 nodes are here")
+        watcher.open("/cluster").shows("All 3 nodes are online")
         page = person("carrier", node=1)
         demo.kill(1)
-        watcher.shows("2 of 3 nodes are here")
+        watcher.shows("2 of 3 nodes are online")
         page.base = demo.address(3)
-        page.open("/numbers/+12125550151").fill(cnam="AFTER").press("Allocate").shows("The number is yours")
+        page.open("/numbers/+12125550151").fill(cnam="AFTER").press("Allocate number").shows("The number is yours")
         demo.revive(1)
-        watcher.shows("All 3 nodes are here")
+        watcher.shows("All 3 nodes are online")
         page.base = demo.address(1)
         page.open("/numbers/+12125550151").shows("AFTER")
 

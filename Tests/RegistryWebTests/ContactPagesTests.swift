@@ -18,7 +18,7 @@ struct ContactPagesTests {
         let mail = "eve@work.example"
         #expect(try await web.post(path + "/contact", as: .subscriber, ["mail": mail]).status == 303)
         let waiting = try await web.ask(.get, path, as: .subscriber)
-        #expect(waiting.text.contains(mail) && waiting.text.contains("waits for its code"))
+        #expect(waiting.text.contains(mail) && waiting.text.contains("awaiting verification"))
         let wrong = try await web.post(path + "/contact/verify", as: .subscriber, ["code": "0000-0000"])
         #expect(wrong.status == 403 && wrong.text.contains("That code is not valid"))
         // The word on a contact is the subscriber's: a carrier could get the password by way of one of its own.

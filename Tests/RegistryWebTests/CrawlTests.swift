@@ -43,7 +43,7 @@ struct CrawlTests {
         _ = try WebFixture.value(
             await registry.ports.request(of: RegistryFixture.number("+12122201004"), to: nil, pin: nil, asked)
         )
-        // One contact that is verified, and one that waits for its code.
+        // One contact that is verified, and one that awaiting verification.
         let contact = "/numbers/\(WebFixture.number)/contact"
         #expect(try await web.post(contact, as: .subscriber, ["mail": "jane@home.example"]).status == 303)
         let code = try #require(web.core.outbox.contactCode)

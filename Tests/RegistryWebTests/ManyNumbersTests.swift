@@ -42,10 +42,10 @@ struct ManyNumbersTests {
         #expect(list.text.contains(#"name="number" value="+12122201000""#) || list.text.contains("12122201000"))
         var fields = ["number": "+12122201000", "operation": "suspend", "run": "dry"]
         let tried = try await web.post("/numbers/actions", as: .carrier, fields)
-        #expect(tried.status == 200 && tried.text.contains("What would happen"))
+        #expect(tried.status == 200 && tried.text.contains("Preview of changes"))
         #expect(try await state(web, "+12122201000") == "assigned")
         fields["run"] = "real"
-        #expect(try await web.post("/numbers/actions", as: .carrier, fields).text.contains("What happened"))
+        #expect(try await web.post("/numbers/actions", as: .carrier, fields).text.contains("Results"))
         #expect(try await state(web, "+12122201000") == "suspended")
         let nothing = try await web.post("/numbers/actions", as: .carrier, ["operation": "suspend", "run": "real"])
         #expect(nothing.status == 422)

@@ -19,22 +19,22 @@ struct PortOrderTests {
             "reference": "<b>PO-7</b>",
         ]
         let check = try await web.post("/port-orders/new", as: .systemAdministrator, fields)
-        #expect(check.status == 200 && check.text.contains("2 numbers can be ordered"), "\(check.text)")
+        #expect(check.status == 200 && check.text.contains("2 numbers can be ported"), "\(check.text)")
         // By the clocks where the numbers are.
-        #expect(check.text.contains("Saturday, 7 February 2026, 22:00 New York time"))
+        #expect(check.text.contains("Sat, Feb 7, 2026, 10:00 PM ET"))
         fields["run"] = "real"
         let placed = try await web.post("/port-orders/new", as: .systemAdministrator, fields)
         let path = try #require(placed.location)
         let desk = try await web.ask(.get, "/ports", as: .carrier)
-        #expect(desk.text.contains(path) && desk.text.contains("Waits for you") && !desk.text.contains("<b>PO-7"))
+        #expect(desk.text.contains(path) && desk.text.contains("Waiting for you:") && !desk.text.contains("<b>PO-7"))
         // What ends ports has to name them.
         #expect(try await web.post(path + "/reject", as: .carrier, ["cause": "not-authorised"]).status == 422)
         let rejection = ["cause": "not-authorised", "number": "\(second)"]
         #expect(try await web.post(path + "/reject", as: .carrier, rejection).status == 303)
         #expect(try await web.post(path + "/approve", as: .carrier).status == 303)
         let page = try await web.ask(.get, path, as: .carrier)
-        #expect(page.text.contains("Approved") && page.text.contains("The subscriber did not ask for it"))
-        #expect(try await web.ask(.get, "/ports", as: .carrier).text.contains("Moving later"))
+        #expect(page.text.contains("Approved") && page.text.contains("The subscriber did not authorize the port"))
+        #expect(try await web.ask(.get, "/ports", as: .carrier).text.contains("Due later"))
         // What was rejected stands in a new form, with what was given for it.
         let administrators = try await web.ask(.get, path, as: .systemAdministrator)
         let again = String(
@@ -67,6 +67,6 @@ struct PortOrderTests {
         let nonsense = ["cause": "not-authorised", "csv": "the first three"]
         #expect(try await web.post(path + "/reject", as: .carrier, nonsense).status == 422)
         #expect(try await web.post(path + "/approve", as: .carrier, ["csv": "\(numbers[0])"]).status == 303)
-        #expect(try await web.ask(.get, path, as: .carrier).text.contains("200 numbers to be answered"))
+        #expect(try await web.ask(.get, path, as: .carrier).text.contains("200 numbers pending"))
     }
 }

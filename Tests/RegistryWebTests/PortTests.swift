@@ -24,7 +24,7 @@ struct PortTests {
     @Test("A PIN is shown once, in the answer to its form alone, and its page says how long it is good")
     func pin() async throws {
         let web = try await WebFixture()
-        #expect(try await web.ask(.get, path, as: .subscriber).text.contains("Get a PIN"))
+        #expect(try await web.ask(.get, path, as: .subscriber).text.contains("Generate PIN"))
         let made = try await web.post(path + "/pin", as: .subscriber, ["mode": "generate", "request": "pin-1"])
         #expect(made.status == 200 && made.location == nil, "\(made.text)")
         #expect(made.headers[.cacheControl] == "no-store")
@@ -42,13 +42,13 @@ struct PortTests {
         // Nobody else learns that there is one.
         #expect(!(try await web.ask(.get, path)).text.contains("Porting PIN"))
         #expect(try await web.post(path + "/pin/clear", as: .subscriber).status == 303)
-        #expect(try await web.ask(.get, path, as: .subscriber).text.contains("Get a PIN"))
+        #expect(try await web.ask(.get, path, as: .subscriber).text.contains("Generate PIN"))
     }
 
     @Test("Where the policy does not allow it, nobody is offered to think up a PIN, and nobody can")
     func chosen() async throws {
         let web = try await WebFixture()
-        #expect(!(try await web.ask(.get, path, as: .subscriber)).text.contains("Set a PIN of your own"))
+        #expect(!(try await web.ask(.get, path, as: .subscriber)).text.contains("Choose your own PIN"))
         let refused = try await web.post(path + "/pin", as: .subscriber, ["mode": "set", "pin": "480215"])
         #expect(refused.status == 422)
         #expect(!refused.text.contains("480215"))
@@ -86,7 +86,7 @@ struct PortTests {
         let list = "2122200123, \(pin)\n(212) 220-0124\nnonsense 1\n2122200999\n"
         let reply = try await web.post("/ports/request", as: .systemAdministrator, ["list": list, "ocn": "073H"])
         #expect(reply.status == 200, "\(reply.text)")
-        for (text, count) in [("moved", 1), ("waiting for an answer", 1), ("refused", 2)] {
+        for (text, count) in [("ported", 1), ("awaiting response", 1), ("rejected", 2)] {
             #expect(
                 reply.text.matches(of: try Regex("class=\"tag[^>]*>\(text)<")).count == count,
                 "\(text): \(reply.text)"
@@ -106,7 +106,7 @@ struct PortTests {
         #expect(!(try await web.ask(.get, "/help", as: .systemAdministrator)).text.contains("badge-count"))
         let desk = try await web.ask(.get, "/ports", as: .carrier)
         #expect(desk.text.contains("class=\"badge-count\">1<"))
-        #expect(desk.text.contains("Waiting for an answer") && desk.text.contains("Approve"))
+        #expect(desk.text.contains("Awaiting response") && desk.text.contains("Approve"))
         #expect(!desk.text.contains("port/cancel"))
         let general = try await web.post(path + "/port/reject", as: .carrier, ["cause": "general", "next": "/ports"])
         #expect(general.status == 422, "\(general.text)")
@@ -116,9 +116,9 @@ struct PortTests {
         let rejected = try await web.post(path + "/port/reject", as: .carrier, fields)
         #expect(rejected.status == 303 && rejected.location == "/ports")
         let page = try await web.ask(.get, path, as: .carrier)
-        #expect(page.text.contains("Rejected") && page.text.contains("The subscriber did not ask for it"))
+        #expect(page.text.contains("Rejected") && page.text.contains("The subscriber did not authorize the port"))
         #expect(!page.text.contains("port/approve"))
-        #expect(try await web.ask(.get, "/ports", as: .carrier).text.contains("Nobody asks for your numbers"))
+        #expect(try await web.ask(.get, "/ports", as: .carrier).text.contains("No pending port-outs"))
     }
 
     @Test("The subscriber stops a port and undoes that, as the table of states allows")
@@ -126,21 +126,21 @@ struct PortTests {
         let web = try await WebFixture()
         _ = try WebFixture.value(await ask(web))
         let page = try await web.ask(.get, path, as: .subscriber)
-        #expect(page.text.contains("Stop the port") && page.text.contains("port pending"))
+        #expect(page.text.contains("Stop port") && page.text.contains("port pending"))
         #expect(!page.text.contains("port/approve") && !page.text.contains("port/reject"))
         // The public sees no port.
         #expect(!(try await web.ask(.get, path)).text.contains("port pending"))
         #expect(try await web.post(path + "/port/approve", as: .subscriber).status == 403)
         #expect(try await web.post(path + "/port/cancel", as: .subscriber).status == 303)
         let stopped = try await web.ask(.get, path, as: .subscriber)
-        #expect(stopped.text.contains("Stopped by the subscriber") && stopped.text.contains("Undo the cancellation"))
+        #expect(stopped.text.contains("Canceled by the subscriber") && stopped.text.contains("Undo cancellation"))
         #expect(try await web.post(path + "/port/restore", as: .subscriber).status == 303)
-        #expect(try await web.ask(.get, path, as: .subscriber).text.contains("Waiting for an answer"))
+        #expect(try await web.ask(.get, path, as: .subscriber).text.contains("Awaiting response"))
         // A lock stops it for good.
         #expect(try await web.post(path + "/lock", as: .subscriber).status == 303)
         let locked = try await web.ask(.get, path, as: .subscriber)
-        #expect(locked.text.contains("Cancelled") && locked.text.contains("While a port lock is on, there is no PIN"))
-        #expect(!locked.text.contains("Get a PIN"))
+        #expect(locked.text.contains("Canceled") && locked.text.contains("Turn off the port lock to generate a PIN"))
+        #expect(!locked.text.contains("Generate PIN"))
     }
 
     @Test("The losing carrier approves for now, objects once, or hands a number over")

@@ -21,7 +21,7 @@ struct RoleTests {
         let term = CertificateTerm(use: .node, file: "node.pem", start: .epoch, end: Timestamp.epoch.adding(days: 730))
         let web = try await WebFixture(certificates: [term])
         for visitor in WebFixture.Visitor.allCases {
-            let isTold = try await web.ask(.get, "/", as: visitor).text.contains("e164 cluster certificate renew")
+            let isTold = try await web.ask(.get, "/", as: visitor).text.contains("operator to renew it")
             #expect(isTold == (visitor == .systemAdministrator), "\(visitor)")
         }
     }

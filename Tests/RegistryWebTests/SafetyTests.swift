@@ -137,7 +137,7 @@ struct SafetyTests {
     func unknownPaths() async throws {
         let web = try await WebFixture()
         let page = try await web.ask(.get, "/no-such-page")
-        #expect(page.status == 404 && page.text.contains("There is nothing here") && page.text.contains("Request id"))
+        #expect(page.status == 404 && page.text.contains("Page not found") && page.text.contains("Request ID"))
         let problem = try await web.ask(.get, "/v1/no-such-thing")
         #expect(problem.status == 404 && problem.headers[.contentType] == "application/problem+json")
     }

@@ -11,7 +11,7 @@ struct TaskTests {
     func carrier() async throws {
         let web = try await WebFixture()
         let path = "/numbers/+12122200555"
-        #expect(try await web.ask(.get, path, as: .carrier).text.contains("Allocate it"))
+        #expect(try await web.ask(.get, path, as: .carrier).text.contains("Allocate this number"))
         let taken = try await web.post(path + "/allocate", as: .carrier, ["cnam": "ACME", "type": "voip"])
         #expect(taken.status == 303 && taken.location == path)
         #expect(taken.cookies.contains { $0.contains("agreed%20by") })
@@ -51,7 +51,7 @@ struct TaskTests {
         #expect(try await web.post(path + "/suspend", as: .carrier, fields).status == 303)
         let late = try await web.post(path + "/update", as: .carrier, ["cnam": "LATE", "version": version])
         #expect(late.status == 412)
-        #expect(late.text.contains("Somebody changed this record"))
+        #expect(late.text.contains("This record changed after you opened it"))
         // What was typed is still there.
         #expect(late.text.contains("value=\"LATE\""))
     }
@@ -74,7 +74,7 @@ struct TaskTests {
         #expect(try await web.ask(.get, "/my-number", as: .subscriber).location == path)
         #expect(try await web.post(path + "/lock", as: .subscriber).status == 303)
         let page = try await web.ask(.get, path, as: .subscriber)
-        #expect(page.text.contains("The subscriber forbids porting") && page.text.contains("Lift port lock"))
+        #expect(page.text.contains("Port lock set by the subscriber") && page.text.contains("Turn off port lock"))
         #expect(!page.text.contains("Your notes"))
         let reply = try await web.post("/numbers/+12122200888/allocate", as: .subscriber)
         #expect(reply.status == 403)
@@ -126,7 +126,7 @@ struct TaskTests {
         let cookie = try #require(taken.cookies.first { $0.hasPrefix("e164_session=e164s_") })
         let header = HTTPFields([HTTPField(name: .cookie, value: String(cookie.prefix { $0 != ";" }))])
         let page = try await web.ask(.get, path, headers: header)
-        #expect(page.text.contains("ANN") && page.text.contains("Lock against porting"))
+        #expect(page.text.contains("ANN") && page.text.contains("Turn on port lock"))
         // The code is used up.
         let again = try await web.post("/numbers/+12122200322/subscribe", fields.merging(["code": code]) { $1 })
         #expect(again.status == 403)
@@ -167,7 +167,7 @@ struct TaskTests {
         let web = try await WebFixture()
         let order = ["how": "list", "csv": "+12122200901\n+12122200123", "run": "dry"]
         let trial = try await web.post("/orders", as: .carrier, order)
-        #expect(trial.text.contains("What would happen") && trial.text.contains("possible"))
+        #expect(trial.text.contains("Preview of changes") && trial.text.contains("possible"))
         #expect(try await web.ask(.get, "/numbers/+12122200901").text.contains("state-available"))
         let real = try await web.post("/orders", as: .carrier, order.merging(["run": "real"]) { $1 })
         #expect(real.text.contains("Taken by Verizon New York, Inc. (9104)"))
@@ -199,7 +199,7 @@ struct TaskTests {
         let real = try await web.post("/take-over", as: .systemAdministrator, form)
         #expect(real.text.contains("id=\"balance\"") && !real.text.contains("class=\"uneven\""), "\(real.text)")
         let history = try await web.ask(.get, "/numbers/+12122200911/history", as: .systemAdministrator)
-        #expect(history.text.contains("take over number") && history.text.contains("from the old system"))
+        #expect(history.text.contains("Migrated from another system") && history.text.contains("from the old system"))
         #expect(try await web.post("/take-over", as: .carrier, form).status == 403)
     }
 

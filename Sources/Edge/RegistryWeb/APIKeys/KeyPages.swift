@@ -50,7 +50,7 @@ struct KeyPages: Sendable {
     private func make(_ visit: PageRequest) async throws -> Response {
         do {
             let form = visit.form
-            guard let name = form["name"] else { throw Explanation.field("name", "is missing") }
+            guard let name = form["name"] else { throw Explanation.field("name", "is required") }
             let role = form["role"].flatMap { Role(rawValue: $0) } ?? .carrier
             let named = try visit.ocn("ocn")
             var draft = APIKeyDraft(
@@ -68,7 +68,7 @@ struct KeyPages: Sendable {
                 "secret",
                 title: "New API key",
                 [
-                    "secret": made.token?.text ?? "", "isShown": made.token != nil, "what": "The key",
+                    "secret": made.token?.text ?? "", "isShown": made.token != nil, "what": "API key",
                     "name": made.key.record.name,
                     "back": "/keys",
                 ]
@@ -81,7 +81,7 @@ struct KeyPages: Sendable {
     private func revoke(_ visit: PageRequest) async throws -> Response {
         do {
             _ = try await apiKeys.revoke(try visit.parameter("id"), visit.command()).value(visit.site)
-            return visit.redirect("/keys", notice: "The key opens nothing any more.")
+            return visit.redirect("/keys", notice: "The API key is revoked.")
         } catch let explanation as Explanation where !explanation.isUnknown {
             return try list(visit, problem: explanation)
         }

@@ -4,7 +4,7 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// `/people`: accounts of those who act for carriers and for the registry.
+/// `/people`: user accounts of carriers and of the registry.
 struct AccountPages: Sendable {
     let accounts: Accounts
 
@@ -40,7 +40,7 @@ struct AccountPages: Sendable {
                     ? ("disabled", "tag-bad")
                     : account.passwordAttempts.lockOut(at: now) != nil
                         ? ("locked out", "tag-warn")
-                        : account.password == nil ? ("no password yet", "tag-warn") : ("open", "tag-ok")
+                        : account.password == nil ? ("no password yet", "tag-warn") : ("active", "tag-ok")
                 var row: Model = [
                     "mail": account.mail.text, "path": "/people/" + account.mail.text.percentEncoded,
                     "name": account.name, "role": account.role.words, "status": status, "class": kind,
@@ -84,7 +84,7 @@ struct AccountPages: Sendable {
         }
     }
 
-    /// Sends a code, or shows it to whoever invites; `back` is where the page leads then.
+    /// Sends an access code, or shows it to the inviter. The resulting page links to `back`.
     static func invited(
         _ mail: MailAddress,
         _ visit: PageRequest,
@@ -92,7 +92,7 @@ struct AccountPages: Sendable {
         back: String
     ) async throws -> Response {
         var request = try visit.command()
-        // The account was made by the form's request id; the invitation is another change.
+        // Creating the account used the form's request ID, so the invitation needs its own.
         request.id = Numbering.RequestID(String(request.id.text.prefix(57)) + "-invite") ?? request.id
         request.expectedVersion = nil
         let issued = try await accounts.invite(mail, request).value(visit.site)
@@ -112,7 +112,7 @@ struct AccountPages: Sendable {
         do {
             let mail = try mail(visit)
             _ = try await accounts.removePasskeys(of: mail, visit.command()).value(visit.site)
-            return visit.redirect("/people", notice: "\(mail.text) has no passkeys any more, and is logged out.")
+            return visit.redirect("/people", notice: "Removed the passkeys of \(mail.text) and ended all sessions.")
         } catch let explanation as Explanation where !explanation.isUnknown {
             return try list(visit, problem: explanation)
         }
@@ -124,7 +124,7 @@ struct AccountPages: Sendable {
             _ = try await accounts.forgetIdentity(of: mail, visit.command()).value(visit.site)
             return visit.redirect(
                 "/people",
-                notice: "Whom the provider logs in next with \(mail.text) has the account."
+                notice: "Identity unlinked. The next single sign-on as \(mail.text) links a new one."
             )
         } catch let explanation as Explanation where !explanation.isUnknown {
             return try list(visit, problem: explanation)
@@ -137,7 +137,7 @@ struct AccountPages: Sendable {
             draft.isDisabled = isDisabled
             let mail = try mail(visit)
             _ = try await accounts.change(mail, draft, visit.command()).value(visit.site)
-            let text = isDisabled ? "The account opens nothing any more." : "The account is open again."
+            let text = isDisabled ? "The account is disabled." : "The account is enabled."
             return visit.redirect("/people", notice: text)
         } catch let explanation as Explanation where !explanation.isUnknown {
             return try list(visit, problem: explanation)

@@ -1,12 +1,12 @@
 import Numbering
 import Registry
 
-/// Where a number's subscriber is reached besides by the number, on the number's page.
+/// The subscriber's additional contacts, as shown on the number's page.
 struct ContactModel {
     let visit: PageRequest
     let record: NumberRecord
 
-    /// `nil` for whoever is not to see it, and for a number that has no subscriber.
+    /// `nil` if the visitor may not see the contacts or the number has no subscriber.
     var model: Model? {
         guard visit.may(.setContact, record.resource), record.admitsLogIn(at: visit.now) else { return nil }
         let site = visit.site
@@ -36,7 +36,7 @@ struct ContactModel {
         return model
     }
 
-    /// The address as people write it.
+    /// The address formatted for display.
     static func text(_ address: ContactAddress, _ site: Site) -> String {
         switch address {
         case .mail(let mail): mail.text
@@ -46,9 +46,9 @@ struct ContactModel {
 
     private static func way(_ address: ContactAddress) -> String {
         switch address {
-        case .mail: "by mail"
-        case .sms: "by short message"
-        case .voice: "by a call"
+        case .mail: "by email"
+        case .sms: "by SMS"
+        case .voice: "by voice call"
         }
     }
 }

@@ -3,10 +3,10 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// `/numbers/{number}/contact...`: where a number's subscriber is reached besides by the number; forms of its page.
+/// `/numbers/{number}/contact...`: the forms that manage a subscriber's additional contacts.
 struct ContactPages: Sendable {
     let accounts: Accounts
-    /// Where what went wrong is shown.
+    /// The page that displays errors.
     let page: NumberPages
 
     private static let root = "/numbers/{number}/contact"
@@ -25,7 +25,7 @@ struct ContactPages: Sendable {
             _ = try await accounts.setContact(of: number, to: address, visit.command(), from: visit.origin)
                 .value(visit.site)
             return
-                "A code is on its way to \(ContactModel.text(address, visit.site)). The contact counts once it is typed in."
+                "We sent a code to \(ContactModel.text(address, visit.site)). Enter it to verify the contact."
         }
     }
 
@@ -52,7 +52,7 @@ struct ContactPages: Sendable {
         }
     }
 
-    /// Does it, and goes back to the number's page, which says what was done or why not.
+    /// Applies the change and returns to the number's page with a confirmation or an error.
     private func change(
         _ visit: PageRequest,
         _ change: (TelephoneNumber) async throws -> String
@@ -67,16 +67,16 @@ struct ContactPages: Sendable {
 }
 
 extension PageRequest {
-    /// A mail address in a form.
+    /// Reads an email address from the form.
     func mailContact(_ field: String) throws -> ContactAddress {
-        guard let text = form[field] else { throw Explanation.field(field, "is missing") }
+        guard let text = form[field] else { throw Explanation.field(field, "is required") }
         guard let mail = MailAddress(text) else { throw Explanation.field(field, MailAddress.rule) }
         return .mail(mail)
     }
 
-    /// A telephone number in a form, to be written to or called.
+    /// Reads a phone number for SMS or voice calls from the form.
     func telephoneContact(_ field: String, isVoice: Bool) throws -> ContactAddress {
-        guard let text = form[field] else { throw Explanation.field(field, "is missing") }
+        guard let text = form[field] else { throw Explanation.field(field, "is required") }
         do {
             let number = try site.configuration.api.number(text)
             return isVoice ? .voice(number) : .sms(number)

@@ -4,7 +4,7 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// Passwords of those who have none yet or have forgotten it: by a code that was sent to them.
+/// Sets a first password, or resets a forgotten one, with an access code.
 struct PasswordPages: Sendable {
     let accounts: Accounts
 
@@ -24,20 +24,20 @@ struct PasswordPages: Sendable {
     private func forgot(_ visit: PageRequest, problem: Explanation? = nil) -> Response {
         var model: Model = ["isSubscriber": isSubscriber(visit), "name": visit.form["name"] ?? ""]
         if let problem { model["problem"] = AlertModel.make(problem) }
-        return visit.page("forgot", title: "Forgotten password", model, status: problem?.status ?? .ok)
+        return visit.page("forgot", title: "Forgot password", model, status: problem?.status ?? .ok)
     }
 
     private func sendCode(_ visit: PageRequest) async throws -> Response {
         do {
             let text = visit.form["name"] ?? ""
             let name = try LogInPages.name(text, visit, isSubscriber: isSubscriber(visit))
-            // A number's subscriber says where the code is to go; that there is no such contact is not told.
+            // A subscriber chooses where the code goes. The response doesn't reveal whether that contact exists.
             let contact = isSubscriber(visit) ? visit.form["to"].flatMap { ContactKind(rawValue: $0) } : nil
             try await accounts.requestReset(of: name, to: contact, from: visit.origin).value(visit.site)
             let role = isSubscriber(visit) ? "as=subscriber&" : ""
             return visit.redirect(
                 "/register?\(role)reset=1&name=" + text.percentEncoded,
-                notice: "If there is somebody of this name, a code is on its way."
+                notice: "If this account exists, a code is on its way."
             )
         } catch let explanation as Explanation {
             return forgot(visit, problem: explanation)
@@ -67,20 +67,20 @@ struct PasswordPages: Sendable {
             let role = isSubscriber(visit) ? "as=subscriber&" : ""
             return visit.redirect(
                 "/login?\(role)name=" + text.percentEncoded,
-                notice: "The password is set. Log in with it."
+                notice: "Your password is set. You can now log in."
             )
         } catch let explanation as Explanation {
             return register(visit, problem: explanation)
         }
     }
 
-    /// The password of a form that asks for it twice.
+    /// Reads a new password and checks it against its confirmation.
     static func newPassword(_ visit: PageRequest) throws -> String {
         guard let password = visit.form.raw("password"), !password.isEmpty else {
-            throw Explanation.field("password", "is missing")
+            throw Explanation.field("password", "is required")
         }
         guard visit.form.raw("again") == password else {
-            throw Explanation.field("again", "is not the same: type the password twice")
+            throw Explanation.field("again", "must match the new password")
         }
         return password
     }

@@ -3,7 +3,7 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// `/me`: one's own sessions and password.
+/// `/me`: the current user's sessions and password.
 struct ProfilePages: Sendable {
     let sessions: Sessions
     let accounts: Accounts
@@ -72,7 +72,7 @@ struct ProfilePages: Sendable {
             ).value(visit.site)
             var response = visit.redirect(
                 "/login",
-                notice: "The password is changed and every session is over. Log in with the new one."
+                notice: "Password changed and all sessions ended. Log in with your new password."
             )
             visit.set(&response, Cookies.session, "", seconds: 0)
             return response
@@ -84,6 +84,6 @@ struct ProfilePages: Sendable {
     private func endSession(_ visit: PageRequest) async throws -> Response {
         guard let id = Identifier(base32: try visit.parameter("id")) else { throw Explanation.notFound }
         _ = try await sessions.end(id, visit.command()).value(visit.site)
-        return visit.redirect("/me", notice: "That session is over.")
+        return visit.redirect("/me", notice: "Session ended.")
     }
 }

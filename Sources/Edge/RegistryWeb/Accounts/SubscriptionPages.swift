@@ -4,11 +4,11 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// `/numbers/{number}/subscribe`: somebody without a number gets one, at the carrier whose node this is.
+/// `/numbers/{number}/subscribe`: self-service signup for a number from the carrier that runs this node.
 struct SubscriptionPages: Sendable {
     let sessions: Sessions
     let accounts: Accounts
-    /// Where what went wrong is shown.
+    /// The page that displays errors.
     let page: NumberPages
 
     var routes: [PageRoute] {

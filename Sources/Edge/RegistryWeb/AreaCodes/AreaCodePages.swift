@@ -4,7 +4,7 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// `/area-codes`: whether they are open, where they are, and how their numbers rest.
+/// `/area-codes`: the status, location and aging periods of area codes.
 struct AreaCodePages: Sendable {
     let areaCodes: AreaCodes
 
@@ -41,8 +41,8 @@ struct AreaCodePages: Sendable {
 
     private func add(_ visit: PageRequest) async throws -> Response {
         do {
-            let code = try visit.form.read("code", "must be three digits, as 212") { AreaCode($0) }
-            guard let code else { throw Explanation.field("code", "is missing") }
+            let code = try visit.form.read("code", "must be three digits, such as 212") { AreaCode($0) }
+            guard let code else { throw Explanation.field("code", "is required") }
             var draft = AreaCodeDraft()
             draft.status = .open
             draft.kind = .geographic
@@ -106,7 +106,7 @@ struct AreaCodePages: Sendable {
                 let residential = visit.form["residentialDays"].flatMap { Int($0) } ?? 0
                 let business = visit.form["businessDays"].flatMap { Int($0) } ?? 0
                 guard let policy = AgingPolicy(residentialDays: residential, businessDays: business) else {
-                    throw Explanation.field("residentialDays", "must be 45 to 90, for business 45 to 365")
+                    throw Explanation.field("residentialDays", "must be 45 to 90 days (45 to 365 for business)")
                 }
                 draft.agingPolicy = policy
             }
@@ -114,7 +114,7 @@ struct AreaCodePages: Sendable {
             let entry = try await areaCodes.put(code, draft, mustExist: true, visit.command()).value(
                 visit.site
             )
-            let text = entry.record.closing == nil ? "Saved." : "It is being closed: every node has its say first."
+            let text = entry.record.closing == nil ? "Saved." : "Deactivation is waiting for every node to confirm."
             return visit.redirect(
                 "/area-codes/\(code)",
                 notice: text + "|" + DecisionWords.make(entry.version, start, visit.site)

@@ -2,7 +2,7 @@ import HTTPTypes
 import Hummingbird
 import NIOCore
 
-/// `/assets/...`: files that browsers may keep for good, as their address changes with their content.
+/// `/assets/...`: static files. Browsers can cache them indefinitely because the URL changes with the content.
 struct AssetPages: Sendable {
     let site: Site
 

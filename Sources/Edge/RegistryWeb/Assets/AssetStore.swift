@@ -3,12 +3,12 @@ import Crypto
 import FoundationEssentials
 import NIOCore
 
-/// The files that browsers load: our own, which are in the program, and those of Debian's packages, read at the start.
+/// The static files: the console's own, embedded in the executable, and those read from Debian packages at startup.
 struct AssetStore: Sendable {
     struct Asset: Sendable {
         let type: String
         let content: ByteBuffer
-        /// The same, compressed; `nil` where that saves nothing.
+        /// The compressed content, or `nil` if compression saves nothing.
         let gzip: ByteBuffer?
     }
 
@@ -18,7 +18,7 @@ struct AssetStore: Sendable {
         let package: String
     }
 
-    /// Files of a package: under which names they are served, and where they are below a folder such as `/usr/share`.
+    /// A package's files: the names they are served under and their paths in a directory such as `/usr/share`.
     private struct Library {
         let package: String
         let files: [(name: String, path: String)]
@@ -47,7 +47,7 @@ struct AssetStore: Sendable {
 
     private let assets: [String: Asset]
     let missing: [Missing]
-    /// What stands before each name: changes whenever a file does, so browsers may keep what they have.
+    /// The URL prefix of all assets. It changes whenever a file does, which makes caching safe.
     let base: String
 
     init(folders: [String]) {

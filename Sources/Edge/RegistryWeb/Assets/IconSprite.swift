@@ -1,6 +1,6 @@
-/// Icons of the package bootstrap-icons in one file, each of them a symbol.
+/// An SVG sprite with one symbol for each icon used from the bootstrap-icons package.
 enum IconSprite {
-    /// Those that templates and scripts use.
+    /// The icons that templates and scripts use.
     static let names = [
         "arrow-left-right", "arrow-repeat", "bar-chart", "bell", "box-arrow-in-right", "box-arrow-right", "building",
         "check-circle", "check2-circle", "chevron-right", "circle-half", "clipboard", "clock-history", "collection",
@@ -10,8 +10,8 @@ enum IconSprite {
         "trash", "unlock", "upload", "x-circle", "x-lg", "pause-circle", "patch-check", "telephone-plus", "hdd-stack",
     ]
 
-    /// `read`: a file below a folder such as `/usr/share`.
-    /// - Returns: `nil` when the package is not there.
+    /// Builds the sprite, or returns `nil` if the package is not installed. `read` loads a file relative to a directory
+    /// such as `/usr/share`.
     static func make(read: (String) -> [UInt8]?) -> [UInt8]? {
         var sprite = #"<svg xmlns="http://www.w3.org/2000/svg">"#
         for name in names {
@@ -24,7 +24,7 @@ enum IconSprite {
         return Array((sprite + "</svg>\n").utf8)
     }
 
-    /// What stands within the file's only `svg` element.
+    /// The content of the file's only `svg` element.
     private static func body(of text: String) -> Substring? {
         guard text.hasPrefix("<svg"), let start = text.firstIndex(of: ">"), let end = text.lastIndex(of: "<"),
             start < end

@@ -3,7 +3,7 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// `/block-requests`: what carriers ask for, with how they use what they have, and the registry's answer.
+/// `/block-requests`: carriers' block requests, with their utilization and the registry's decision.
 struct BlockRequestPages: Sendable {
     let blockRequests: BlockRequests
     let freeNumbers: FreeNumbers
@@ -17,16 +17,16 @@ struct BlockRequestPages: Sendable {
             PageRoute(.get, "/block-requests", .operation(.requestBlock)) { visit in try await list(visit) },
             PageRoute(.post, "/block-requests", .operation(.requestBlock), handle: ask),
             PageRoute(.get, "/block-requests/{id}", .operation(.requestBlock)) { visit in try await show(visit) },
-            answer("grant", .manageBlocks, "Granted; the carrier is told.") { id, visit in
+            answer("grant", .manageBlocks, "Block granted. The carrier will be notified.") { id, visit in
                 guard let block = BlockPrefix(visit.form["block"] ?? "") else {
-                    throw Explanation.field("block", "must be a block, as 1212555 or 1212555-1")
+                    throw Explanation.field("block", "must be a block, such as 1212555 or 1212555-1")
                 }
                 return await blockRequests.grant(id, block, try visit.command())
             },
-            answer("refuse", .manageBlocks, "Refused; the carrier is told.") { id, visit in
+            answer("refuse", .manageBlocks, "Request denied. The carrier will be notified.") { id, visit in
                 await blockRequests.refuse(id, reason: visit.form["reason"] ?? "", try visit.command())
             },
-            answer("withdraw", .requestBlock, "Withdrawn.") { id, visit in
+            answer("withdraw", .requestBlock, "Request withdrawn.") { id, visit in
                 await blockRequests.withdraw(id, try visit.command())
             },
         ]
@@ -35,12 +35,12 @@ struct BlockRequestPages: Sendable {
     private func list(_ visit: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let query = visit.query
         let isAdministrator = visit.caller?.role == .systemAdministrator
-        // Whoever answers looks for what waits.
+        // Reviewers see pending requests by default.
         let isOpen = isAdministrator && query["all"] == nil
         let page = try await blockRequests.list(
             of: nil,
             isOpen: isOpen,
-            after: try query.read("cursor", "leads nowhere: begin at the first page") { BlockRequestID($0) },
+            after: try query.read("cursor", "is no longer valid. Go back to the first page") { BlockRequestID($0) },
             limit: Self.pageSize,
             caller: visit.person()
         ).value(visit.site)
@@ -68,7 +68,7 @@ struct BlockRequestPages: Sendable {
             "carrier": site.carrierModel(record.ocn) ?? [:], "created": site.timeModel(record.createdAt),
             "version": "\(entry.version)",
         ]
-        // What is not there has no section.
+        // Omit missing values so that the template skips their sections.
         if let place = record.place { model["place"] = place }
         if let block = record.block { model["block"] = block.description }
         if let reason = record.reason { model["reason"] = reason }
@@ -79,7 +79,7 @@ struct BlockRequestPages: Sendable {
         try await visit.failing({ try await list(visit, problem: $0) }) {
             let form = visit.form
             guard let areaCode = AreaCode(form["areaCode"] ?? "")?.nanp else {
-                throw Explanation.field("areaCode", "must be three digits, as 212")
+                throw Explanation.field("areaCode", "must be three digits, such as 212")
             }
             var draft = BlockRequestDraft(
                 areaCode: areaCode,
@@ -88,7 +88,7 @@ struct BlockRequestPages: Sendable {
             draft.place = form["place"]
             draft.isWholeCode = form.flag("wholeCode")
             let entry = try await blockRequests.ask(draft, for: try visit.ocn("ocn"), visit.command()).value(visit.site)
-            return visit.redirect("/block-requests/\(entry.record.id)", notice: "The registry is asked.")
+            return visit.redirect("/block-requests/\(entry.record.id)", notice: "Block request submitted.")
         }
     }
 
@@ -97,7 +97,7 @@ struct BlockRequestPages: Sendable {
         return id
     }
 
-    /// The request, and beside it how the carrier uses its numbers in the area code.
+    /// Shows the request next to the carrier's utilization in the area code.
     private func show(_ visit: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let caller = try visit.person()
         let entry = try await blockRequests.show(try Self.id(visit), caller: caller).value(visit.site)

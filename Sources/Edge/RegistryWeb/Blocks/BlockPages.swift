@@ -3,11 +3,11 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// `/blocks`: who holds which block, and the thousand numbers of one.
+/// `/blocks`: the list of blocks and their holders, and the grid of a thousands-block.
 struct BlockPages: Sendable {
     let numbers: Numbers
     let blocks: Blocks
-    /// For the numbers that are ticked.
+    /// Allocates the selected numbers.
     let orderPages: OrderPages
 
     var routes: [PageRoute] {
@@ -31,8 +31,8 @@ struct BlockPages: Sendable {
         wanted.ocn =
             isCarrier ? visit.caller?.ocn : try query.read("ocn", "must be four digits or letters") { OCN(written: $0) }
         if visit.request.method == .post { wanted.ocn = visit.caller?.ocn }
-        wanted.areaCode = try query.read("areaCode", "must be three digits, as 212") { AreaCode($0)?.nanp }
-        wanted.after = try query.read("cursor", "leads nowhere: begin at the first page") { BlockPrefix($0) }
+        wanted.areaCode = try query.read("areaCode", "must be three digits, such as 212") { AreaCode($0)?.nanp }
+        wanted.after = try query.read("cursor", "is no longer valid. Go back to the first page") { BlockPrefix($0) }
         let page = await blocks.list(wanted)
         var model: Model = [
             "areaCode": query["areaCode"] ?? "", "ocn": query["ocn"] ?? "", "isOwn": isCarrier,
@@ -56,7 +56,7 @@ struct BlockPages: Sendable {
         return visit.page("blocks", title: "Blocks", model, status: problem?.status ?? .ok)
     }
 
-    /// As `(212) 555-1xxx`.
+    /// Formats a block like `(212) 555-1xxx`.
     static func text(_ prefix: BlockPrefix) -> String {
         let digits = String(prefix.code).dropFirst()
         return "(\(digits.prefix(3))) \(digits.suffix(3))-" + (prefix.thousandsDigit.map { "\($0)xxx" } ?? "xxxx")
@@ -64,7 +64,7 @@ struct BlockPages: Sendable {
 
     private func prefix(_ text: String) throws -> BlockPrefix {
         guard let prefix = BlockPrefix(text) else {
-            throw Explanation.field("block", "must be a block, as 1212555 or 1212555-1")
+            throw Explanation.field("block", "must be a block, such as 1212555 or 1212555-1")
         }
         return prefix
     }
@@ -72,7 +72,7 @@ struct BlockPages: Sendable {
     private func grant(_ visit: PageRequest) async throws -> Response {
         do {
             let prefix = try prefix(visit.form["block"] ?? "")
-            guard let ocn = try visit.ocn("ocn") else { throw Explanation.field("ocn", "is missing") }
+            guard let ocn = try visit.ocn("ocn") else { throw Explanation.field("ocn", "is required") }
             let start = ContinuousClock.now
             let grant = try await blocks.change(prefix, .grant(ocn), visit.command()).value(visit.site)
             return visit.redirect("/blocks/\(prefix)", notice: Self.notice(grant, start, visit))
@@ -87,11 +87,11 @@ struct BlockPages: Sendable {
             let change: BlockChange
             switch visit.form["change"] {
             case "transfer":
-                guard let ocn = try visit.ocn("ocn") else { throw Explanation.field("ocn", "is missing") }
+                guard let ocn = try visit.ocn("ocn") else { throw Explanation.field("ocn", "is required") }
                 change = .transfer(ocn)
             case "donate": change = .donate
             case "reclaim": change = .reclaim
-            default: throw Explanation.field("change", "must be one of the buttons")
+            default: throw Explanation.field("change", "must be transfer, donate or reclaim")
             }
             let start = ContinuousClock.now
             let grant = try await blocks.change(prefix, change, visit.command()).value(visit.site)
@@ -109,7 +109,7 @@ struct BlockPages: Sendable {
             let entry = try await blocks.setRouting(of: prefix, to: number, visit.command()).value(visit.site)
             return visit.redirect(
                 "/blocks/\(prefix)",
-                notice: "Calls go there now.|" + DecisionWords.make(entry.version, start, visit.site)
+                notice: "Routing updated.|" + DecisionWords.make(entry.version, start, visit.site)
             )
         } catch let explanation as Explanation where !explanation.isUnknown {
             return try await show(visit, problem: explanation)
@@ -121,7 +121,7 @@ struct BlockPages: Sendable {
         let holder =
             record.holder.map { visit.site.carrier($0) + " holds the block." } ?? "The block is in the open pool."
         let count = grant.contaminated.count
-        let rest = count == 0 ? "" : " \(count)\(grant.isTruncated ? "+" : "") numbers of it stay with others."
+        let rest = count == 0 ? "" : " \(count)\(grant.isTruncated ? "+" : "") of its numbers stay with other carriers."
         return holder + rest + "|" + DecisionWords.make(grant.block.version, start, visit.site)
     }
 
@@ -157,7 +157,7 @@ struct BlockPages: Sendable {
         return visit.page("block", title: "Block " + Self.text(prefix), model, status: problem?.status ?? .ok)
     }
 
-    /// Twenty rows of fifty numbers. States are public; who holds a number shows on its page.
+    /// Twenty rows of fifty numbers. States are public. A number's holder appears on the number's page.
     private func grid(_ prefix: BlockPrefix, _ visit: PageRequest) async throws -> Model {
         let states = await numbers.states(in: prefix)
         let own = visit.caller?.ocn
@@ -179,7 +179,7 @@ struct BlockPages: Sendable {
                 let state = standing?.state ?? .available
                 let tail = digit + Self.threeDigits(offset)
                 let name = "(\(area.prefix(3))) \(area.suffix(3))-\(tail)"
-                // The numbering plan forbids it, whoever asks.
+                // The numbering plan bars this number for every caller.
                 if standing == nil, !(assignable?.contains(first + UInt64(offset)) ?? false) {
                     barred += 1
                     return ["isBarred": true, "title": name + " not assignable"]
@@ -205,12 +205,14 @@ struct BlockPages: Sendable {
         (value < 10 ? "00" : value < 100 ? "0" : "") + "\(value)"
     }
 
-    /// Takes the numbers that are ticked.
+    /// Allocates the selected numbers.
     private func take(_ visit: PageRequest) async throws -> Response {
         let prefix = try prefix(try visit.parameter("block"))
         do {
             let numbers = visit.form.all("number").compactMap { TelephoneNumber(e164: $0) }.filter(prefix.contains)
-            guard !numbers.isEmpty else { throw Explanation.field("number", "is missing: pick one of the free ones") }
+            guard !numbers.isEmpty else {
+                throw Explanation.field("number", "is required. Select at least one available number")
+            }
             var values: [String: String] = [:]
             for name in ["cnam", "type"] { values[name] = visit.form[name] }
             var order = Order(operation: .allocate, selection: .numbers(numbers))

@@ -6,7 +6,7 @@ import Registry
 import RegistryAPI
 import Replication
 
-/// `/cluster`: nodes, heartbeats, lag and quorum as this node sees them, live.
+/// `/cluster`: a live view of nodes, heartbeats, lag and quorum from this node.
 struct ClusterPages: Sendable {
     let sessions: Sessions
     let changes: Changes
@@ -18,7 +18,7 @@ struct ClusterPages: Sendable {
         ]
     }
 
-    /// One node as this one sees it.
+    /// A member's status as seen from this node.
     private struct Member: Sendable {
         var id: NodeID
         var api: String
@@ -75,7 +75,7 @@ struct ClusterPages: Sendable {
                         "lag": "\(member.lag)",
                         "roundTrip": member.roundTrip.map { "\(Double($0 / 10) / 100) ms" } ?? "–",
                         "store": member.store,
-                        "clock": status.clocks[member.id].map(TimeWords.offset) ?? "not known",
+                        "clock": status.clocks[member.id].map(TimeWords.offset) ?? "unknown",
                         "isClockOff": status.clocks[member.id]?.isOff == true,
                     ]
                 },

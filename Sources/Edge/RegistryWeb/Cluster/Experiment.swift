@@ -1,26 +1,24 @@
 import Numbering
 
-/// What the experiment page does to the cluster, where the configuration allows it. The node brings it.
+/// The cluster controls of the experiment page. The node provides them if the configuration enables experiments.
 public protocol Experiment: Sendable {
-    /// Cuts this node off from its peers, or joins it again.
+    /// Disconnects this node from its peers, or reconnects it.
     func setCut(_ isCut: Bool)
 
-    /// Whether this node is cut off from its peers.
+    /// Whether this node is disconnected from its peers.
     var isCut: Bool { get }
 
-    /// Messages about a number that this node sent, oldest first, as far as they are kept.
+    /// The retained messages that this node sent about a number, oldest first.
     func trace(of number: TelephoneNumber) -> [TracedMessage]
 
-    /// Asks another node by HTTP.
-    ///
-    /// - Returns: status and body of its answer.
+    /// Sends an HTTP request to another node and returns the response's status and body.
     func ask(_ node: UInt16, _ request: NodeRequest) async throws -> (status: Int, body: String)
 }
 
-/// What is asked of another node.
+/// An HTTP request to another node.
 public struct NodeRequest: Hashable, Sendable {
     public var method: String
-    /// As `/v1/numbers/+12125550123/allocate`.
+    /// For example, `/v1/numbers/+12125550123/allocate`.
     public var path: String
     public var headers: [String: String]
     public var body: String
@@ -33,17 +31,17 @@ public struct NodeRequest: Hashable, Sendable {
     }
 }
 
-/// One message of a round, as its sender saw it leave.
+/// One message of a consensus round, recorded by its sender.
 public struct TracedMessage: Hashable, Sendable {
-    /// By the sender's wall clock, microseconds since 1970.
+    /// Microseconds since 1970 on the sender's wall clock.
     public var microseconds: UInt64
     public var from: UInt16
     public var to: UInt16
-    /// As `prepare`, `promise`, `accept`, `accepted`, `refused`, `chosen`.
+    /// For example, `prepare`, `promise`, `accept`, `accepted`, `refused` or `chosen`.
     public var kind: String
-    /// As `1.3.2`: epoch, round and node; empty where the message has none.
+    /// The epoch, round and node, such as `1.3.2`. Empty if the message has no ballot.
     public var ballot: String
-    /// Whether it was held back because the node was cut off.
+    /// Whether the message was dropped because the node was disconnected.
     public var isLost: Bool
 
     public init(microseconds: UInt64, from: UInt16, to: UInt16, kind: String, ballot: String, isLost: Bool) {
@@ -55,10 +53,10 @@ public struct TracedMessage: Hashable, Sendable {
         self.isLost = isLost
     }
 
-    /// One line of words, for other nodes.
+    /// The one-line text encoding that is sent to other nodes.
     var line: String { "\(microseconds) \(from) \(to) \(kind) \(ballot.isEmpty ? "-" : ballot) \(isLost ? 1 : 0)" }
 
-    /// Reads what `line` writes.
+    /// Parses the format of `line`.
     init?(line: Substring) {
         let words = line.split(separator: " " as Character).map(String.init)
         guard words.count == 6, let time = UInt64(words[0]), let from = UInt16(words[1]), let to = UInt16(words[2])

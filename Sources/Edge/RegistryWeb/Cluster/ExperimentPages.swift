@@ -8,7 +8,7 @@ import Registry
 import RegistryAPI
 import Replication
 
-/// `/experiment`: two carriers race for one number at two nodes, and nodes are cut off; with the rounds as they were.
+/// `/experiment`: races two carriers for one number on two nodes, disconnects nodes, and shows the consensus rounds.
 struct ExperimentPages: Sendable {
     let numbers: Numbers
     let freeNumbers: FreeNumbers
@@ -27,7 +27,7 @@ struct ExperimentPages: Sendable {
         return experiment
     }
 
-    /// What this node tells the page's node: whether it is cut off, and its trace.
+    /// Reports this node's connection status and trace to the node that renders the page.
     private func state(_ visit: PageRequest) async throws -> Response {
         let experiment = try experiment(visit)
         var lines = [experiment.isCut ? "cut" : "joined"]
@@ -49,8 +49,8 @@ struct ExperimentPages: Sendable {
             "version \(entry.version): " + (entry.record.ocn.map { site.carrier($0) } ?? "the registry") + ", "
                 + entry.record.effectiveState(at: site.records.now).rawValue
         case .done(.available(let available), _):
-            available.version == 0 ? "nothing: the number was never taken" : "version \(available.version): available"
-        default: "nothing that this node can tell"
+            available.version == 0 ? "none (never allocated)" : "version \(available.version): available"
+        default: "unknown"
         }
     }
 
@@ -68,7 +68,7 @@ struct ExperimentPages: Sendable {
         visit.site.configuration.api.members().map(\.id.rawValue).sorted()
     }
 
-    /// Asks every node, as the visitor.
+    /// Queries every node on the visitor's behalf.
     private func look(_ visit: PageRequest, at number: TelephoneNumber?) async throws -> ([NodeView], [TracedMessage]) {
         let experiment = try experiment(visit)
         let own = visit.records.status.node.rawValue
@@ -94,7 +94,7 @@ struct ExperimentPages: Sendable {
         )
     }
 
-    /// The visitor's own session, which holds at every node.
+    /// The visitor's session cookie, which is valid on every node.
     private func headers(_ visit: PageRequest) -> [String: String] {
         let name = Cookies.fullName(Cookies.session, isSecure: visit.site.configuration.isSecure)
         return ["Cookie": name + "=" + (visit.sessionToken ?? "")]
@@ -127,7 +127,7 @@ struct ExperimentPages: Sendable {
                 [
                     "id": "\(node.id)", "isSelf": node.isSelf, "isCut": node.isCut, "answers": node.answers,
                     "copy": node.copy, "class": !node.answers ? "bad" : node.isCut ? "warn" : "ok",
-                    "text": !node.answers ? "gone" : node.isCut ? "cut off" : "joined",
+                    "text": !node.answers ? "unreachable" : node.isCut ? "disconnected" : "connected",
                     "token": visit.formToken,
                 ]
             },
@@ -165,7 +165,7 @@ struct ExperimentPages: Sendable {
         return visit.page("experiment", title: "Experiment", model, status: problem?.status ?? .ok)
     }
 
-    // MARK: - What can be done
+    // MARK: - Actions
 
     private func race(_ visit: PageRequest) async throws -> Response {
         do {
@@ -173,7 +173,7 @@ struct ExperimentPages: Sendable {
             guard let one = try visit.ocn("one"), let two = try visit.ocn("two"),
                 let nodeOne = visit.form["nodeOne"].flatMap({ UInt16($0) }),
                 let nodeTwo = visit.form["nodeTwo"].flatMap({ UInt16($0) })
-            else { throw Explanation.field("ocn", "of both carriers is needed") }
+            else { throw Explanation.field("ocn", "is required for both carriers") }
             let number = try await number(visit)
             let token = visit.sessionToken ?? ""
             var runners = [Runner(ocn: one, node: nodeOne), Runner(ocn: two, node: nodeTwo)]
@@ -207,15 +207,15 @@ struct ExperimentPages: Sendable {
     }
 
     private static func outcome(_ status: Int, _ body: String, _ site: Site) -> String {
-        guard status != 201 else { return "Got it." }
-        guard status != 0, let json = try? JSONParser.parse(body) else { return "The node does not answer." }
+        guard status != 201 else { return "Won the number." }
+        guard status != 0, let json = try? JSONParser.parse(body) else { return "The node is not responding." }
         if let holder = json["holder"]?["ocn"]?.string, let ocn = OCN(holder) {
             return "Taken by \(site.carrier(ocn))."
         }
         return (json["title"]?.string ?? "Refused") + "."
     }
 
-    /// The number that was typed, or a free one.
+    /// The number from the form, or any available number.
     private func number(_ visit: PageRequest) async throws -> TelephoneNumber {
         if let text = visit.form["number"] {
             do {
@@ -229,7 +229,7 @@ struct ExperimentPages: Sendable {
             caller: visit.caller
         ).value(visit.site)
         guard let number = page.items.randomElement() else {
-            throw Explanation.field("number", "is needed: no free one was found")
+            throw Explanation.field("number", "is required because no available number was found")
         }
         return number
     }
@@ -244,7 +244,7 @@ struct ExperimentPages: Sendable {
         if node == own {
             experiment.setCut(isCut)
         } else {
-            // As the visitor's browser would: with the session and its form token, which are the same at every node.
+            // Post like the visitor's browser would. The session and its form token are valid on every node.
             var headers = headers(visit)
             headers["Content-Type"] = "application/x-www-form-urlencoded"
             let body = "token=\(visit.formToken)&node=\(node)&cut=\(isCut ? 1 : 0)"
@@ -256,12 +256,13 @@ struct ExperimentPages: Sendable {
                 throw Explanation(
                     .badGateway,
                     "unreachable",
-                    "Node n\(node) does not answer.",
-                    advice: "Is it running?"
+                    "Node n\(node) is not responding.",
+                    advice: "Check that it is running."
                 )
             }
         }
-        let text = isCut ? "Node n\(node) is cut off from its peers." : "Node n\(node) is back, and catches up."
+        let text =
+            isCut ? "Node n\(node) is disconnected from its peers." : "Node n\(node) is reconnected and catching up."
         return visit.redirect("/experiment", notice: text)
     }
 }

@@ -3,7 +3,7 @@ import Registry
 import RegistryAPI
 
 extension JSONWriter {
-    /// The latest decisions as the pages' scripts read them, numbers masked.
+    /// Writes the latest decisions for the pages' scripts, with numbers masked.
     mutating func latest(_ pulse: Pulse) {
         name("latest")
         beginArray()

@@ -3,7 +3,7 @@ import Registry
 
 /// The top of `/my-numbers`: totals, the buttons for all numbers, and a banner for each pending port.
 enum CustomerOverviewModel {
-    /// `only`: the ID of the one port to show; `nil` shows all.
+    /// Builds the overview. If `only` is a port's ID, just that port is shown.
     static func make(_ overview: CustomerOverview, only id: String?, _ site: Site) -> Model {
         var model: Model = [
             "pendingPorts": overview.ports.filter { id == nil || $0.id == id }.map { banner($0, site) }

@@ -4,7 +4,7 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// `/customers`: whom a carrier serves, each with its numbers and its people.
+/// `/customers`: a carrier's customers, each with its numbers and users.
 struct CustomerPages: Sendable {
     let customers: Customers
     let numbers: Numbers
@@ -12,7 +12,7 @@ struct CustomerPages: Sendable {
     let people: CustomerPeoplePages
 
     private static let pageSize = 50
-    /// Numbers on a customer's page; the list of numbers has the others.
+    /// The maximum count of numbers on a customer's page. The number list shows the rest.
     private static let shownNumbers = 25
 
     var routes: [PageRoute] {
@@ -45,7 +45,7 @@ struct CustomerPages: Sendable {
         let query = visit.query
         let page = try await customers.list(
             containing: query["q"],
-            after: try query.read("cursor", "leads nowhere: begin at the first page") { CustomerID($0) },
+            after: try query.read("cursor", "is no longer valid. Go back to the first page") { CustomerID($0) },
             limit: Self.pageSize,
             caller: visit.person()
         ).value(visit.site)
@@ -89,15 +89,15 @@ struct CustomerPages: Sendable {
         model["hasMore"] = held.next != nil
         model["numbers"] = "/numbers?customer=\(id)"
         model["people"] = people.models(of: id, visit)
-        // The form to invite somebody has a mail address, too.
+        // The invitation form also has an email field.
         if visit.form.raw("reference") != nil { model["typed"] = Model() }
         if let problem { model["problem"] = AlertModel.make(problem) }
         return visit.page("customer", title: entry.record.name, model, status: problem?.status ?? .ok)
     }
 
-    /// The form's fields as they were sent, or as the record has them.
+    /// The submitted field values, or else the record's values.
     private static func formModel(_ visit: PageRequest, _ record: CustomerRecord?) -> Model {
-        // The page has other forms, with names of people.
+        // Other forms on the page use the same field for a user's name.
         let form = visit.form.raw("reference") == nil ? FormValues() : visit.form
         return [
             "name": form["name"] ?? record?.name ?? "", "reference": form["reference"] ?? record?.reference ?? "",
@@ -128,11 +128,11 @@ struct CustomerPages: Sendable {
         let id = try await Self.id(visit, customers)
         return try await visit.failing({ try await show(visit, problem: $0) }) {
             let entry = try await customers.remove(id, visit.command()).value(visit.site)
-            return visit.redirect("/customers", notice: "\(entry.record.name) is removed.")
+            return visit.redirect("/customers", notice: "\(entry.record.name) was removed.")
         }
     }
 
-    /// The form has all fields, so an empty one clears what was there.
+    /// The form submits every field, so an empty field clears the stored value.
     private static func draft(_ visit: PageRequest) throws -> CustomerDraft {
         let form = visit.form
         var draft = CustomerDraft()
@@ -140,7 +140,7 @@ struct CustomerPages: Sendable {
         draft.reference = .some(form["reference"])
         guard let name = form["contact"] else {
             guard form["mail"] == nil, form["telephone"] == nil else {
-                throw Explanation.field("contact", "must be named beside the address")
+                throw Explanation.field("contact", "is required when you enter an email or phone number")
             }
             draft.contact = .some(nil)
             return draft
@@ -159,7 +159,7 @@ struct CustomerPages: Sendable {
 }
 
 extension PageRequest {
-    /// Does what a form asks for; what went wrong is shown on the page that the form stands on.
+    /// Runs a form's action and shows any error on the form's page.
     func failing(
         _ page: (Explanation) async throws -> Response,
         _ act: () async throws -> Response

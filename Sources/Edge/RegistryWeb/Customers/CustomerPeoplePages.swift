@@ -4,14 +4,14 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// The people of a customer, who log in and look after its numbers: invited and let go by the carrier, on the customer's page.
+/// The forms that a carrier uses to invite and disable a customer's users, who manage the customer's numbers.
 struct CustomerPeoplePages: Sendable {
     let customers: Customers
     let accounts: Accounts
 
     private static let root = "/customers/{id}/people"
 
-    /// `page`: The customer's, with what went wrong.
+    /// The routes of the forms. `page` renders the customer's page with an error.
     func routes(_ page: @escaping @Sendable (PageRequest, Explanation) async throws -> Response) -> [PageRoute] {
         [
             PageRoute(.post, Self.root, .operation(.inviteCustomer)) { visit in
@@ -24,8 +24,8 @@ struct CustomerPeoplePages: Sendable {
                     try await AccountPages.invited(try mail(visit), visit, accounts, back: "/customers/\(id)")
                 }
             },
-            set("disable", isDisabled: true, "The account opens nothing any more.", page),
-            set("enable", isDisabled: false, "The account is open again.", page),
+            set("disable", isDisabled: true, "The account is disabled.", page),
+            set("enable", isDisabled: false, "The account is enabled.", page),
         ]
     }
 
@@ -36,7 +36,7 @@ struct CustomerPeoplePages: Sendable {
             return [
                 "mail": account.mail.text, "name": account.name, "isDisabled": account.isDisabled,
                 "path": "/customers/\(id)/people/" + account.mail.text.percentEncoded,
-                "status": account.isDisabled ? "disabled" : account.password == nil ? "no password yet" : "open",
+                "status": account.isDisabled ? "disabled" : account.password == nil ? "no password yet" : "active",
                 "class": account.isDisabled ? "tag-bad" : account.password == nil ? "tag-warn" : "tag-ok",
                 "token": visit.formToken, "request": visit.records.identifiers.requestID().text,
             ]

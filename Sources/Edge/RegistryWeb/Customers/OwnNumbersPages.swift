@@ -4,7 +4,7 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// `/my-numbers`: the home of a customer's people, with all of its numbers and what can be done to many at once.
+/// `/my-numbers`: the home page of a customer's users, with the customer's numbers and bulk actions.
 struct OwnNumbersPages: Sendable {
     let numbers: Numbers
     let ports: Ports
@@ -67,7 +67,7 @@ struct OwnNumbersPages: Sendable {
         return visit.page("my-numbers", title: "My numbers", model, status: problem?.status ?? .ok)
     }
 
-    private static let cursorRule = "leads nowhere: begin at the first page"
+    private static let cursorRule = "is no longer valid. Go back to the first page"
 
     /// One page of the numbers that match the filter, and the cursor of the next page.
     private func filteredPage(_ visit: PageRequest) async throws -> ([Versioned<NumberRecord>], String?) {
@@ -149,11 +149,11 @@ struct OwnNumbersPages: Sendable {
 
     // MARK: - Selected numbers
 
-    /// The numbers that are ticked; `nil` for all of them.
+    /// The selected numbers, or `nil` for all numbers.
     private static func picked(_ visit: PageRequest) throws -> [TelephoneNumber]? {
         if visit.form.flag("all") { return nil }
         let numbers = visit.form.all("number").compactMap { TelephoneNumber(e164: $0) }
-        guard !numbers.isEmpty else { throw Explanation.field("number", "is missing: tick one in the list, or all") }
+        guard !numbers.isEmpty else { throw Explanation.field("number", "is required. Select at least one number") }
         return numbers
     }
 
@@ -169,7 +169,7 @@ struct OwnNumbersPages: Sendable {
         try await visit.failing({ try await list(visit, problem: $0) }) {
             guard let operation = visit.form["operation"].flatMap(Order.Operation.init),
                 Self.operations.contains(operation)
-            else { throw Explanation.field("operation", "must be one of the list") }
+            else { throw Explanation.field("operation", "must be selected from the list") }
             guard let picked = try Self.picked(visit) else {
                 throw Explanation.field("number", "must be selected in the list")
             }
@@ -180,7 +180,7 @@ struct OwnNumbersPages: Sendable {
     }
 }
 
-/// The answer to a form that asked for one PIN for many numbers: the only place where it stands.
+/// The response to a bulk PIN request. This is the only place where the PIN appears.
 enum CustomerPINPage {
     static func make(_ issued: IssuedCustomerPIN, _ visit: PageRequest, back: String) -> Response {
         let without = issued.results.filter { !$0.isDone }

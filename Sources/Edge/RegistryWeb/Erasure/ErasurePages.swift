@@ -8,7 +8,7 @@ import RegistryAPI
 /// Every step is a POST, so that no email address ends up in a URL.
 struct ErasurePages: Sendable {
     let erasures: Erasures
-    /// The same over records that write nothing.
+    /// A read-only counterpart, used for the review step.
     let rehearsal: Erasures
 
     private enum Kind: String, CaseIterable {

@@ -2,25 +2,25 @@ import HTTPTypes
 import Hummingbird
 import RegistryAPI
 
-/// The cookies of the console: names, and how they are written.
+/// The names and encoding of the console's cookies.
 struct Cookies: Sendable {
     private let values: [String: String]
     private let isSecure: Bool
 
-    /// Whose session it is: the session's token.
+    /// The session token.
     static let session = "e164_session"
-    /// Between the right password and the passkey.
+    /// Tracks a login between the password step and the passkey step.
     static let step = "e164_step"
-    /// On the way to the company's identity provider and back.
+    /// Tracks a login during the redirect to the identity provider and back.
     static let company = "e164_company"
-    /// For forms of those who have not logged in: random, so that no other site can know the form's token.
+    /// A random value for anonymous visitors, so that other sites can't predict their form token.
     static let visitor = "e164_visitor"
-    /// A sentence for the next page.
+    /// A one-time notice for the next page.
     static let notice = "e164_notice"
-    /// `light` or `dark`; missing for the system's.
+    /// `light` or `dark`. Absent to follow the system setting.
     static let theme = "e164_theme"
 
-    /// Reads the request's header; of several cookies of a name the first counts.
+    /// Parses the request's header. If a name repeats, the first cookie wins.
     init(_ request: Request, isSecure: Bool) {
         var values: [String: String] = [:]
         for header in request.headers[values: .cookie] {
@@ -39,9 +39,9 @@ struct Cookies: Sendable {
         values[Self.fullName(name, isSecure: isSecure)]
     }
 
-    /// The header that sets a cookie. Other sites' pages can't use it for posting, scripts can't read it.
+    /// The header that sets a cookie. Cross-site posts don't send the cookie, and scripts can't read it.
     ///
-    /// `seconds`: how long it lasts; `nil` until the browser closes, 0 to remove it.
+    /// `seconds` is the lifetime: `nil` lasts until the browser closes, and 0 deletes the cookie.
     static func header(_ name: String, _ value: String, seconds: Int?, isSecure: Bool) -> HTTPField {
         var text = fullName(name, isSecure: isSecure) + "=" + value + "; Path=/; HttpOnly; SameSite=Lax"
         if let seconds { text += "; Max-Age=\(seconds)" }
@@ -49,7 +49,7 @@ struct Cookies: Sendable {
         return HTTPField(name: .setCookie, value: text)
     }
 
-    /// With the prefix that browsers keep for cookies of HTTPS and of this host alone. Source: RFC 6265bis, section 4.1.3.
+    /// Adds the prefix that browsers reserve for HTTPS-only, host-only cookies (RFC 6265bis, section 4.1.3).
     static func fullName(_ name: String, isSecure: Bool) -> String {
         isSecure ? "__Host-" + name : name
     }

@@ -1,6 +1,6 @@
-/// Numbers of things as pages show them.
+/// Formats counts for display.
 enum CountWords {
-    /// With commas between thousands, as `12,431`.
+    /// Adds thousands separators, as in `12,431`.
     static func grouped(_ count: Int) -> String {
         var text = ""
         let digits = "\(count.magnitude)"

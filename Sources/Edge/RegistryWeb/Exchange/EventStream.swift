@@ -2,14 +2,14 @@ import Hummingbird
 import NIOCore
 import ServiceLifecycle
 
-/// Server-sent events for a page: something is written every second until the reader goes or the stream is old.
+/// Server-sent events for a live page, written every second until the client disconnects or the stream expires.
 enum EventStream {
-    /// Between two events.
+    /// The interval between events.
     static let pause: Duration = .seconds(1)
-    /// After so many events the stream ends, and the browser opens another one.
+    /// The stream ends after this many events, and the browser reconnects.
     static let length = 900
 
-    /// `write`: writes one event.
+    /// Creates the response. `write` is called to write each event.
     static func response(_ write: @escaping @concurrent @Sendable (inout any ResponseBodyWriter) async throws -> Void)
         -> Response
     {

@@ -5,22 +5,22 @@ import Registry
 import RegistryAPI
 import Replication
 
-/// Why something did not work, in words for whoever sits before the page.
+/// An error, worded for the console's user.
 package struct Explanation: Error, Sendable {
     package var status: HTTPResponse.Status
-    /// The API's code of the problem.
+    /// The API's problem code.
     package var code: String
     /// What happened.
     var title: String
-    /// More about it; may be empty.
+    /// Additional detail. Can be empty.
     var detail = ""
-    /// Whether anything was changed, and what to do; may be empty.
+    /// Whether anything changed, and what to do next. Can be empty.
     var advice = ""
-    /// The form's field that is to blame; `nil` when it is none.
+    /// The form field that caused the error, if any.
     var field: String?
-    /// Whether it may have taken effect.
+    /// Whether the change may have taken effect.
     var isUnknown = false
-    /// A number that somebody else has: the page offers near equals.
+    /// A number that is already allocated. The page offers similar numbers.
     var takenNumber: TelephoneNumber?
 
     init(_ status: HTTPResponse.Status, _ code: String, _ title: String, detail: String = "", advice: String = "") {
@@ -31,12 +31,12 @@ package struct Explanation: Error, Sendable {
         self.advice = advice
     }
 
-    /// A field of a form, and what is wrong with its value.
+    /// An invalid form field and the rule that its value breaks.
     static func field(_ name: String, _ rule: String) -> Explanation {
         var explanation = Explanation(
             .unprocessableContent,
             "field",
-            "Please check \(FieldWords.label(name).lowercasedFirst).",
+            "Check the \(FieldWords.label(name)) field.",
             detail: FieldWords.label(name) + " " + rule + ".",
             advice: "Nothing was changed."
         )
@@ -44,7 +44,7 @@ package struct Explanation: Error, Sendable {
         return explanation
     }
 
-    /// A problem as the API tells it.
+    /// Explains an API problem.
     init(_ problem: Problem) {
         self.init(problem.code.status, problem.code.rawValue, problem.code.title + ".")
         detail = problem.detail.capitalisedFirst + (problem.detail.hasSuffix(".") ? "" : ".")
@@ -55,21 +55,21 @@ package struct Explanation: Error, Sendable {
         switch problem.code {
         case .unknownOutcome:
             isUnknown = true
-            title = "We do not know yet whether this took effect."
+            title = "We can't confirm yet whether this change was saved."
             detail = ""
             advice = "Checking ..."
         case .noQuorum, .overloaded, .diskFull, .clockOff, .noStorage, .stopping, .notReady:
-            advice = "Nothing was changed. Try again in a moment, or at another node."
-        case .wrongPIN: title = "That PIN does not open this number."
+            advice = "Nothing was changed. Try again in a moment, or use another node."
+        case .wrongPIN: title = "Incorrect PIN for this number."
         case .rateLimited: advice = "Nothing was changed. Wait a minute, then try again."
         case .versionMismatch:
-            title = "Somebody changed this record while you were looking at it."
-            advice = "Nothing was changed. Look at the present values, then try again."
+            title = "This record changed after you opened it."
+            advice = "Nothing was changed. Review the current values, then try again."
         default: advice = "Nothing was changed."
         }
     }
 
-    /// Why the registry refused.
+    /// Explains a refusal by the registry.
     init(_ refusal: Refusal, site: Site) {
         self.init(Problem(refused: refusal))
         let now = site.records.now
@@ -79,54 +79,54 @@ package struct Explanation: Error, Sendable {
             detail = ""
             advice = "Nothing was changed."
         case .reserved(let until):
-            title = "The number is reserved for somebody else until \(TimeWords.date(until))."
+            title = "The number is already reserved until \(TimeWords.date(until))."
         case .aging(let until):
-            title = "The number rests after its last holder until \(TimeWords.date(until))."
+            title = "The number was disconnected and is aging until \(TimeWords.date(until))."
         case .blockHeldBy(let holder):
-            title = "The number is in a block of \(site.carrier(holder))."
-            detail = "Only its holder can take numbers of it."
+            title = "The number is in a block held by \(site.carrier(holder))."
+            detail = "Only that carrier can allocate numbers from the block."
         case .lockedOut(let until), .rateLimited(let until):
             detail = "Try again \(TimeWords.ahead(until, now: now))."
         case .rule(let violation):
-            title = "The numbering plan forbids this number."
+            title = "The numbering plan does not allow this number."
             detail = violation.detail.capitalisedFirst + " (rule \(violation.rule.rawValue))."
         case .wrongCredentials:
-            title = "That did not open anything."
-            detail = "Name or password is wrong, or too many wrong passwords came before."
-            advice = "After five wrong passwords in a row nothing opens for a while."
+            title = "Incorrect email, phone number or password."
+            detail = "Check what you entered and try again."
+            advice = "Five wrong passwords in a row temporarily lock the account."
         case .passkeyNeeded:
-            title = "Your role needs a passkey."
-            detail = "Log in on the page for people, not for programs."
+            title = "Your role requires a passkey."
+            detail = "Use the console's login page."
         case .identityProviderNeeded:
-            title = "Your company wants you to log in with its own account."
-            detail = "Password and passkey open nothing here."
+            title = "Your company requires single sign-on."
+            detail = "Choose “Log in with your company” on the login page."
         case .wrongCode:
             title = "That code is not valid."
-            detail = "A code works once, for ten minutes and five tries."
-            advice = "Ask for another one."
+            detail = "A code can be used once. It expires after 10 minutes or five attempts."
+            advice = "Request a new code."
         case .wrongPIN(let left):
-            title = "That PIN does not open this number."
-            detail = "It may be mistyped, used up or too old; the subscriber can get another one."
+            title = "Incorrect PIN for this number."
+            detail = "It may be mistyped, already used or expired. The subscriber can generate a new one."
             advice =
                 left > 0
-                ? "Nothing was moved. After \(left) more wrong \(left == 1 ? "PIN" : "PINs") no PIN opens it for an hour."
-                : "Nothing was moved. After five wrong PINs no PIN opens it for an hour."
+                ? "Not ported. \(left) more wrong \(left == 1 ? "PIN" : "PINs") will block PIN ports for one hour."
+                : "Not ported. Five wrong PINs block PIN ports of this number for one hour."
         case .portLocked(let locks):
-            title = "A port lock forbids it."
+            title = "This number has a port lock."
             detail = LockWords.texts(locks).joined(separator: ". ") + "."
-            advice = "Nothing was changed. Whoever set the lock has to lift it first."
+            advice = "Nothing was changed. The party that set the lock must remove it first."
         case .portPending(let since):
-            title = "A port of this number is under way, since \(TimeWords.ago(since, now: now))."
+            title = "This number has a pending port, requested \(TimeWords.ago(since, now: now))."
         case .portOrdered:
             title = "The number is part of a pending port order."
             detail = "Stop or cancel its port first."
         case .portState(let state):
-            title = "The port is not in a state for this."
-            detail = "It is \(PortWords.state(state).lowercasedFirst) now."
-        case .portTooEarly(let until): title = "It is too early: try again \(TimeWords.ahead(until, now: now))."
-        case .portTooLate(let since): title = "It was possible until \(TimeWords.exact(since))."
-        case .notHolder: title = "This number is not yours to do that with."
-        case .denied: title = "Your role does not include this."
+            title = "The port's status does not allow this action."
+            detail = "Current status: \(PortWords.state(state))."
+        case .portTooEarly(let until): title = "It's too early. Try again \(TimeWords.ahead(until, now: now))."
+        case .portTooLate(let since): title = "The deadline passed on \(TimeWords.exact(since))."
+        case .notHolder: title = "Only the number's holder can do this."
+        case .denied: title = "You don't have permission to do this."
         default: break
         }
     }
@@ -134,14 +134,14 @@ package struct Explanation: Error, Sendable {
     static let notFound = Explanation(
         .notFound,
         "not-found",
-        "There is nothing here.",
-        detail: "The address may be mistyped, or what was here is gone.",
-        advice: "Look it up with the search field above."
+        "Page not found.",
+        detail: "The URL may be mistyped, or the page may no longer exist.",
+        advice: "Try the search box above."
     )
 }
 
 extension Answer {
-    /// The value, or the explanation that stands in its place.
+    /// Returns the value, or throws the explanation of the failure.
     func value(_ site: Site) throws(Explanation) -> Value {
         switch self {
         case .done(let value, _): return value
@@ -156,13 +156,13 @@ extension Answer {
 extension String {
     var capitalisedFirst: String { prefix(1).uppercased() + dropFirst() }
     var lowercasedFirst: String {
-        // OCN and PIN stay as they are.
+        // Keep acronyms such as OCN and PIN uppercase.
         dropFirst().first?.isUppercase == true ? self : prefix(1).lowercased() + dropFirst()
     }
 }
 
 extension NumberChanges {
-    /// Values of a form, validated.
+    /// Validates a form's values.
     static func reading(_ values: [String: String]) throws(Explanation) -> NumberChanges {
         do throws(FieldError) {
             return try NumberChanges(values)

@@ -1,19 +1,19 @@
 import Crypto
 
-/// The value in each form that shows that it came from a page of ours.
+/// The CSRF token in every form.
 ///
-/// It follows from the cookie, so that it is right at every node, and a page of another site can't know it.
+/// It is derived from the cookie, so it is valid on every node and other sites can't predict it.
 enum FormToken {
     static let field = "token"
 
-    /// The token for forms of whoever has this cookie.
+    /// The form token for this cookie.
     static func make(_ cookie: String) -> String {
         SHA256.hash(data: Array("e164 form token \(cookie)".utf8)).prefix(20).map { byte in
             (byte < 16 ? "0" : "") + String(byte, radix: 16)
         }.joined()
     }
 
-    /// Compares in a time that tells nothing.
+    /// Compares in constant time.
     static func isRight(_ shown: String?, _ expected: String) -> Bool {
         let shown = Array((shown ?? "").utf8)
         let expected = Array(expected.utf8)

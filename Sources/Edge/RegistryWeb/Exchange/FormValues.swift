@@ -1,10 +1,10 @@
 import RegistryAPI
 
-/// The values of a form, of a query or of a body, by their names.
+/// Named values from a query string or a form body.
 package struct FormValues: Sendable {
-    /// More fields than any form of ours has.
+    /// The field limit, which is higher than any console form needs.
     static let maximumFields = 2_200
-    /// The most bytes of one value, unless the field is for a whole file.
+    /// The maximum size of a value in bytes, except in file fields.
     static let maximumValueLength = 10_000
 
     private(set) var pairs: [(name: String, value: String)] = []
@@ -12,11 +12,11 @@ package struct FormValues: Sendable {
     /// No values.
     init() {}
 
-    /// Reads `application/x-www-form-urlencoded`. `nil` for what is not of that form, has too many fields, or a value that
-    /// is too long.
+    /// Parses `application/x-www-form-urlencoded`. Returns `nil` if the input is malformed, has too many fields, or has
+    /// a value that is too long.
     ///
-    /// `fileFields`: names whose values may be as long as the body. `isQuery`: whether it stands in an address, which
-    /// people write themselves.
+    /// Values of `fileFields` can be as long as the body. `isQuery` marks input from a URL, which users may type by
+    /// hand.
     package init?(_ text: some StringProtocol, fileFields: Set<String> = [], isQuery: Bool = false) {
         for part in text.split(separator: "&") {
             guard pairs.count < Self.maximumFields else { return nil }
@@ -29,14 +29,14 @@ package struct FormValues: Sendable {
         }
     }
 
-    /// The first value of a name, without spaces around it; `nil` when it is missing or empty.
+    /// The first value for a name, trimmed, or `nil` if it is missing or empty.
     package subscript(name: String) -> String? {
         guard let value = pairs.first(where: { $0.name == name })?.value else { return nil }
         let trimmed = Self.trimmed(value)
         return trimmed.isEmpty ? nil : trimmed
     }
 
-    /// The first value of a name as it was sent; `nil` when the form does not have the field.
+    /// The first value for a name exactly as submitted, or `nil` if the form lacks the field.
     func raw(_ name: String) -> String? {
         pairs.first { $0.name == name }?.value
     }
@@ -53,7 +53,7 @@ package struct FormValues: Sendable {
         return values
     }
 
-    /// Whether a box is ticked.
+    /// Whether a checkbox is checked.
     func flag(_ name: String) -> Bool {
         self[name].map { $0 != "0" && $0 != "false" } ?? false
     }
@@ -65,7 +65,7 @@ package struct FormValues: Sendable {
         return String(scalars)
     }
 
-    /// The same as a query, without these names and without empty values.
+    /// Encodes the values as a query string, omitting these names and empty values.
     func query(without names: Set<String> = []) -> String {
         pairs.filter { !names.contains($0.name) && !$0.value.isEmpty }
             .map { $0.name.percentEncoded + "=" + $0.value.percentEncoded }

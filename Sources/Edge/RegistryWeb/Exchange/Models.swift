@@ -3,9 +3,9 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// Records as templates show them.
+/// Converts records to template models.
 extension Site {
-    /// A carrier's name with the OCN, as `Telnyx LLC (073H)`.
+    /// A carrier's name and OCN, such as `Telnyx LLC (073H)`.
     func carrier(_ ocn: OCN) -> String {
         records.tables.company(of: ocn).map { "\($0) (\(ocn))" } ?? "OCN \(ocn)"
     }
@@ -50,7 +50,7 @@ extension Site {
             "type": record.type?.rawValue ?? "",
             "updated": timeModel(record.updatedAt),
             "version": "\(entry.version)",
-            // Said always: a filter around the rows has the same name.
+            // Always set this key, or Mustache would use the enclosing filter's value of the same name.
             "customer": "",
         ]
         if NumberField.location.isVisible(to: caller, in: record) { model["place"] = record.location ?? "" }
@@ -64,7 +64,7 @@ extension Site {
     }
 }
 
-/// Choices of a field, with the chosen one marked.
+/// A field's options, with the selected one marked.
 enum Choices {
     static func model(_ values: [(value: String, text: String)], chosen: String?) -> [Model] {
         values.map { ["value": $0.value, "text": $0.text, "selected": $0.value == chosen] }
@@ -78,12 +78,12 @@ enum Choices {
     }
 }
 
-/// A text without characters, which counts as nothing in a template.
+/// A stand-in for an empty string that templates treat as false.
 struct Blank: MustacheCustomRenderable {
     var renderText: String { "" }
     var isNull: Bool { true }
 
-    /// The same model with every empty text replaced: for Mustache an empty text is there like any other.
+    /// Replaces every empty string in the model, because Mustache treats an empty string as true.
     static func replacing(_ model: Model) -> Model {
         model.mapValues(replacing)
     }

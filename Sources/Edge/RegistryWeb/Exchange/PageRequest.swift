@@ -8,25 +8,25 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// One request for a page: who asks, for what, and how the answer is written.
+/// A page request: the caller, the submitted values, and helpers that build the response.
 package struct PageRequest: Sendable {
     let request: Request
     let context: APIRequestContext
     let site: Site
-    /// `nil` for the public.
+    /// `nil` for anonymous visitors.
     let caller: Caller?
     let session: Identifier?
-    /// The session's token, for what is asked of other nodes in the visitor's name; `nil` for the public.
+    /// The session token, used to call other nodes on the visitor's behalf. `nil` for anonymous visitors.
     let sessionToken: String?
     let cookies: Cookies
-    /// The value that forms on this visitor's pages carry.
+    /// The CSRF token for this visitor's forms.
     let formToken: String
-    /// A cookie for a visitor that had none.
+    /// A new cookie for a visitor who had none.
     private let newVisitor: String?
     private(set) var query: FormValues
     /// Empty unless a form was sent.
     var form = FormValues()
-    /// Ports that wait for the visitor's answer, as far as they are counted; 0 for who has none to give.
+    /// The capped count of ports that await the visitor's response. 0 for roles that don't respond to ports.
     private(set) var waitingPorts = 0
 
     var records: Records { site.records }
@@ -41,7 +41,7 @@ package struct PageRequest: Sendable {
         query = FormValues(request.uri.query ?? "", isQuery: true) ?? FormValues()
         var authentication: Authentication?
         let token = cookies[Cookies.session]
-        // An API key is not for browsers: the cookie opens what a log-in opened.
+        // The cookie accepts only login sessions, not API keys.
         if let token, SessionToken.isToken(token[...]) {
             authentication = try? await site.sessions.authentication(by: token[...])
         }
@@ -54,10 +54,10 @@ package struct PageRequest: Sendable {
         formToken = FormToken.make(sessionToken ?? visitor ?? made)
     }
 
-    /// The most ports that are counted for a page's left side.
+    /// The cap on the sidebar's port count.
     static let countedPorts = 50
 
-    /// Counts what waits for the answer of a carrier, for the left side of its pages.
+    /// Counts the ports that await the carrier's response, for the sidebar.
     mutating func countWaitingPorts() async {
         guard let caller, caller.carrier != nil else { return }
         var query = PortsQuery(side: .losing, limit: Self.countedPorts)
@@ -68,9 +68,9 @@ package struct PageRequest: Sendable {
         waitingPorts = page.items.count + orders.items.count { $0.record.state == .requested }
     }
 
-    // MARK: - What was sent
+    // MARK: - Request values
 
-    /// A form counts only when it comes from a page of ours.
+    /// Rejects forms that were not submitted from a console page.
     func checkToken() throws {
         let site = request.headers[.known("Sec-Fetch-Site")]
         let isForeign = site.map { $0 != "same-origin" && $0 != "none" } ?? false
@@ -79,18 +79,18 @@ package struct PageRequest: Sendable {
                 .forbidden,
                 "form-token",
                 "This form is out of date.",
-                detail: "You may have logged in or out since the page was made, or cookies are switched off.",
+                detail: "You may have logged in or out since the page loaded, or cookies may be disabled.",
                 advice: "Nothing was changed. Go back, reload the page, and try again."
             )
         }
     }
 
-    /// Where the visitor sees a path of ours, as `https://a.example.net:8441/login`.
+    /// The absolute URL of a path as the visitor sees it, such as `https://a.example.net:8441/login`.
     func seen(_ path: String) -> String {
         (site.isSecure(request, context) ? "https://" : "http://") + (request.head.authority ?? "") + path
     }
 
-    /// A piece of the path.
+    /// A path parameter.
     func parameter(_ name: String) throws -> String {
         guard let text = context.parameters[name[...]]?.percentDecoded else { throw Explanation.notFound }
         return text
@@ -105,13 +105,13 @@ package struct PageRequest: Sendable {
         }
     }
 
-    /// The caller, on pages that the public can't use.
+    /// The caller, for pages that require a login.
     func person() throws -> Caller {
         guard let caller else { throw Explanation(.unauthorized, "unauthorised", "Please log in.") }
         return caller
     }
 
-    /// The caller with the form's request id, so that a form that is sent twice counts once.
+    /// The caller with the form's request ID, which makes resubmitting a form idempotent.
     func command() throws -> RegistryRequest {
         let id = form["request"].flatMap { Numbering.RequestID($0) } ?? records.identifiers.requestID()
         let version = form["version"].flatMap { UInt64($0) }
@@ -126,39 +126,39 @@ package struct PageRequest: Sendable {
 
     var origin: RequestOrigin { context.origin(of: request, through: site.configuration.api.proxies) }
 
-    /// The address that was asked for, without the host.
+    /// The requested URL without the host.
     var ownAddress: String {
         request.uri.path + (request.uri.query.map { "?" + $0 } ?? "")
     }
 
-    /// Whether a table of rights permits something to this visitor.
+    /// Whether the permissions table allows this visitor an operation.
     func may(_ operation: Numbering.Operation, _ resource: AuthorisationTable.Resource) -> Bool {
         guard let caller else { return false }
         return (try? AuthorisationTable.authorise(operation, caller: caller, resource: resource)) != nil
     }
 
-    /// Fields whose values are not shown again, whoever typed them.
+    /// Fields whose values are never echoed back.
     private static let secrets: Set<String> = [
         "password", "present", "again", "code", "pin", "list", FormToken.field,
     ]
 
-    /// What was typed into a form that was refused, by the names of its fields: templates show it again, as `typed.mail`.
+    /// The values of a rejected form by field name, so that templates can refill it, as in `typed.mail`.
     var typed: Model {
         Model(form.pairs.filter { !Self.secrets.contains($0.name) }.map { ($0.name, $0.value as Any) }) { first, _ in
             first
         }
     }
 
-    /// The visit of the page that a form stands on: the form has these values of its address.
+    /// The request for the page that contains the form, using the query values that the form carries.
     func ofPage(with names: Set<String>) -> PageRequest {
         var visit = self
         visit.query = form.keeping(names)
         return visit
     }
 
-    // MARK: - Answers
+    // MARK: - Responses
 
-    /// A page. `model` has what the template shows beyond the frame.
+    /// Renders a page. `model` supplies the values that the layout does not.
     func page(
         _ template: String,
         title: String,
@@ -178,7 +178,7 @@ package struct PageRequest: Sendable {
         return response
     }
 
-    /// To another page of ours: anything else leads home.
+    /// Redirects to a console path. Any other target redirects to the home page.
     func redirect(_ path: String, notice: String? = nil) -> Response {
         let target = Self.isOwnPath(path) ? path : "/"
         var response = Response(status: .seeOther, headers: [.location: target])
@@ -191,8 +191,8 @@ package struct PageRequest: Sendable {
         response.headers.append(Cookies.header(name, value, seconds: seconds, isSecure: isSecure))
     }
 
-    /// Whether a path leads to this host whatever a browser makes of it: one slash, then neither a slash nor a backslash,
-    /// and no control characters, which browsers leave out.
+    /// Whether every browser resolves the path to this host. It must start with one slash that is not followed by a
+    /// slash or backslash, and have no control characters, which browsers strip.
     static func isOwnPath(_ path: String) -> Bool {
         let bytes = Array(path.utf8)
         guard bytes.count <= 2_000, bytes.first == UInt8(ascii: "/") else { return false }
@@ -200,11 +200,11 @@ package struct PageRequest: Sendable {
         return bytes.allSatisfy { (0x21...0x7E).contains($0) && $0 != UInt8(ascii: "\\") }
     }
 
-    /// A small answer for our own scripts.
+    /// A small JSON response for the console's scripts.
     func json(_ write: (inout JSONWriter) -> Void) -> Response {
         var writer = JSONWriter()
         write(&writer)
-        // Opens no tag, whatever looks at the answer as if it were a page. In JSON the sign stands in texts only.
+        // Escape `<` in case a client treats the response as HTML. In JSON it occurs only inside strings.
         let bytes = writer.buffer.readableBytesView.split(
             separator: UInt8(ascii: "<"),
             omittingEmptySubsequences: false
@@ -216,7 +216,7 @@ package struct PageRequest: Sendable {
         )
     }
 
-    /// The page of an error. Where it is not known what became of a form, the page asks again by itself.
+    /// Renders an error page. If a form's outcome is unknown, the page resubmits it automatically.
     func errorPage(_ explanation: Explanation) -> Response {
         var model: Model = [
             "title": explanation.title,

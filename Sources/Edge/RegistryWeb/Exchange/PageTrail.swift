@@ -1,15 +1,15 @@
-/// The way back through a list whose cursors only lead on: the cursors of the pages that were seen, in the address.
+/// Supports backward paging with forward-only cursors by keeping the visited pages' cursors in the URL.
 struct PageTrail: Hashable, Sendable {
     /// The pages' cursors, oldest first, without the first page, which has none.
     private var cursors: [String]
-    /// Whether older ones were left out, so that the trail does not begin at the first page.
+    /// Whether older cursors were dropped, so that the trail no longer starts at the first page.
     private var isCut: Bool
 
-    /// The most bytes of a trail; what is older is left out.
+    /// The maximum size of a trail in bytes. Older cursors are dropped.
     static let limit = 1_200
     private static let cut = "~"
 
-    /// Reads what `text` writes; `nil` where there is no trail. What was not written here leads nowhere, and is left out.
+    /// Parses the format of `text` and drops invalid entries. Returns `nil` if there is no trail.
     init?(_ text: String?, isCursor: (String) -> Bool) {
         guard let text, text.utf8.count <= 2 * Self.limit else { return nil }
         let parts = text.split(separator: ",").map(String.init)
@@ -27,7 +27,7 @@ struct PageTrail: Hashable, Sendable {
 
     var text: String { ((isCut ? [Self.cut] : []) + cursors).joined(separator: ",") }
 
-    /// The trail on the page after the one of this cursor; `nil` stands for the first page.
+    /// The trail for the page that follows this cursor's page. A `nil` cursor is the first page.
     func extended(by cursor: String?) -> PageTrail {
         var trail = self
         if let cursor { trail.cursors.append(cursor) }
@@ -38,7 +38,7 @@ struct PageTrail: Hashable, Sendable {
         return trail
     }
 
-    /// The page before, with its trail; its cursor is `nil` for the first page. `nil` where the trail was cut.
+    /// The previous page's cursor (`nil` for the first page) and trail. Returns `nil` if the trail was truncated there.
     var previous: (cursor: String?, trail: PageTrail)? {
         var trail = self
         guard let cursor = trail.cursors.popLast() else { return isCut ? nil : (nil, self) }

@@ -1,22 +1,22 @@
 import Numbering
 import Replication
 
-/// Times in words: how long ago, and when exactly.
+/// Formats relative and absolute times.
 enum TimeWords {
-    /// As `just now`, `5 min ago`, `3 d ago`.
+    /// For example, `just now`, `5 min ago` or `3 d ago`.
     static func ago(_ time: Timestamp, now: Timestamp) -> String {
         guard time < now else { return "just now" }
         let seconds = Double(now.millisecondsSinceEpoch - time.millisecondsSinceEpoch) / 1_000
-        return seconds < 1 ? "\(Int(seconds * 10)) tenths of a second ago" : length(seconds) + " ago"
+        return seconds < 1 ? "0.\(Int(seconds * 10)) s ago" : length(seconds) + " ago"
     }
 
-    /// As `in 5 min`.
+    /// For example, `in 5 min`.
     static func ahead(_ time: Timestamp, now: Timestamp) -> String {
         guard now < time else { return "now" }
         return "in " + length(Double(time.millisecondsSinceEpoch - now.millisecondsSinceEpoch) / 1_000)
     }
 
-    /// What is left until then, as `6 d 23 h`.
+    /// The time remaining, such as `6 d 23 h`.
     static func left(_ time: Timestamp, now: Timestamp) -> String {
         guard now < time else { return "no time" }
         let minutes = (time.millisecondsSinceEpoch - now.millisecondsSinceEpoch) / 60_000
@@ -25,14 +25,14 @@ enum TimeWords {
         return hours > 0 ? "\(hours) h \(minutes % 60) min" : "\(max(1, minutes)) min"
     }
 
-    /// How far away, on whichever side of now.
+    /// A relative time in the past or the future.
     static func distance(_ time: Timestamp, now: Timestamp) -> String {
         now < time ? ahead(time, now: now) : ago(time, now: now)
     }
 
-    /// How far a node's clock is from a majority's, as `4 d ahead`.
+    /// A node's clock skew from the majority, such as `4 d ahead`.
     static func offset(of clock: ClockStanding) -> String {
-        guard clock.isOff else { return "right" }
+        guard clock.isOff else { return "in sync" }
         let length = length(Double(clock.offsetMicroseconds.magnitude) / 1e6)
         return length + (clock.offsetMicroseconds > 0 ? " ahead" : " behind")
     }
@@ -52,24 +52,29 @@ enum TimeWords {
         "December",
     ]
 
-    /// As `12 March 2026`, in UTC.
+    /// The date in UTC, such as `Mar 12, 2026`.
     static func date(_ time: Timestamp) -> String {
         let text = time.description
         let parts = text.prefix(10).split(separator: "-").compactMap { Int($0) }
         guard parts.count == 3 else { return text }
-        return "\(parts[2]) \(months[parts[1] - 1]) \(parts[0])"
+        return "\(months[parts[1] - 1].prefix(3)) \(parts[2]), \(parts[0])"
     }
 
-    /// From that of 1970-01-01 on.
+    /// Starts with the weekday of 1970-01-01.
     private static let weekdays = [
         "Thursday", "Friday", "Saturday", "Sunday", "Monday", "Tuesday", "Wednesday",
     ]
 
-    /// What clocks of a place show, as `Saturday, 16 January 2027, 22:00 New York time`.
+    /// The local date and time, such as `Sat, Jan 16, 2027, 10:00 PM ET`.
     static func clock(_ time: Timestamp, _ zone: CivilZone) -> String {
         let reading = zone.reading(time)
-        let weekday = weekdays[Int(reading.millisecondsSinceEpoch / 86_400_000 % 7)]
-        return "\(weekday), \(date(reading)), \(reading.description.dropFirst(11).prefix(5)) \(name(of: zone))"
+        return "\(weekday(reading)), \(date(reading)), \(timeOfDay(reading)) \(abbreviation(of: zone))"
+    }
+
+    /// Like `clock`, but shows midnight as 11:59 PM the day before, so that it isn't read as one more day to respond.
+    static func deadline(_ time: Timestamp, _ zone: CivilZone) -> String {
+        let isMidnight = zone.reading(time).millisecondsSinceEpoch % 86_400_000 == 0
+        return clock(isMidnight ? time.adding(milliseconds: -60_000) : time, zone)
     }
 
     private static let zoneAbbreviations = [
@@ -80,22 +85,31 @@ enum TimeWords {
     /// A due date in the number's time zone, such as `Sat, Jan 9, 10:00 PM ET`.
     static func dueDate(_ time: Timestamp, _ zone: CivilZone) -> String {
         let reading = zone.reading(time)
-        let parts = reading.description.prefix(16).split { !$0.isNumber }.compactMap { Int($0) }
-        guard parts.count == 5 else { return clock(time, zone) }
-        let (month, day, hour, minute) = (parts[1], parts[2], parts[3], parts[4])
-        let weekday = weekdays[Int(reading.millisecondsSinceEpoch / 86_400_000 % 7)]
-        let timeOfDay = "\((hour + 11) % 12 + 1):\(minute < 10 ? "0" : "")\(minute) \(hour < 12 ? "AM" : "PM")"
-        let zoneName = zoneAbbreviations[zone.name] ?? name(of: zone)
-        return "\(weekday.prefix(3)), \(months[month - 1].prefix(3)) \(day), \(timeOfDay) \(zoneName)"
+        let day = date(reading).prefix { $0 != "," }
+        return "\(weekday(reading)), \(day), \(timeOfDay(reading)) \(abbreviation(of: zone))"
     }
 
-    /// As `New York time`; what has no place is called by its own name.
+    private static func weekday(_ reading: Timestamp) -> Substring {
+        weekdays[Int(reading.millisecondsSinceEpoch / 86_400_000 % 7)].prefix(3)
+    }
+
+    private static func timeOfDay(_ reading: Timestamp, showsSeconds: Bool = false) -> String {
+        let hour = Int(reading.millisecondsSinceEpoch / 3_600_000 % 24)
+        let rest = reading.description.dropFirst(13).prefix(showsSeconds ? 6 : 3)
+        return "\((hour + 11) % 12 + 1)\(rest) \(hour < 12 ? "AM" : "PM")"
+    }
+
+    private static func abbreviation(of zone: CivilZone) -> String {
+        zoneAbbreviations[zone.name] ?? name(of: zone)
+    }
+
+    /// A zone's name, such as `New York time`. A zone without a city keeps its identifier.
     static func name(of zone: CivilZone) -> String {
         zone.name.split(separator: "/").dropFirst().last.map { $0.replacing("_", with: " ") + " time" } ?? zone.name
     }
 
-    /// As `12 March 2026, 12:00:03 UTC`.
+    /// For example, `Mar 12, 2026, 12:00:03 PM UTC`.
     static func exact(_ time: Timestamp) -> String {
-        date(time) + ", " + time.description.dropFirst(11).prefix(8) + " UTC"
+        "\(date(time)), \(timeOfDay(time, showsSeconds: true)) UTC"
     }
 }

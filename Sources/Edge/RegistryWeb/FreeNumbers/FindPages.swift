@@ -4,7 +4,7 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// `/find`: numbers that can be had now.
+/// `/find`: searches for available numbers.
 struct FindPages: Sendable {
     let freeNumbers: FreeNumbers
 
@@ -68,21 +68,23 @@ struct FindPages: Sendable {
         let query = visit.query
         var place = SearchPlace(zip: query["zip"], place: query["place"], rateCentre: query["rateCentre"])
         if let text = query["like"], let number = try? visit.site.configuration.api.number(text) {
-            // Near equals of a number that somebody else was faster to take.
+            // Suggest numbers similar to one that another request allocated first.
             var search = AvailableQuery(place: .everywhere, limit: Self.pageSize)
             if let block = BlockPrefix.thousandsBlock(of: number) { search.place = .block(block) }
             search.cursor = query["cursor"].flatMap { AvailableCursor($0) }
             return search
         }
         if let text = query["areaCode"] {
-            guard let area = AreaCode(text) else { throw Explanation.field("areaCode", "must be three digits, as 212") }
+            guard let area = AreaCode(text) else {
+                throw Explanation.field("areaCode", "must be three digits, such as 212")
+            }
             place.areaCode = area
         }
         if let text = query["near"], place.areaCode == nil, place.zip == nil, place.place == nil,
             place.rateCentre == nil
         {
             guard let position = HoldingsController.position(text) else {
-                throw Explanation.field("near", "must be a point as 40.71,-74.01")
+                throw Explanation.field("near", "must be coordinates such as 40.71,-74.01")
             }
             place.near = position
         }
@@ -105,7 +107,7 @@ struct FindPages: Sendable {
         return search
     }
 
-    /// A number's national digits in pieces, those that were looked for marked.
+    /// Splits a number's national digits into parts and marks those that match the search.
     private static func parts(_ number: TelephoneNumber, marking pattern: NumberPattern) -> [Model] {
         let digits = Array(number.digits.utf8.dropFirst())
         guard digits.count == 10 else { return [["text": number.digits, "mark": false]] }
@@ -127,7 +129,7 @@ struct FindPages: Sendable {
         return merged.map { ["text": $0.text, "mark": $0.isMarked] }
     }
 
-    /// Where the area codes are, for the map.
+    /// The locations of area codes, for the map.
     private func map(_ visit: PageRequest) async throws -> Response {
         let areas = visit.records.tables.areaCodes
         return visit.json { writer in

@@ -4,7 +4,7 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// `/hooks`: webhooks, whose secrets are shown once, and what became of their events.
+/// `/hooks`: webhooks and their deliveries. Secrets are shown only once.
 struct HookPages: Sendable {
     let hooks: Hooks
 
@@ -16,13 +16,13 @@ struct HookPages: Sendable {
             PageRoute(.post, "/hooks", Self.access, handle: add),
             PageRoute(.get, "/hooks/{id}", Self.access) { visit in try await show(visit) },
             PageRoute(.post, "/hooks/{id}/pause", Self.access) { visit in
-                try await change(visit, .paused, "Nothing is sent there until it is switched on again.")
+                try await change(visit, .paused, "Webhook paused. No events are sent until you enable it.")
             },
             PageRoute(.post, "/hooks/{id}/start", Self.access) { visit in
-                try await change(visit, .active, "It is told of what happens from now on.")
+                try await change(visit, .active, "Webhook enabled. It receives new events from now on.")
             },
             PageRoute(.post, "/hooks/{id}/remove", Self.access) { visit in
-                try await change(visit, .removed, "The webhook is gone.")
+                try await change(visit, .removed, "Webhook removed.")
             },
             PageRoute(.post, "/hooks/{id}/secret", Self.access, handle: renewSecret),
             PageRoute(.post, "/hooks/{id}/test", Self.access) { visit in
@@ -36,7 +36,7 @@ struct HookPages: Sendable {
         ]
     }
 
-    // MARK: - All of them
+    // MARK: - The list
 
     private func list(_ visit: PageRequest, problem: Explanation? = nil) throws -> Response {
         let all = try hooks.list(visibleTo: visit.person()).value(visit.site)
@@ -52,7 +52,7 @@ struct HookPages: Sendable {
 
     private func add(_ visit: PageRequest) async throws -> Response {
         do {
-            guard let text = visit.form["url"] else { throw Explanation.field("url", "is missing") }
+            guard let text = visit.form["url"] else { throw Explanation.field("url", "is required") }
             guard let address = WebAddress(text) else { throw Explanation.field("url", WebAddress.rule) }
             let kinds = visit.form.all("kind").compactMap { NumberEvent.Kind(rawValue: $0) }
             let draft = HookDraft(address: address, kinds: kinds, ocn: try visit.ocn("ocn") ?? visit.caller?.ocn)
@@ -65,16 +65,16 @@ struct HookPages: Sendable {
     private func secretPage(_ made: NewHook, _ visit: PageRequest) -> Response {
         visit.page(
             "secret",
-            title: "The webhook's secret",
+            title: "Webhook signing secret",
             [
-                "secret": made.secret?.text ?? "", "isShown": made.secret != nil, "what": "What signs the events for",
+                "secret": made.secret?.text ?? "", "isShown": made.secret != nil, "what": "Signing secret for",
                 "name": made.hook.record.url,
                 "back": "/hooks/" + made.hook.record.id,
             ]
         )
     }
 
-    // MARK: - One of them
+    // MARK: - One webhook
 
     private func show(_ visit: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let id = try visit.parameter("id")
@@ -88,7 +88,7 @@ struct HookPages: Sendable {
             [
                 "id": delivery.id, "hook": id, "event": delivery.event, "type": delivery.type, "state": delivery.state,
                 "isSent": delivery.state == "sent", "isFailed": delivery.state == "failed",
-                "attempts": delivery.attempts == 1 ? "1 try" : "\(delivery.attempts) tries",
+                "attempts": delivery.attempts == 1 ? "1 attempt" : "\(delivery.attempts) attempts",
                 "answer": delivery.answer ?? "", "queued": visit.site.timeModel(delivery.queuedAt),
                 "canResend": hook.state == .active,
             ]
@@ -131,8 +131,8 @@ struct HookPages: Sendable {
 extension NumberEvent.Kind {
     fileprivate var words: String {
         switch self {
-        case .allocate: "numbers taken"
-        case .release: "numbers given back"
+        case .allocate: "allocations"
+        case .release: "releases"
         case .port: "ports"
         case .update: "other changes"
         }

@@ -3,7 +3,7 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// `/messages`: by whom this node sends messages, whether that works, and what became of those of the last days.
+/// `/messages`: this node's messaging providers, their status, and recent deliveries.
 struct MessagePages: Sendable {
     let messages: Messages
 
@@ -16,7 +16,7 @@ struct MessagePages: Sendable {
 
     private func show(_ visit: PageRequest, problem: Explanation? = nil) async throws -> Response {
         var model: Model = ["to": visit.form["to"] ?? "", "isVoice": visit.form["channel"] == "voice"]
-        // Without providers there is nothing to list, and the page says how to get some.
+        // Without providers there is nothing to list, and the page says that none is configured.
         if case .done(let services, _) = await messages.services(for: try visit.person()) {
             let list = try await messages.list(for: try visit.person()).value(visit.site)
             model["isSending"] = true
@@ -36,7 +36,7 @@ struct MessagePages: Sendable {
                 ? visit.mailContact("to") : visit.telephoneContact("to", isVoice: visit.form["channel"] == "voice")
             let message = try await messages.test(address, for: visit.person()).value(visit.site)
             let outcome = message.problem.map { "\(message.state): \($0)" } ?? message.state
-            let notice = "The test message to \(ContactModel.text(address, visit.site)): \(outcome)."
+            let notice = "Test message to \(ContactModel.text(address, visit.site)): \(outcome)."
             return visit.redirect("/messages", notice: notice)
         } catch let explanation as Explanation where !explanation.isUnknown {
             return try await show(visit, problem: explanation)
@@ -64,7 +64,7 @@ struct MessagePages: Sendable {
 
     private static func channel(_ name: String) -> String {
         switch name {
-        case "sms": "short messages"
+        case "sms": "SMS"
         case "voice": "calls"
         default: name
         }

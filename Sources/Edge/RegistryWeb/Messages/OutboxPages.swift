@@ -3,7 +3,7 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// `/outbox`: what a trial's node would have sent.
+/// `/outbox`: the messages that a demo node would have sent.
 struct OutboxPages: Sendable {
     let messages: Messages
 
@@ -23,7 +23,7 @@ struct OutboxPages: Sendable {
         )
     }
 
-    /// An event's name in words, as `PIN changed` for `pin-changed`.
+    /// An event's display name, such as `PIN changed` for `pin-changed`.
     static func words(_ event: String) -> String {
         event.split(separator: "-").map { $0.hasPrefix("pin") ? "PIN" + $0.dropFirst(3) : String($0) }
             .joined(separator: " ")
@@ -51,10 +51,10 @@ struct OutboxPages: Sendable {
 
     private static func words(_ event: NotificationEvent) -> String {
         switch event {
-        case .invitation(_, let inviter, _, _): "Invitation by \(inviter)"
-        case .passwordReset: "Code for a forgotten password"
-        case .accessCode: "Code to prove the contact"
-        case .passwordChanged: "The password was changed"
+        case .invitation(_, let inviter, _, _): "Invitation from \(inviter)"
+        case .passwordReset: "Password reset code"
+        case .accessCode: "Contact verification code"
+        case .passwordChanged: "Password changed"
         case .wrongPasswords(let until): "Locked out until \(TimeWords.exact(until))"
         default: words(event.name)
         }

@@ -1,4 +1,4 @@
-/// The fields in words: labels and one sentence of explanation each, on forms and in the glossary.
+/// Field labels and help text for forms and the glossary.
 enum FieldWords {
     struct Entry: Sendable {
         let name: String
@@ -6,7 +6,7 @@ enum FieldWords {
         let help: String
     }
 
-    /// From `Files/fields.txt`: name, label and explanation, with tabs between them.
+    /// Loaded from `Files/fields.txt`, whose lines are a name, label and help text separated by tabs.
     static let entries: [Entry] = WebFiles.fields.split(separator: "\n").compactMap { line in
         let parts = line.split(separator: "\t").map(String.init)
         return parts.count == 3 ? Entry(name: parts[0], label: parts[1], help: parts[2]) : nil
@@ -14,7 +14,7 @@ enum FieldWords {
 
     private static let byName = Dictionary(entries.map { ($0.name, $0) }) { first, _ in first }
 
-    /// The label of a field; its own name when it has none.
+    /// A field's label, or its name if it has no label.
     static func label(_ name: String) -> String {
         if let entry = byName[name] { return entry.label }
         let last = name.split(separator: ".").last.map(String.init) ?? name

@@ -1,7 +1,7 @@
 import Numbering
 import Registry
 
-/// Versions of a record as a timeline, the newest first.
+/// A record's versions as a timeline, newest first.
 enum HistoryModel {
     static func make(_ history: NumberHistory, _ site: Site, limit: Int) -> [Model] {
         history.entries.reversed().prefix(limit).map { entry in
@@ -33,10 +33,10 @@ enum HistoryModel {
 
     private static func frame<Change>(_ entry: HistoryEntry<Change>, _ site: Site) -> Model {
         let provenance = entry.provenance
-        // What was due by time, or followed from a port order, a node wrote down.
+        // A node is the actor for expirations and for changes that result from a port order.
         let isOwn = provenance.actor.hasPrefix("node:")
         var model: Model = [
-            "version": "\(entry.version)", "operation": provenance.operation.words,
+            "version": "\(entry.version)", "operation": provenance.operation.eventName,
             "actor": isOwn ? "the registry" : provenance.actor,
             "role": isOwn || provenance.actor == provenance.role.words ? "" : provenance.role.words,
             "node": "n\(provenance.node)", "time": site.timeModel(provenance.time),
@@ -52,14 +52,14 @@ enum HistoryModel {
         return text.count > 160 ? text.prefix(160) + "…" : text
     }
 
-    /// Whether the chain of hashes is whole.
+    /// Whether the hash chain is intact.
     static func chain<Change>(_ history: RecordHistory<Change>) -> Model {
         let text: String
         switch history.flaw {
-        case nil: text = "Chain verified: every version names the hash of the one before."
-        case .missing(let version): text = "Version \(version) is missing at the nodes that could be asked."
-        case .wrongHash(let version): text = "Version \(version) does not have its hash."
-        case .brokenChain(let version): text = "Version \(version) does not follow from the one before."
+        case nil: text = "Chain verified: each version contains the hash of the previous one."
+        case .missing(let version): text = "Version \(version) was not found on any reachable node."
+        case .wrongHash(let version): text = "Version \(version) does not match its hash."
+        case .brokenChain(let version): text = "Version \(version) does not link to the previous version."
         case .unreadable(let version): text = "Version \(version) can't be read by this node."
         }
         return ["isWhole": history.flaw == nil, "text": text]
@@ -67,7 +67,51 @@ enum HistoryModel {
 }
 
 extension Numbering.Operation {
-    /// As `allocate number`, from the operation's name.
+    /// The operation as a history entry, such as `Port requested`.
+    fileprivate var eventName: String {
+        switch self {
+        case .allocateNumber: "Allocated"
+        case .updateNumber: "Updated"
+        case .releaseNumber: "Released"
+        case .reserveNumber: "Reserved"
+        case .reclaimNumber: "Reclaimed"
+        case .suspendNumber: "Suspended"
+        case .resumeNumber: "Service resumed"
+        case .lockNumber: "Locked"
+        case .unlockNumber: "Unlocked"
+        case .setIntermediate: "Marked as intermediate"
+        case .setAdministrative: "Marked as administrative"
+        case .quarantineNumber: "Quarantined"
+        case .takeOverNumber: "Migrated from another system"
+        case .setRouting: "Routing updated"
+        case .manageCertificates: "Certificates updated"
+        case .importNumbers: "Imported"
+        case .manageBlocks: "Block updated"
+        case .manageAreaCodes: "Area code updated"
+        case .manageOCNs: "Carrier updated"
+        case .inviteSubscriber: "Subscriber invited"
+        case .setContact: "Contact added"
+        case .verifyContact: "Contact verified"
+        case .removeContact: "Contact removed"
+        case .setPassword: "Password set"
+        case .setPIN: "PIN set"
+        case .clearPIN: "PIN cleared"
+        case .requestPort: "Port requested"
+        case .refusePIN: "Wrong PIN entered"
+        case .handOverNumber: "Ported out"
+        case .approvePort: "Port approved"
+        case .rejectPort: "Port rejected"
+        case .disputePort: "Port disputed"
+        case .cancelPort: "Port canceled"
+        case .restorePort: "Port restored"
+        case .resubmitPort: "Port resubmitted"
+        case .completePort: "Port completed"
+        case .eraseData: "Personal data erased"
+        default: words.capitalisedFirst
+        }
+    }
+
+    /// The operation as an action, such as `allocate number`, derived from its name.
     var words: String {
         var words = ""
         for letter in rawValue {

@@ -3,20 +3,20 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// `/numbers/actions`: something is done to the numbers that are ticked in the list, or to all that match its filters.
+/// `/numbers/actions`: bulk actions on the selected numbers, or on all numbers that match the list's filters.
 struct HoldingsActionPages: Sendable {
     let orderPages: OrderPages
-    /// Where what went wrong is shown.
+    /// The page that displays errors.
     let list: HoldingsPages
 
     var routes: [PageRoute] {
         [PageRoute(.post, "/numbers/actions", .operation(.listHoldings), handle: act)]
     }
 
-    /// What can be done to numbers that somebody has.
+    /// The actions available for allocated numbers.
     static let operations: [Order.Operation] = [.update, .lock, .unlock, .suspend, .resume, .release]
 
-    /// The fields that one value for many numbers makes sense for.
+    /// The fields that can be set in bulk.
     static func fields(_ caller: Caller?) -> [NumberField] {
         [
             .cnam, .type, .businessClass, .locationZIP, .tags, .customer, .reference, .collect, .serviceIndicator, .otc,
@@ -31,7 +31,7 @@ struct HoldingsActionPages: Sendable {
         do {
             var order = try Self.order(visit)
             if case .holdings = order.selection {
-                // How many these are, and what would become of them, is for the order's page to show first.
+                // Start with a dry run, so that the order's page shows the count and the outcomes first.
                 order.isDryRun = true
                 return try await orderPages.submit(order, visit)
             }
@@ -48,20 +48,20 @@ struct HoldingsActionPages: Sendable {
         }
     }
 
-    /// Fields of the form that are no filters.
+    /// The form fields that are not filters.
     private static let own: Set<String> = ["token", "request", "number", "all", "operation", "field", "value", "run"]
 
     private static func order(_ visit: PageRequest) throws -> Order {
         let form = visit.form
         guard let operation = form["operation"].flatMap(Order.Operation.init), operations.contains(operation) else {
-            throw Explanation.field("operation", "must be one of the list")
+            throw Explanation.field("operation", "must be selected from the list")
         }
         let selection: Order.Selection
         if form.flag("all") {
             selection = .holdings(try HoldingsPages.filters(form, limit: 1))
         } else {
             let numbers = form.all("number").compactMap { TelephoneNumber(e164: $0) }
-            guard !numbers.isEmpty else { throw Explanation.field("number", "is missing: tick one in the list") }
+            guard !numbers.isEmpty else { throw Explanation.field("number", "is required. Select at least one number") }
             selection = .numbers(numbers)
         }
         var order = Order(operation: operation, selection: selection)
@@ -72,7 +72,7 @@ struct HoldingsActionPages: Sendable {
         return order
     }
 
-    /// The same form once more, to be carried out.
+    /// The same form values, for submitting after a dry run.
     private static func again(_ visit: PageRequest) -> [Model] {
         visit.form.pairs.filter { !["token", "request", "run"].contains($0.name) }.map { pair -> Model in
             ["name": pair.name, "value": pair.value]
@@ -88,16 +88,16 @@ extension Order.Operation {
         }
     }
 
-    /// What a button says.
+    /// The action's label.
     var verb: String {
         switch self {
-        case .allocate: "Take free numbers"
-        case .release: "Give back"
-        case .update: "Change a field"
-        case .lock: "Lock against porting"
-        case .unlock: "Lift the port lock"
-        case .suspend: "Suspend"
-        case .resume: "Resume"
+        case .allocate: "Allocate numbers"
+        case .release: "Release numbers"
+        case .update: "Update a field"
+        case .lock: "Turn on port lock"
+        case .unlock: "Turn off port lock"
+        case .suspend: "Suspend numbers"
+        case .resume: "Resume numbers"
         }
     }
 }

@@ -6,7 +6,7 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// `/numbers`: what a carrier has, as a table with filters, page by page, and as a file.
+/// `/numbers`: a carrier's inventory as a filtered, paged table and as a CSV export.
 struct HoldingsPages: Sendable {
     let numbers: Numbers
 
@@ -19,7 +19,7 @@ struct HoldingsPages: Sendable {
         ]
     }
 
-    /// `problem`: what became of a form on the page, whose values stay.
+    /// Renders the list. If `problem` is set, the page shows the error and keeps the form's values.
     func list(_ visit: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let query = visit.query
         var model: Model = [
@@ -77,10 +77,10 @@ struct HoldingsPages: Sendable {
         return visit.page("holdings", title: "Numbers", model, status: problem?.status ?? .ok)
     }
 
-    /// All that the page's address may have.
+    /// All query parameters that the page accepts.
     static let address = filterNames.union(place)
 
-    /// What says where in the list a page is.
+    /// The pagination parameters.
     private static let place: Set<String> = ["cursor", "back"]
 
     private static func path(_ query: FormValues, cursor: String?, _ trail: PageTrail?) -> String {
@@ -94,18 +94,20 @@ struct HoldingsPages: Sendable {
 
     private static func query(_ visit: PageRequest, limit: Int) throws -> HoldingsQuery {
         var holdings = try filters(visit.query, limit: limit)
-        holdings.after = try visit.query.read("cursor", "leads nowhere: begin at the first page") { HoldingsCursor($0) }
+        holdings.after = try visit.query.read("cursor", "is no longer valid. Go back to the first page") {
+            HoldingsCursor($0)
+        }
         return holdings
     }
 
-    /// The filters as they stand in the page's address, or in a form on it.
+    /// Reads the filters from the page's query or from one of its forms.
     static func filters(_ values: FormValues, limit: Int) throws(Explanation) -> HoldingsQuery {
         var holdings = HoldingsQuery(limit: limit)
         holdings.ocn = try values.read("ocn", "must be four digits or letters") { OCN(written: $0) }
-        holdings.areaCode = try values.read("areaCode", "must be three digits, as 212") { AreaCode($0) }
-        holdings.block = try values.read("block", "must be a block, as 1212555-1") { BlockPrefix($0) }
-        holdings.state = try values.read("state", "must be one of the list") { NumberState(rawValue: $0) }
-        holdings.type = try values.read("type", "must be one of the list") { LineType(rawValue: $0) }
+        holdings.areaCode = try values.read("areaCode", "must be three digits, such as 212") { AreaCode($0) }
+        holdings.block = try values.read("block", "must be a block, such as 1212555-1") { BlockPrefix($0) }
+        holdings.state = try values.read("state", "must be selected from the list") { NumberState(rawValue: $0) }
+        holdings.type = try values.read("type", "must be selected from the list") { LineType(rawValue: $0) }
         holdings.text = try values.read("q", "must be at most 100 characters, with a letter or digit") {
             SearchText($0)
         }
@@ -117,7 +119,7 @@ struct HoldingsPages: Sendable {
     /// The names of the filters.
     static let filterNames: Set<String> = ["ocn", "areaCode", "block", "state", "type", "q", "reference", "customer"]
 
-    /// The same table as CSV, written while it is read.
+    /// Streams the same table as CSV.
     private func export(_ visit: PageRequest) async throws -> Response {
         let caller = try visit.person()
         let start = try Self.query(visit, limit: visit.records.limits.pageSize)
@@ -171,7 +173,7 @@ struct HoldingsPages: Sendable {
 }
 
 extension FormValues {
-    /// A value in its own type; `nil` when it is missing.
+    /// Parses a value, or returns `nil` if it is missing.
     func read<Value>(_ name: String, _ rule: String, _ read: (String) -> Value?) throws(Explanation) -> Value? {
         guard let text = self[name] else { return nil }
         guard let value = read(text) else { throw Explanation.field(name, rule) }

@@ -7,13 +7,13 @@ import NumberingLists
 import Registry
 import RegistryAPI
 
-/// `/lookup` with a pasted list: what is known of many numbers, as a table and as a file.
+/// `/lookup` with a pasted list: a bulk lookup, as a table or a CSV file.
 struct LookUpListPages: Sendable {
     let numbers: Numbers
 
     static let access: PageRoute.Access = .operation(.listHoldings)
     static let formLimit = 2 << 20
-    /// Rows that the page has; the file has all of them.
+    /// The maximum number of rows on the page. The CSV file has all rows.
     static let shownRows = 500
 
     var routes: [PageRoute] {
@@ -31,11 +31,13 @@ struct LookUpListPages: Sendable {
         do {
             let limit = visit.records.limits.lookUpSize
             let texts = NumberTexts.read(visit.form.raw("csv") ?? "").map(\.text)
-            guard !texts.isEmpty else { throw Explanation.field("list", "have no telephone number among them") }
+            guard !texts.isEmpty else { throw Explanation.field("list", "must include a telephone number") }
             guard texts.count <= limit else {
-                throw Explanation.field("list", "are \(texts.count); at most \(limit) at a time")
+                throw Explanation.field("list", "are limited to \(limit) per lookup (you entered \(texts.count))")
             }
-            let since = try visit.form.read("since", "must be a day, as 2026-01-31") { Timestamp(typed: $0, day: .end) }
+            let since = try visit.form.read("since", "must be a date, such as 2026-01-31") {
+                Timestamp(typed: $0, day: .end)
+            }
             let caller = try visit.person()
             let rows: [LookUp.Row]
             do throws(Problem) {
@@ -60,7 +62,7 @@ struct LookUpListPages: Sendable {
 
     private static func model(_ rows: [LookUp.Row], _ site: Site, saysSince: Bool) -> Model {
         var counts: [String: Int] = [:]
-        for row in rows { counts[(try? row.result.get())?.state?.rawValue ?? "no number", default: 0] += 1 }
+        for row in rows { counts[(try? row.result.get())?.state?.rawValue ?? "invalid", default: 0] += 1 }
         return [
             "rows": rows.prefix(shownRows).map { model($0, site) }, "saysSince": saysSince,
             "isShortened": rows.count > shownRows, "shown": "\(shownRows)",

@@ -3,9 +3,9 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// `/lookup`: one field that understands numbers, blocks, OCNs, area codes and words.
+/// `/lookup`: one search field for numbers, blocks, OCNs, area codes and words.
 struct LookUpPages: Sendable {
-    /// What is there for whoever types nothing.
+    /// The page for an empty search.
     let list: LookUpListPages
 
     var routes: [PageRoute] {
@@ -28,7 +28,7 @@ struct LookUpPages: Sendable {
             let number = try visit.site.configuration.api.number(toLookUp: text)
             return visit.redirect("/numbers/\(number)")
         } catch {
-            // Words: of the own numbers, or of a free number's letters.
+            // Words search the caller's inventory, or available vanity numbers.
             if !isMeantAsNumber(text) {
                 if PageRoute.admits(visit.caller, .operation(.listHoldings)), SearchText(text) != nil {
                     return visit.redirect("/numbers?q=" + text.percentEncoded)
@@ -38,21 +38,21 @@ struct LookUpPages: Sendable {
                 }
             }
             var explanation = Explanation(error)
-            explanation.title = "We could not read that as a number."
+            explanation.title = "That is not a valid telephone number."
             explanation.advice = "Try a number such as (212) 555-0123, a word such as PIZZA, or an area code."
             return visit.errorPage(explanation)
         }
     }
 
-    /// Whether a text is a whole number with something wrong about it, rather than a part of one or words: then the
-    /// reason helps more than a search that finds nothing.
+    /// Whether the text is a complete but invalid number, rather than a fragment or words. In that case the error is
+    /// more useful than an empty search result.
     private func isMeantAsNumber(_ text: String) -> Bool {
         let digits = text.count(where: \.isNumber)
         guard let first = text.first, first.isNumber || "+(".contains(first) else { return false }
         return digits >= 10 || digits >= 7 && text.contains(where: \.isLetter)
     }
 
-    /// `1212555-1` and `212-555-1`.
+    /// Accepts `1212555-1` and `212-555-1`.
     private func block(_ text: String) -> BlockPrefix? {
         if let block = BlockPrefix(text), block.thousandsDigit != nil { return block }
         let digits = text.filter { $0 != "-" }

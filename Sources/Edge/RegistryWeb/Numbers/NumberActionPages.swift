@@ -8,7 +8,7 @@ struct NumberActionPages: Sendable {
     let numbers: Numbers
     let accounts: Accounts
 
-    /// Where what went wrong is shown.
+    /// The page that displays errors.
     let page: NumberPages
 
     private typealias Change = @Sendable (PageRequest, TelephoneNumber) async throws -> Answer<Versioned<NumberRecord>>
@@ -16,40 +16,40 @@ struct NumberActionPages: Sendable {
     var routes: [PageRoute] {
         [
             route("allocate", .allocateNumber, "The number is yours.", allocate),
-            route("reserve", .reserveNumber, "Reserved.") { visit, number in
+            route("reserve", .reserveNumber, "Number reserved.") { visit, number in
                 await numbers.reserve(number, for: try visit.ocn("ocn"), try visit.command())
             },
-            route("administrative", .setAdministrative, "In administrative use.") { visit, number in
+            route("administrative", .setAdministrative, "Number marked as administrative.") { visit, number in
                 await numbers.setAdministrative(number, for: try visit.ocn("ocn"), try visit.command())
             },
-            route("release", .releaseNumber, "Given back.") { visit, number in
+            route("release", .releaseNumber, "Number released.") { visit, number in
                 await numbers.release(number, try visit.command())
             },
-            route("suspend", .suspendNumber, "Out of service.") { visit, number in
+            route("suspend", .suspendNumber, "Number suspended.") { visit, number in
                 await numbers.suspend(number, try visit.command())
             },
-            route("resume", .resumeNumber, "Back in service.") { visit, number in
+            route("resume", .resumeNumber, "Service resumed.") { visit, number in
                 await numbers.resume(number, try visit.command())
             },
-            route("reclaim", .reclaimNumber, "Taken back.") { visit, number in
+            route("reclaim", .reclaimNumber, "Number reclaimed.") { visit, number in
                 let known = try await numbers.show(number, consistency: .local, caller: visit.caller).value(
                     visit.site
                 )
-                // A system administrator gives it back to the carrier that had it.
+                // A system administrator restores the number to its previous carrier.
                 var holder: OCN?
                 if case .held(let entry) = known, visit.caller?.ocn == nil { holder = entry.record.ocn }
                 return await numbers.reclaim(number, for: holder, try visit.command())
             },
-            route("intermediate", .setIntermediate, "Passed on.") { visit, number in
+            route("intermediate", .setIntermediate, "Number marked as intermediate.") { visit, number in
                 await numbers.setIntermediate(number, delegate: try visit.ocn("alt_spid"), try visit.command())
             },
-            route("quarantine", .quarantineNumber, "Held back.") { visit, number in
+            route("quarantine", .quarantineNumber, "Number quarantined.") { visit, number in
                 await numbers.quarantine(number, try visit.command())
             },
-            route("lock", .lockNumber, "Locked against porting.") { visit, number in
+            route("lock", .lockNumber, "Port lock turned on.") { visit, number in
                 await numbers.lock(number, nil, try visit.command())
             },
-            route("unlock", .unlockNumber, "The port lock is lifted.") { visit, number in
+            route("unlock", .unlockNumber, "Port lock turned off.") { visit, number in
                 await numbers.unlock(number, nil, try visit.command())
             },
             PageRoute(.post, "/numbers/{number}/invite", .operation(.inviteSubscriber), handle: invite),
@@ -87,7 +87,7 @@ struct NumberActionPages: Sendable {
         return await numbers.allocate(number, to: try visit.ocn("ocn"), changes: changes, try visit.command())
     }
 
-    /// A code for the subscriber, shown here where nobody delivers it.
+    /// Creates an access code for the subscriber, and shows it if no provider can deliver it.
     private func invite(_ visit: PageRequest) async throws -> Response {
         let number = try visit.number()
         do {
@@ -108,7 +108,7 @@ struct NumberActionPages: Sendable {
     }
 }
 
-/// A one-time code that is shown this once, or was delivered.
+/// A one-time code that is either shown once or was delivered.
 enum CodeModel {
     static func make(_ issued: IssuedCode, _ site: Site, back: String, for name: String) -> Model {
         [

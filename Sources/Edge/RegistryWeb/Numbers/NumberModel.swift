@@ -2,11 +2,11 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// A number that somebody has, as its page shows it to one visitor.
+/// The page of an allocated number, as one visitor may see it.
 struct NumberModel {
     let visit: PageRequest
     let entry: Versioned<NumberRecord>
-    /// What became of a form on the page.
+    /// The error from a form on the page.
     let problem: Explanation?
 
     private var record: NumberRecord { entry.record }
@@ -50,15 +50,15 @@ struct NumberModel {
         return model
     }
 
-    /// Stands beside the state while a port is under way, for those who may see it.
+    /// The badge next to the state while a port is pending, for visitors who may see the port.
     private var portingState: Model? {
         guard record.showsPort(to: visit.caller), let port = record.port, port.isOpen else { return nil }
         return ["name": "pending", "text": "port pending"]
     }
 
-    // MARK: - What can be done
+    // MARK: - Actions
 
-    /// By the table of rights and the life cycle, which decide again when it is done.
+    /// The actions that the permissions table and the lifecycle allow. Both are checked again on submission.
     private func permits(_ operation: Numbering.Operation) -> Bool {
         guard visit.may(operation, record.resource),
             let move = LifeCycle.move(of: operation, from: state, isHeld: record.ocn != nil)
@@ -71,7 +71,7 @@ struct NumberModel {
         let verb: String
         let text: String
         let icon: String
-        /// What will happen, asked before it is done; empty where nothing needs asking.
+        /// The confirmation text, or empty if the action needs no confirmation.
         let question: String
     }
 
@@ -79,39 +79,39 @@ struct NumberModel {
         Action(
             operation: .suspendNumber,
             verb: "suspend",
-            text: "Suspend",
+            text: "Suspend number",
             icon: "pause-circle",
             question: "The number goes out of service until you resume it."
         ),
-        Action(operation: .resumeNumber, verb: "resume", text: "Resume", icon: "play", question: ""),
+        Action(operation: .resumeNumber, verb: "resume", text: "Resume service", icon: "play", question: ""),
         Action(
             operation: .reclaimNumber,
             verb: "reclaim",
-            text: "Take back",
+            text: "Reclaim number",
             icon: "arrow-repeat",
             question: "The number goes back into service for the carrier that had it last."
         ),
         Action(
             operation: .setIntermediate,
             verb: "intermediate",
-            text: "Pass on",
+            text: "Mark as intermediate",
             icon: "arrow-left-right",
-            question: "The number counts as passed on to another carrier or a reseller."
+            question: "The number is reported as made available to another carrier or a reseller."
         ),
         Action(
             operation: .quarantineNumber,
             verb: "quarantine",
-            text: "Quarantine",
+            text: "Quarantine number",
             icon: "slash-circle",
-            question: "The registry holds the number back; nobody can use it until that is lifted."
+            question: "The number can't be used until the registry lifts the quarantine."
         ),
         Action(
             operation: .releaseNumber,
             verb: "release",
-            text: "Give back",
+            text: "Release number",
             icon: "trash",
             question:
-                "The number rests, then anybody may take it. Its certificate, PIN, password and reachability are void at once."
+                "The number is disconnected and starts aging. It loses its certificate, PIN, password and reachability."
         ),
     ]
 
@@ -133,11 +133,11 @@ struct NumberModel {
         }
     }
 
-    // MARK: - What is shown
+    // MARK: - Details
 
     private static let shownGroups: [(title: String, fields: [NumberField])] = [
         (
-            "Place and line",
+            "Location and line",
             [.type, .location, .locationZIP, .reachability, .routingNumber, .serviceIndicator, .businessClass]
         ),
         ("Your notes", [.customer, .reference, .notes, .tags]),
@@ -198,7 +198,7 @@ struct NumberModel {
             "value": value, "old": present, "problem": problem?.field == field.name ? problem?.detail ?? "" : "",
             "isInvalid": problem?.field == field.name,
         ]
-        let none = [("", "not said")]
+        let none = [("", "Not specified")]
         switch field {
         case .type:
             model["choices"] = Choices.model(none + LineType.allCases.map { ($0.rawValue, $0.rawValue) }, chosen: value)
@@ -220,7 +220,7 @@ struct NumberModel {
     }
 }
 
-/// Locks in words.
+/// Display text for locks.
 enum LockWords {
     static func texts(_ locks: NumberLocks) -> [String] {
         NumberLocks.named.filter { locks.contains($0.lock) }.map { text($0.lock) }
@@ -228,11 +228,11 @@ enum LockWords {
 
     static func text(_ lock: NumberLocks) -> String {
         switch lock {
-        case .subscriberPort: "The subscriber forbids porting"
-        case .carrierPort: "The carrier forbids porting"
-        case .registryPort: "The registry forbids porting"
-        case .registryUpdate: "The registry forbids changes"
-        case .registryRelease: "The registry forbids giving it back"
+        case .subscriberPort: "Port lock set by the subscriber"
+        case .carrierPort: "Port lock set by the carrier"
+        case .registryPort: "Port lock set by the registry"
+        case .registryUpdate: "Update lock set by the registry"
+        case .registryRelease: "Release lock set by the registry"
         default: "Locked"
         }
     }

@@ -6,7 +6,7 @@ import Registry
 import RegistryAPI
 import Replication
 
-/// `/numbers/{number}`: one number for everybody, with more or less on it.
+/// `/numbers/{number}`: a number's page. Its content depends on the visitor's role.
 struct NumberPages: Sendable {
     let numbers: Numbers
 
@@ -18,7 +18,7 @@ struct NumberPages: Sendable {
         ]
     }
 
-    /// The page; `problem` is what became of a form on it, whose values stay.
+    /// Renders the page. If `problem` is set, the page shows the error and keeps the form's values.
     func show(_ visit: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let number = try visit.number()
         var model: Model = ["number": visit.site.numberModel(number)]
@@ -101,7 +101,7 @@ struct NumberPages: Sendable {
             }
             let certificate = visit.form["certificate"]?.withoutCarriageReturns
             guard !values.isEmpty || certificate != nil else {
-                return visit.redirect("/numbers/\(number)", notice: "Nothing was different, so nothing was changed.")
+                return visit.redirect("/numbers/\(number)", notice: "No changes to save.")
             }
             let changes = try NumberChanges.reading(values)
             let entry = try await numbers.update(
@@ -133,7 +133,7 @@ struct NumberPages: Sendable {
     }
 }
 
-/// What was decided, where and how fast: small, in grey, after every change.
+/// The small print after each change: the version, the deciding node and the latency.
 enum DecisionWords {
     static func make(_ version: UInt64, _ start: ContinuousClock.Instant, _ site: Site) -> String {
         let status = site.records.status
@@ -141,13 +141,13 @@ enum DecisionWords {
         let milliseconds = Double(elapsed.seconds) * 1_000 + Double(elapsed.attoseconds) / 1e15
         let shown = milliseconds < 10 ? "\((milliseconds * 10).rounded() / 10)" : "\(Int(milliseconds.rounded()))"
         let nodes = status.peers.count + 1
-        return
-            "version \(version), agreed by \(status.quorumSize) of \(nodes) nodes, decided at n\(status.node.rawValue) in \(shown) ms"
+        return "version \(version), agreed by \(status.quorumSize) of \(nodes) nodes, "
+            + "decided at n\(status.node.rawValue) in \(shown) ms"
     }
 }
 
 extension String {
-    /// Browsers send a line's end in text areas as two characters.
+    /// Browsers submit line breaks in text areas as CRLF.
     var withoutCarriageReturns: String {
         String(decoding: utf8.filter { $0 != 0x0D }, as: UTF8.self)
     }

@@ -13,12 +13,12 @@ struct IdentityProviderPages: Sendable {
     var routes: [PageRoute] {
         [
             PageRoute(.post, Self.path, Self.access) { visit in
-                try await change(visit, "Saved. Test it before you tell people.") { ocn, request in
+                try await change(visit, "Saved. Test the connection before you announce it.") { ocn, request in
                     await page.identityProviders.put(ocn, try Self.draft(visit), request)
                 }
             },
             PageRoute(.post, Self.path + "/remove", Self.access) { visit in
-                try await change(visit, "Removed. People log in with their passwords and passkeys again.") {
+                try await change(visit, "Removed. Users log in with their passwords and passkeys again.") {
                     ocn,
                     request in
                     await page.identityProviders.remove(ocn, request)
@@ -28,7 +28,8 @@ struct IdentityProviderPages: Sendable {
         ]
     }
 
-    /// What is not on the form stays, as the mail domains of OCN managers, and a secret that nobody typed again.
+    /// Values missing from the form are kept: the email domains, which OCN managers can't edit, and a secret left
+    /// blank.
     private static func draft(_ visit: PageRequest) throws -> IdentityProviderDraft {
         var draft = IdentityProviderDraft()
         draft.issuer = visit.form["issuer"]
@@ -38,7 +39,7 @@ struct IdentityProviderPages: Sendable {
         if let text = visit.form.raw("mailDomains") {
             draft.mailDomains = text.split { $0 == "," || $0.isWhitespace }.map(String.init)
         }
-        // To ask for it takes more than to leave it as it is.
+        // Turning the requirement on has stricter conditions than leaving it unchanged.
         let isRequired = visit.form.flag("required")
         if isRequired != visit.form.flag("wasRequired") { draft.isRequired = isRequired }
         return draft
@@ -67,19 +68,22 @@ struct IdentityProviderPages: Sendable {
         let address = visit.seen(ProviderVisit.returnPath)
         let answer = await page.identityProviders.test(ocn, returnAddress: address, caller: try visit.person())
         guard let problem = try answer.value(visit.site) else {
-            return visit.redirect("/ocns/\(ocn)", notice: "The provider answers, and knows the registry.")
+            return visit.redirect(
+                "/ocns/\(ocn)",
+                notice: "Connection successful. The provider recognizes the registry."
+            )
         }
         let explanation = Explanation(
             .unprocessableContent,
             "provider",
-            "Nobody could log in by this provider.",
+            "The identity provider test failed.",
             detail: problem.sentence
         )
         return try await page.show(visit, problem: explanation)
     }
 }
 
-/// The provider as the carrier's page shows it to those who look after it.
+/// The provider's settings, for the users who manage it.
 enum IdentityProviderModel {
     static func make(_ providers: IdentityProviders, _ ocn: OCN, _ visit: PageRequest) -> Model {
         var record: IdentityProviderRecord?

@@ -3,7 +3,7 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// The certificates by which a carrier signs calls, on the carrier's page.
+/// A carrier's call signing certificates, on the carrier's page.
 struct OCNCertificatePages: Sendable {
     let page: OCNPages
 
@@ -21,7 +21,7 @@ struct OCNCertificatePages: Sendable {
                 .operation(.manageCertificates)
             ) { visit in
                 let name = try visit.parameter("certificate")
-                return try await change(visit, "Removed. The list of revoked certificates names it within minutes.") {
+                return try await change(visit, "Removed. It appears in the revocation list within minutes.") {
                     await page.certificates.remove(name, of: $0, $1)
                 }
             },

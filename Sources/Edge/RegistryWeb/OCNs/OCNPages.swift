@@ -4,7 +4,7 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// `/ocns`: the companies that can hold numbers. Everybody may look, system administrators may change.
+/// `/ocns`: the carriers. The list is public, and system administrators can edit it.
 struct OCNPages: Sendable {
     let ocns: OCNs
     let blocks: Blocks
@@ -56,12 +56,12 @@ struct OCNPages: Sendable {
 
     private func put(_ visit: PageRequest) async throws -> Response {
         do {
-            guard let ocn = try visit.ocn("ocn") else { throw Explanation.field("ocn", "is missing") }
+            guard let ocn = try visit.ocn("ocn") else { throw Explanation.field("ocn", "is required") }
             var draft = try draft(visit)
             draft.isActive = true
             let start = ContinuousClock.now
             var request = try visit.command()
-            // A form to add a carrier changes none that is there.
+            // The form that adds a carrier must not overwrite an existing one.
             request.expectedVersion = request.expectedVersion ?? 0
             let entry = try await ocns.put(ocn, draft, request).value(visit.site)
             return visit.redirect(
@@ -79,7 +79,7 @@ struct OCNPages: Sendable {
         draft.state = .some(visit.form["state"]?.uppercased())
         if let text = visit.form["companyType"] {
             guard let type = CompanyType(rawValue: text) else {
-                throw Explanation.field("companyType", "must be one of the list")
+                throw Explanation.field("companyType", "must be selected from the list")
             }
             draft.companyType = type
         }
@@ -132,7 +132,7 @@ struct OCNPages: Sendable {
         return visit.page("ocn", title: record.company, model, status: problem?.status ?? .ok)
     }
 
-    /// Where the carrier's calls go, in place of what was said before.
+    /// Replaces the carrier's routing.
     private func route(_ visit: PageRequest) async throws -> Response {
         let ocn = try ocn(visit)
         do {
@@ -141,7 +141,7 @@ struct OCNPages: Sendable {
             let entry = try await ocns.put(ocn, draft, mustExist: true, visit.command()).value(visit.site)
             return visit.redirect(
                 "/ocns/\(ocn)",
-                notice: "Calls go there now.|" + DecisionWords.make(entry.version, start, visit.site)
+                notice: "Routing updated.|" + DecisionWords.make(entry.version, start, visit.site)
             )
         } catch let explanation as Explanation where !explanation.isUnknown {
             return try await show(visit, problem: explanation)
@@ -170,7 +170,7 @@ struct OCNPages: Sendable {
             }
             let start = ContinuousClock.now
             let entry = try await ocns.put(ocn, draft, mustExist: true, visit.command()).value(visit.site)
-            let text = entry.record.closing == nil ? "Saved." : "It is being closed: every node has its say first."
+            let text = entry.record.closing == nil ? "Saved." : "Deactivation is waiting for every node to confirm."
             return visit.redirect(
                 "/ocns/\(ocn)",
                 notice: text + "|" + DecisionWords.make(entry.version, start, visit.site)

@@ -4,10 +4,10 @@ import NumberingLists
 import Registry
 import RegistryAPI
 
-/// `/import`: a table of numbers and fields, looked at first, then taken over row by row.
+/// `/import`: previews a CSV file of numbers and fields, then imports it row by row.
 struct ImportPages: Sendable {
     let orders: Orders
-    /// Say what would happen, and write nothing.
+    /// The dry-run counterpart, which writes nothing.
     let rehearsal: Orders
 
     var routes: [PageRoute] {
@@ -31,7 +31,7 @@ struct ImportPages: Sendable {
         do {
             let table: ListTable<NumberList> = try TableForm.table(visit, example: "number,cnam,type")
             let parser = NumberImportParser(table, configuration: visit.site.configuration.api)
-            // A dry run asks a registry that writes nothing.
+            // A dry run uses a registry that writes nothing.
             let orders = TableForm.isDryRun(visit) ? rehearsal : orders
             let report = try await orders.importNumbers(parser.rows, visit.command()).value(visit.site)
             return form(visit, results: TableForm.results(report, parser.problems, of: table, visit))

@@ -7,12 +7,12 @@ import NumberingLists
 import Registry
 import RegistryAPI
 
-/// `/orders`: many numbers at once, looked at before and carried out with progress.
+/// `/orders`: bulk orders, with a preview and a progress page.
 struct OrderPages: Sendable {
     let freeNumbers: FreeNumbers
     let orders: Orders
 
-    /// Numbers of a pasted list; what goes beyond is for ranges.
+    /// The maximum size of a pasted list. Larger orders must use a range.
     static let maximumListed = 10_000
     static let formLimit = 2 << 20
 
@@ -61,7 +61,7 @@ struct OrderPages: Sendable {
     private static func count(_ selection: Order.Selection) -> Int {
         switch selection {
         case .range(_, let count), .matching(_, let count): count
-        // A list is carried out at once, however long it is.
+        // A list always runs synchronously, regardless of its length.
         case .numbers, .block, .holdings: 0
         }
     }
@@ -90,9 +90,9 @@ struct OrderPages: Sendable {
             for (text, isAmount) in NumberTexts.read(form.raw("csv") ?? "") {
                 if !isAmount, let number = try? api.number(text) { numbers.append(number) } else { unread.append(text) }
             }
-            guard !numbers.isEmpty else { throw Explanation.field("csv", "has no telephone number") }
+            guard !numbers.isEmpty else { throw Explanation.field("csv", "must contain a telephone number") }
             guard numbers.count <= Self.maximumListed else {
-                throw Explanation.field("csv", "has \(numbers.count) numbers; at most \(Self.maximumListed) at a time")
+                throw Explanation.field("csv", "has \(numbers.count) numbers, but the limit is \(Self.maximumListed)")
             }
             return .numbers(numbers)
         case "range":
@@ -105,7 +105,7 @@ struct OrderPages: Sendable {
             return .range(first: first, count: try count(visit))
         default:
             var place = SearchPlace()
-            place.areaCode = try form.read("areaCode", "must be three digits, as 212") { AreaCode($0) }
+            place.areaCode = try form.read("areaCode", "must be three digits, such as 212") { AreaCode($0) }
             do {
                 let pattern = try NumberPattern(contains: form["contains"] ?? "")
                 let query = AvailableQuery(
@@ -130,9 +130,9 @@ struct OrderPages: Sendable {
         return count
     }
 
-    // MARK: - Carrying out
+    // MARK: - Running orders
 
-    /// Carries an order out; what is wrong with it as a whole is thrown.
+    /// Runs an order. Throws if the order as a whole is invalid.
     func run(_ order: Order, _ visit: PageRequest) async throws -> OrderReport {
         do {
             return try await orders.place(order, visit.command())
@@ -145,7 +145,7 @@ struct OrderPages: Sendable {
         switch error {
         case .refused(let refusal): Explanation(refusal, site: site)
         case .tooLarge(let count, let limit):
-            Explanation.field("count", "is \(count); at most \(limit) at a time")
+            Explanation.field("count", "is \(count), but the limit is \(limit)")
         case .unknown: Explanation(Problem(.unknownOutcome))
         case .unavailable: Explanation(Problem(.noQuorum))
         }
@@ -164,10 +164,10 @@ struct OrderPages: Sendable {
         let done = report.count { if case .done = $0 { true } else { false } }
         let rejected = report.count { if case .rejected = $0 { true } else { false } }
         let text = done == 1 ? "1 number is yours." : "\(done) numbers are yours."
-        return rejected == 0 ? text : text + " \(rejected) could not be had."
+        return rejected == 0 ? text : text + " \(rejected) could not be allocated."
     }
 
-    // MARK: - What became of it
+    // MARK: - Results
 
     static func model(_ report: OrderReport, _ order: Order, unread: [String], _ site: Site) -> Model {
         var counts: [String: Int] = [:]
@@ -179,11 +179,11 @@ struct OrderPages: Sendable {
         }
         for text in unread.prefix(50) {
             rows.append([
-                "text": FieldError(field: "", value: text, rule: "").value, "outcome": "not read", "class": "tag-bad",
-                "detail": "This is no telephone number.",
+                "text": FieldError(field: "", value: text, rule: "").value, "outcome": "invalid", "class": "tag-bad",
+                "detail": "This is not a valid telephone number.",
             ])
         }
-        if !unread.isEmpty { counts["not read"] = unread.count }
+        if !unread.isEmpty { counts["invalid"] = unread.count }
         return [
             "isDryRun": order.isDryRun, "rows": rows, "isShortened": report.results.count > 200,
             "isNotDone": report.state == .notDone && !order.isDryRun, "isUndone": report.state == .undone,
@@ -200,10 +200,10 @@ struct OrderPages: Sendable {
             (outcome, kind) = ("rejected", "tag-bad")
             let explanation = Explanation(refusal, site: site)
             model["detail"] = explanation.title + (explanation.detail.isEmpty ? "" : " " + explanation.detail)
-        case .released: (outcome, kind) = ("given back", "tag-warn")
-        case .skipped: (outcome, kind) = ("not tried", "tag-warn")
-        case .unknown: (outcome, kind) = ("not known yet", "tag-warn")
-        case .unavailable: (outcome, kind) = ("not tried here", "tag-warn")
+        case .released: (outcome, kind) = ("released", "tag-warn")
+        case .skipped: (outcome, kind) = ("skipped", "tag-warn")
+        case .unknown: (outcome, kind) = ("outcome unknown", "tag-warn")
+        case .unavailable: (outcome, kind) = ("node unavailable", "tag-warn")
         }
         model["outcome"] = outcome
         model["class"] = kind
@@ -224,11 +224,11 @@ struct OrderPages: Sendable {
         let isTrial = job.step == .checking || job.step == .notDone
         let counts = [
             ("done", job.counts.done), ("possible", job.counts.possible), ("rejected", job.counts.rejected),
-            ("given back", job.counts.released), ("not known yet", job.counts.unknown),
+            ("released", job.counts.released), ("outcome unknown", job.counts.unknown),
         ]
         var model: Model = [
             "id": job.requestID.text,
-            "step": job.isDryRun && job.step == .notDone ? "tried; nothing was changed" : job.step.rawValue,
+            "step": job.isDryRun && job.step == .notDone ? "preview; nothing was changed" : job.step.rawValue,
             "isOver": job.step.isEnd,
             "isListing": job.step == .listing, "total": "\(job.total)",
             "position": "\(job.position)", "created": visit.site.timeModel(job.createdAt),
@@ -243,7 +243,7 @@ struct OrderPages: Sendable {
         return visit.page("order", title: "Order", model)
     }
 
-    /// An order that was tried is placed once more, to be carried out.
+    /// Resubmits a dry-run order as a real one.
     private func carryOut(_ visit: PageRequest) async throws -> Response {
         let job = try await orders.job(try id(visit), caller: visit.person()).value(visit.site)
         return try await submit(job.carriedOut, visit)
@@ -252,6 +252,6 @@ struct OrderPages: Sendable {
     private func cancel(_ visit: PageRequest) async throws -> Response {
         let id = try id(visit)
         _ = try await orders.cancel(id, caller: visit.person()).value(visit.site)
-        return visit.redirect("/orders/" + id.text.percentEncoded, notice: "It stops after the part that is under way.")
+        return visit.redirect("/orders/" + id.text.percentEncoded, notice: "The order stops after this batch.")
     }
 }

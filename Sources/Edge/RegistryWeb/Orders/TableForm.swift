@@ -7,16 +7,16 @@ import NumberingLists
 import Registry
 import RegistryAPI
 
-/// A form with a table in it, and what became of its rows.
+/// A form that uploads CSV data, and the results for its rows.
 enum TableForm {
-    /// With JavaScript a larger table is sent in parts of this many rows.
+    /// With JavaScript, a larger file is sent in batches of this many rows.
     static let rowsOfPart = 2_000
     static let sizeLimit = 8 << 20
 
-    /// The column that a file of rejects has beyond those of the import. Rejects that were corrected are imported as they are.
+    /// The extra column in a file of rejected rows. Imports accept it, so a corrected file can be uploaded as is.
     private static let reason = "reason"
 
-    /// What was pasted. `example`: names of columns, for whoever left them out.
+    /// Parses the pasted data. `example` is the sample header in the error for a missing header row.
     static func table<List: NumberingList>(_ visit: PageRequest, example: String) throws(Explanation) -> ListTable<List>
     {
         do throws(ListProblem) {
@@ -24,18 +24,18 @@ enum TableForm {
             return try ListTable<List>(text, limit: visit.records.limits.importRows)
         } catch {
             if case .table(.noHeading) = error {
-                throw .field("csv", "must have a line that names the fields, as \(example)")
+                throw .field("csv", "must have a header row, such as \(example)")
             }
             throw .field("csv", "can't be read: \(error)")
         }
     }
 
-    /// Whether it is only to be said what would happen.
+    /// Whether this is a dry run.
     static func isDryRun(_ visit: PageRequest) -> Bool { visit.form["run"] == "dry" }
 
     // MARK: - Results
 
-    /// `problems`: rows that did not take effect, by the lines of the table.
+    /// Builds the results. `problems` are the rows that were not applied, by line number.
     static func results<List: NumberingList>(
         _ report: ImportReport,
         _ problems: [ImportReport.RowFailure],
@@ -46,7 +46,7 @@ enum TableForm {
         let isDryRun = isDryRun(visit)
         let problems = (report.problems + problems).sorted { $0.line < $1.line }
         var counts = [
-            (isDryRun ? "would change" : "changed", report.changed), ("as they were", report.unchanged),
+            (isDryRun ? "would change" : "changed", report.changed), ("unchanged", report.unchanged),
             ("rejected", problems.count),
         ]
         if let nothing { counts.append(nothing) }
@@ -75,12 +75,12 @@ enum TableForm {
     private static func detail(_ problem: ImportReport.RowFailure, _ site: Site) -> String {
         switch problem.reason {
         case .malformed(let text): return "The row " + text + "."
-        case .duplicate(let line): return "Line \(line) is about the same number."
+        case .duplicate(let line): return "Line \(line) has the same number."
         case .rejected(let refusal):
             let explanation = Explanation(refusal, site: site)
             return explanation.title + (explanation.detail.isEmpty ? "" : " " + explanation.detail)
-        case .unknown: return "Not known yet: import the row again."
-        case .unavailable: return "This node could not try: import the row again."
+        case .unknown: return "Outcome unknown. Import the row again."
+        case .unavailable: return "This node could not process it. Import the row again."
         }
     }
 
@@ -88,7 +88,7 @@ enum TableForm {
         fields.indices.filter { $0 != column }.map { fields[$0] }
     }
 
-    /// A row as it stands in a file.
+    /// A row encoded as CSV.
     private static func text(_ fields: [String]) -> String {
         var writer = CSVWriter()
         writer.write(fields)
@@ -97,7 +97,7 @@ enum TableForm {
 
     // MARK: - Files
 
-    /// What a browser read from a file, as a table with commas: each of its characters stands for a byte.
+    /// Converts a file that the browser read to CSV. Each character of the input represents one byte.
     static func read<List: NumberingList>(_ visit: PageRequest, as list: List.Type) -> Response {
         let bytes = (visit.form.raw("csv") ?? "").unicodeScalars.map { UInt8(truncatingIfNeeded: $0.value) }
         do throws(UnpackingProblem) {
@@ -113,7 +113,7 @@ enum TableForm {
         return Response(status: status, headers: headers, body: .init(byteBuffer: ByteBuffer(bytes: bytes)))
     }
 
-    /// A list with its heading first; any other text as it is, in UTF-8.
+    /// A list is returned with its header first. Other text is returned unchanged, in UTF-8.
     private static func plain<List: NumberingList>(_ contents: [UInt8], _ list: List.Type) -> [UInt8] {
         guard let table = try? ListTable<List>(contents) else {
             var decoder = TextDecoder()

@@ -4,7 +4,7 @@ import NumberingLists
 import Registry
 import RegistryAPI
 
-/// `/take-over`: numbers as another system has them, for system administrators.
+/// `/take-over`: inventory migration from another system, for system administrators.
 struct TakeOverPages: Sendable {
     let orders: Orders
 
@@ -25,7 +25,7 @@ struct TakeOverPages: Sendable {
         ]
         if let problem { model["problem"] = AlertModel.make(problem) }
         if let results { model["results"] = results }
-        return visit.page("take-over", title: "Take over", model, status: problem?.status ?? .ok)
+        return visit.page("take-over", title: "Inventory migration", model, status: problem?.status ?? .ok)
     }
 
     private func take(_ visit: PageRequest) async throws -> Response {
@@ -41,7 +41,7 @@ struct TakeOverPages: Sendable {
             var results = TableForm.results(
                 report.rows,
                 parser.problems,
-                nothing: ("free or ported out", parser.notHeld),
+                nothing: ("available or ported out", parser.notHeld),
                 of: table,
                 visit
             )
@@ -54,7 +54,7 @@ struct TakeOverPages: Sendable {
         }
     }
 
-    /// The numbers by carrier and state, in the table and in the registry.
+    /// Number counts by carrier and state, in the file and in the registry.
     private static func balance(_ rows: [InventoryRow], _ standing: NumberCounts) -> [Model] {
         var listed = NumberCounts()
         for row in rows { listed.add(.init(ocn: row.ocn, state: row.entry.state)) }

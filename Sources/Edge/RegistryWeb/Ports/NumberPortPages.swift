@@ -7,7 +7,7 @@ import RegistryAPI
 /// `/numbers/{number}/pin` and `/numbers/{number}/port/...`: the porting forms of a number's page.
 struct NumberPortPages: Sendable {
     let ports: Ports
-    /// Where what went wrong is shown.
+    /// The page that displays errors.
     let page: NumberPages
 
     private static let root = "/numbers/{number}"
@@ -18,7 +18,7 @@ struct NumberPortPages: Sendable {
             PageRoute(.post, Self.root + "/pin/clear", .operation(.clearPIN), handle: clearPIN),
             PageRoute(.post, Self.root + "/port/hand-over", .operation(.handOverNumber), handle: handOver),
             step("approve", .approvePort) { visit in
-                // For now means as soon as it is decided.
+                // "now" ports the number as soon as the approval is committed.
                 .approve(dueAt: visit.form["when"] == "now" ? visit.now : nil)
             },
             step("reject", .rejectPort) { .reject(try Self.cause($0)) },
@@ -31,8 +31,8 @@ struct NumberPortPages: Sendable {
 
     // MARK: - PIN
 
-    /// The PIN is in the answer to the form that made it, and nowhere else: not at an address, nor on a page that could be
-    /// opened again.
+    /// The PIN appears only in the response to the form that created it, never in a URL or on a page that can be
+    /// reopened.
     private func setPIN(_ visit: PageRequest) async throws -> Response {
         let number = try visit.number()
         do {
@@ -61,7 +61,7 @@ struct NumberPortPages: Sendable {
     }
 
     private func clearPIN(_ visit: PageRequest) async throws -> Response {
-        try await change(visit, done: "The PIN opens nothing any more.") { number in
+        try await change(visit, done: "PIN cleared.") { number in
             await ports.clearPIN(of: number, try visit.command())
         }
     }
@@ -82,19 +82,19 @@ struct NumberPortPages: Sendable {
 
     private static func cause(_ visit: PageRequest) throws -> PortCause {
         guard let cause = visit.form["cause"].flatMap({ PortCause(rawValue: $0) }) else {
-            throw Explanation.field("cause", "must be one of the list")
+            throw Explanation.field("cause", "must be selected from the list")
         }
         return cause
     }
 
     private func handOver(_ visit: PageRequest) async throws -> Response {
         try await change(visit) { number in
-            guard let ocn = try visit.ocn("ocn") else { throw Explanation.field("ocn", "is missing") }
+            guard let ocn = try visit.ocn("ocn") else { throw Explanation.field("ocn", "is required") }
             return await ports.handOver(number, to: ocn, try visit.command())
         }
     }
 
-    /// Changes the number and goes back to where the form was; the notice says how the port stands then.
+    /// Applies the change and returns to the form's page with a notice of the port's new status.
     private func change(
         _ visit: PageRequest,
         done: String? = nil,
@@ -119,8 +119,8 @@ struct NumberPortPages: Sendable {
         let number = site.configuration.national(record.number)
         guard let port = record.port else { return "\(number): done." }
         return switch port.state {
-        case .completed: "\(number) moved to \(site.carrier(port.gaining))."
-        case .cancelled: "\(number): the port is stopped."
+        case .completed: "\(number) was ported to \(site.carrier(port.gaining))."
+        case .cancelled: "The port of \(number) was canceled."
         default: "\(number): \(PortWords.state(port.state).lowercasedFirst)."
         }
     }

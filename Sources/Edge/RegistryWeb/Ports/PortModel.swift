@@ -2,18 +2,18 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// A number's port as one visitor sees it: where it stands, how it got there, what comes next, and what can be done.
+/// A number's port as one visitor may see it: its status, history, next step and available actions.
 struct PortModel {
     let visit: PageRequest
     let entry: Versioned<NumberRecord>
     let port: NumberPort
-    /// Where a form leads back to.
+    /// The page that forms return to.
     var next = ""
 
     private var site: Site { visit.site }
     private var record: NumberRecord { entry.record }
 
-    /// `nil` for whoever is not to see the port.
+    /// `nil` if the visitor may not see the port.
     init?(_ visit: PageRequest, _ entry: Versioned<NumberRecord>, next: String = "") {
         guard let port = entry.record.port, entry.record.showsPort(to: visit.caller) else { return nil }
         self.visit = visit
@@ -45,51 +45,51 @@ struct PortModel {
         return model
     }
 
-    /// What the losing carrier compares, on one line.
+    /// The CSR details on one line.
     private static func words(_ details: PortDetails) -> String {
         [
             details.name, details.accountNumber.map { "account " + $0 }, details.postalCode.map { "ZIP " + $0 },
-            details.authorisedOn.map { "authorised on " + $0 },
+            details.authorisedOn.map { "LOA date " + $0 },
         ].compactMap(\.self).joined(separator: ", ")
     }
 
-    // MARK: - In words
+    // MARK: - Text
 
     private var summary: String {
         let gaining = site.carrier(port.gaining)
-        let losing = port.losing.map { site.carrier($0) } ?? "the present carrier"
+        let losing = port.losing.map { site.carrier($0) } ?? "the current carrier"
         return switch port.state {
         case .idle: ""
-        case .cooling: "The PIN was right. The number moves to \(gaining), unless somebody who may stops it before."
+        case .cooling: "PIN verified. The number ports to \(gaining) unless stopped during the hold period."
         case .requested:
-            "\(gaining) asks for the number. \(losing) has to answer; \(PortWords.silence(port.silence))."
-        case .approved: "The number moves to \(gaining)."
-        case .conflict: "\(losing) objects. When nobody settles it, the port ends without moving the number."
-        case .completed: "The number moved from \(losing) to \(gaining)."
-        case .rejected: "\(losing) refused. The number stays where it is."
-        case .cancelled: "Stopped by \(PortWords.party(port.changedBy)). The number stays where it is."
-        case .expired: "Nobody answered in time. The number stays where it is."
+            "\(gaining) requested this number. \(losing) must respond; \(PortWords.silence(port.silence))."
+        case .approved: "The number will be ported to \(gaining)."
+        case .conflict: "\(losing) disputes the port. It expires unless the conflict is resolved."
+        case .completed: "The number was ported from \(losing) to \(gaining)."
+        case .rejected: "\(losing) rejected the port. The number was not ported."
+        case .cancelled: "Canceled by \(PortWords.party(port.changedBy)). The number was not ported."
+        case .expired: "The port was not approved in time. The number was not ported."
         }
     }
 
-    /// For a list of numbers: where to and when; `nil` when nothing moves.
+    /// The gaining carrier and due date for a number list, or `nil` if no port is pending.
     var outlook: String? {
         let gaining = site.carrier(port.gaining)
         return switch port.state {
-        case .requested: "\(gaining) asks for numbers of yours, for \(clock(port.dueAt)). Your carrier has to answer."
-        case .approved, .cooling: "Numbers of yours move to \(gaining) on \(clock(port.dueAt))."
+        case .requested: "\(gaining) has asked to port your numbers on \(clock(port.dueAt)). Your carrier must respond."
+        case .approved, .cooling: "Your numbers will be ported to \(gaining) on \(clock(port.dueAt))."
         case .idle, .conflict, .completed, .rejected, .cancelled, .expired: nil
         }
     }
 
-    /// The next instant that matters, with how much of the time until then has passed.
+    /// The next deadline and the progress toward it.
     private var deadline: Model? {
         guard let end = port.nextEventAt else { return nil }
         let text =
             switch port.state {
-            case .requested: "answer due"
-            case .conflict: "ends"
-            default: "moves"
+            case .requested: "Response due"
+            case .conflict: "Expires"
+            default: "Ports"
             }
         let start = port.changedAt.millisecondsSinceEpoch
         let whole = Double(end.millisecondsSinceEpoch) - Double(start)
@@ -102,29 +102,30 @@ struct PortModel {
         ]
     }
 
-    /// By the clocks where the number is.
+    /// Formats a time in the number's time zone.
     private func clock(_ time: Timestamp) -> String {
-        TimeWords.clock(time, site.ports.calendar(of: record.number).zone)
+        let zone = site.ports.calendar(of: record.number).zone
+        return time == port.respondBy ? TimeWords.deadline(time, zone) : TimeWords.clock(time, zone)
     }
 
-    /// What happened and what is to come, in order.
+    /// The past and upcoming steps, in order.
     private var steps: [Model] {
         var steps = [
-            step("done", "Asked for" + (port.hasPIN ? " with the right PIN" : " without PIN"), port.requestedAt)
+            step("done", "Requested" + (port.hasPIN ? " with a valid PIN" : " without a PIN"), port.requestedAt)
         ]
         if let approvedAt = port.approvedAt {
             let byTime = port.respondBy.map { approvedAt == $0 } ?? false
-            steps.append(step("done", byTime ? "Approved by silence" : "Approved", approvedAt))
+            steps.append(step("done", byTime ? "Auto-approved" : "Approved", approvedAt))
         }
         switch port.state {
         case .requested:
-            if let respondBy = port.respondBy { steps.append(step("next", "Answer due", respondBy)) }
-            steps.append(step("later", "Moves, if approved", port.dueAt))
-        case .cooling, .approved: steps.append(step("next", "Moves", port.dueAt))
+            if let respondBy = port.respondBy { steps.append(step("next", "Response due", respondBy)) }
+            steps.append(step("later", "Ports if approved", port.dueAt))
+        case .cooling, .approved: steps.append(step("next", "Ports", port.dueAt))
         case .conflict:
             steps.append(step("now", "In conflict", port.changedAt))
-            if let end = port.conflictUntil { steps.append(step("next", "Ends without moving", end)) }
-        case .completed: steps.append(step("done", "Moved", port.changedAt))
+            if let end = port.conflictUntil { steps.append(step("next", "Expires", end)) }
+        case .completed: steps.append(step("done", "Ported", port.changedAt))
         case .rejected, .cancelled, .expired:
             let who = port.changedBy.map { " by " + PortWords.party($0) } ?? ""
             steps.append(step("stopped", PortWords.state(port.state) + who, port.changedAt))
@@ -140,9 +141,9 @@ struct PortModel {
         ]
     }
 
-    // MARK: - What can be done
+    // MARK: - Actions
 
-    /// By the rules that decide when it is done.
+    /// Uses the same rules that are enforced on submission.
     private func permits(_ step: MovePort.Step) -> Bool {
         guard let caller = visit.caller else { return false }
         return visit.site.ports.refusal(ofPortStep: step, for: entry, caller: caller) == nil
@@ -157,7 +158,7 @@ struct PortModel {
             "canApprove": canApprove, "canReject": !rejection.isEmpty, "rejectionCauses": rejection,
             "canDispute": !conflict.isEmpty, "conflictCauses": conflict, "canCancel": permits(.cancel),
             "canRestore": permits(.restore), "canResubmit": permits(.resubmit),
-            "cancelText": isOwn ? "Stop the port" : "Cancel the port",
+            "cancelText": isOwn ? "Stop port" : "Cancel port",
         ]
         if port.state == .conflict, let caller = visit.caller,
             case .portTooEarly(let until) = visit.site.ports.refusal(ofPortStep: .resubmit, for: entry, caller: caller)

@@ -4,7 +4,7 @@ import NumberingLists
 import Registry
 import RegistryAPI
 
-/// `/port-orders/new`: asks for many numbers of another carrier, with their PIN or without it.
+/// `/port-orders/new`: creates a port order, with or without a PIN.
 struct PortOrderFormPages: Sendable {
     let portOrders: PortOrders
 
@@ -25,7 +25,7 @@ struct PortOrderFormPages: Sendable {
         ]
     }
 
-    /// The order whose rejected numbers are to be ordered again, corrected; `nil` for a new one.
+    /// The order whose rejected numbers are being resubmitted, or `nil` for a new order.
     private func former(_ visit: PageRequest) async throws -> PortOrderRecord? {
         guard let id = visit.query["again"].flatMap({ Identifier(uuid: $0) }) else { return nil }
         return try await portOrders.show(id, caller: visit.person()).value(visit.site).record
@@ -66,7 +66,7 @@ struct PortOrderFormPages: Sendable {
             results["moves"] = dueAt.map { TimeWords.clock($0, zone) } ?? ""
             model["results"] = results
         }
-        return visit.page("port-order-new", title: "Order numbers", model, status: problem?.status ?? .ok)
+        return visit.page("port-order-new", title: "New port order", model, status: problem?.status ?? .ok)
     }
 
     private func place(_ visit: PageRequest) async throws -> Response {
@@ -75,7 +75,7 @@ struct PortOrderFormPages: Sendable {
             let (numbers, unread) = Self.rows(visit)
             let pin = try Self.pin(visit)
             guard !numbers.isEmpty || unread.isEmpty && pin != nil else {
-                throw unread.first?.problem ?? Explanation.field("csv", "must have at least one number, or show a PIN")
+                throw unread.first?.problem ?? Explanation.field("csv", "must have a number unless you enter a PIN")
             }
             var draft = PortOrderDraft(
                 ocn: try visit.ocn("ocn"),
@@ -92,11 +92,11 @@ struct PortOrderFormPages: Sendable {
                 throw Explanation(Problem(error))
             }
             if numbers.isEmpty {
-                // The clocks of the numbers count, and it is the PIN that says which these are.
+                // The due date is in the numbers' time zone, and the PIN determines the numbers.
                 let meant = try await portOrders.check(draft, try visit.command()).value(visit.site).numbers
                 draft.dueAt = try visit.dueAt(in: portOrders.calendar(of: meant).zone)
             }
-            // What can't be read keeps an order from being placed as anything else in the way does.
+            // An unreadable entry blocks the order, just like a number that is not portable.
             guard run == "real" || run == "rest", unread.isEmpty || draft.leavesOut else {
                 let report = try await portOrders.check(draft, try visit.command()).value(visit.site)
                 return form(visit, report: report, unread, dueAt: draft.dueAt)
@@ -107,7 +107,7 @@ struct PortOrderFormPages: Sendable {
             }
             return visit.redirect(
                 "/port-orders/" + order.id.uuid,
-                notice: "\(PortOrderModel.count(order.count)) ordered."
+                notice: "Port order submitted for \(PortOrderModel.count(order.count))."
             )
         } catch let explanation as Explanation where !explanation.isUnknown {
             return form(visit, problem: explanation)
@@ -116,12 +116,12 @@ struct PortOrderFormPages: Sendable {
 
     private func results(_ report: PortOrderReport, _ unread: [UnreadRow], _ visit: PageRequest) -> Model {
         var rows = unread.map { row -> Model in
-            ["text": row.text, "outcome": "no number", "class": "tag-bad", "detail": row.problem.title]
+            ["text": row.text, "outcome": "invalid", "class": "tag-bad", "detail": row.problem.title]
         }
         rows += report.numbers.compactMap { number -> Model? in
             guard let obstacles = report.obstacles[number] else { return nil }
             return [
-                "number": visit.site.numberModel(number), "outcome": "in the way", "class": "tag-bad",
+                "number": visit.site.numberModel(number), "outcome": "not portable", "class": "tag-bad",
                 "detail": obstacles.map { Explanation($0, site: visit.site).title }.joined(separator: " "),
             ]
         }
@@ -135,7 +135,7 @@ struct PortOrderFormPages: Sendable {
 
     // MARK: - Reading forms
 
-    /// What a list has that is no number.
+    /// The list entries that are not valid numbers.
     private struct UnreadRow {
         let text: String
         let problem: Explanation

@@ -1,20 +1,20 @@
 import Numbering
 import Registry
 
-/// A port order as one visitor sees it: what it is about, who has to do something, and until when.
+/// A port order as one visitor may see it: its numbers, who must act, and the deadline.
 struct PortOrderModel {
     let visit: PageRequest
     let order: PortOrderRecord
-    /// Where its numbers are.
+    /// The time zone of the order's numbers.
     let zone: CivilZone
 
     private var site: Site { visit.site }
 
-    /// What a desk looks for first.
+    /// The order's urgency, which sorts the port list.
     enum Standing: String, CaseIterable {
         case late
         case waitsForYou = "you"
-        /// For the losing carrier, and the visitor is another.
+        /// Waiting for the losing carrier, which is not the visitor.
         case waitsForOthers = "others"
         case thisWeek = "week"
         case later
@@ -24,15 +24,15 @@ struct PortOrderModel {
             case .late: "Late"
             case .waitsForYou: "Waiting for you"
             case .waitsForOthers: "Waiting for the other carrier"
-            case .thisWeek: "Moving this week"
-            case .later: "Moving later"
+            case .thisWeek: "Due this week"
+            case .later: "Due later"
             }
         }
     }
 
     var standing: Standing {
         let isUnanswered = order.state == .requested
-        // A day is what a desk needs to answer, or to call the other one.
+        // A porting team needs about a day to respond or to call the other carrier.
         if isUnanswered, order.closesAt < visit.now.adding(days: 1) { return .late }
         if isUnanswered { return isForVisitor ? .waitsForYou : .waitsForOthers }
         return order.dueAt < visit.now.adding(days: 7) ? .thisWeek : .later
@@ -56,28 +56,28 @@ struct PortOrderModel {
         }
         if order.state == .requested {
             model["waitsFor"] = isForVisitor ? "you" : site.carrier(order.losing)
-            model["respondBy"] = TimeWords.clock(min(order.respondBy, order.closesAt), zone)
+            model["respondBy"] = TimeWords.deadline(min(order.respondBy, order.closesAt), zone)
             model["silence"] = PortWords.silence(ofOrder: order.silence)
             model["unanswered"] = Self.count(order.asked.count)
         }
         return model
     }
 
-    /// As `300 numbers`.
+    /// For example, `300 numbers`.
     static func count(_ count: Int) -> String { CountWords.grouped(count) + (count == 1 ? " number" : " numbers") }
 
     private var removedCount: Int { order.removals.reduce(0) { $0 + $1.numbers.count } }
 
-    // MARK: - A page of its own
+    // MARK: - The order's page
 
-    /// Rows of a page: numbers that were taken out come first, as they want to be looked at.
+    /// The rows per page. Removed numbers come first because they need attention.
     static let rowLimit = 200
 
-    /// `first`: the place of the page's first row among all numbers.
+    /// Builds the page. `first` is the index of its first row among all numbers.
     func page(from first: Int) -> Model {
         var model = model
         model["ahead"] = ahead
-        // Shortly before its time a desk watches it.
+        // Porting teams watch the page shortly before the due date.
         let isNear = order.state == .approved && order.dueAt < visit.now.adding(milliseconds: 900_000)
         model["reload"] = order.state == .placing || order.state == .moving ? "1000" : isNear ? "5000" : ""
         model["rows"] = rows(from: first)
@@ -96,7 +96,7 @@ struct PortOrderModel {
         }
         model["details"] = [
             ("Name", order.details.name), ("Account number", order.details.accountNumber),
-            ("ZIP code", order.details.postalCode), ("Authorised on", order.details.authorisedOn),
+            ("ZIP code", order.details.postalCode), ("LOA date", order.details.authorisedOn),
         ].compactMap { name, value in value.map { ["name": name, "value": $0] as Model } }
         let caller = visit.caller
         let isAdministrator = caller?.role == .systemAdministrator
@@ -109,7 +109,7 @@ struct PortOrderModel {
         if isGaining, order.removals.contains(where: { $0.state == .rejected }) {
             model["againPath"] = "/port-orders/new?again=" + order.id.uuid
         }
-        // Without an answer to wait for, the losing carrier has nothing to put off.
+        // The losing carrier can reschedule only an order that needs its response.
         model["canMove"] = (isLosing && order.pin == nil || isGaining) && isChangeable
         model["isLosing"] = caller?.isCarrier(order.losing) ?? false
         model["canPick"] = (isLosing || isGaining) && isChangeable
@@ -127,13 +127,13 @@ struct PortOrderModel {
         return model
     }
 
-    /// What happens by itself from here on; empty where somebody has to do something, or nothing happens any more.
+    /// What happens automatically next. Empty if a carrier must act or the order has ended.
     private var ahead: String {
         switch order.state {
-        case .placing: "The numbers are being bound to the order. Then their carrier is asked."
+        case .placing: "The numbers are being added to the order. Then it goes to the losing carrier."
         case .approved:
-            "They move by themselves. The order can be changed until \(TimeWords.clock(order.closesAt, zone))."
-        case .moving: "They move by themselves; nothing can stop them any more."
+            "The numbers port automatically. The order can be changed until \(TimeWords.clock(order.closesAt, zone))."
+        case .moving: "The numbers port automatically. The order can no longer be stopped."
         case .requested, .completed, .rejected, .cancelled, .expired: ""
         }
     }

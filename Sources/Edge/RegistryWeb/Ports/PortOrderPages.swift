@@ -4,26 +4,26 @@ import NumberingLists
 import Registry
 import RegistryAPI
 
-/// `/port-orders/...`: many numbers that move to another carrier at one instant.
+/// `/port-orders/...`: groups of numbers that port to another carrier at the same time.
 struct PortOrderPages: Sendable {
     let portOrders: PortOrders
 
-    /// 20,000 numbers, in a table with other columns.
+    /// Large enough for 20,000 numbers in a file with additional columns.
     static let formLimit = 2 << 20
     private static let order = "/port-orders/{id}"
 
     var routes: [PageRoute] {
         [
             PageRoute(.get, Self.order, .operation(.listPorts)) { visit in try await show(visit) },
-            step("approve", .approvePort, "agreed to") { _, _ in .approve },
+            step("approve", .approvePort, "approved") { _, _ in .approve },
             step("reject", .rejectPort, "rejected") { visit, _ in
                 guard let cause = visit.form["cause"].flatMap({ PortCause(rawValue: $0) }) else {
-                    throw Explanation.field("cause", "must be one of the list")
+                    throw Explanation.field("cause", "must be selected from the list")
                 }
                 return .reject(cause)
             },
-            step("cancel", .cancelPort, "taken out") { _, _ in .cancel },
-            step("move", .listPorts, "moved to another time") { visit, zone in
+            step("cancel", .cancelPort, "removed from the order") { _, _ in .cancel },
+            step("move", .listPorts, "rescheduled") { visit, zone in
                 .move(to: try visit.dueAt(in: zone))
             },
         ]
@@ -34,13 +34,13 @@ struct PortOrderPages: Sendable {
     private func show(_ visit: PageRequest, problem: Explanation? = nil) async throws -> Response {
         guard let id = Identifier(uuid: try visit.parameter("id")) else { throw Explanation.notFound }
         let order = try await portOrders.show(id, caller: visit.person()).value(visit.site).record
-        let first = try visit.query.read("from", "must be a row's number") { Int($0).flatMap { $0 >= 0 ? $0 : nil } }
+        let first = try visit.query.read("from", "must be a row number") { Int($0).flatMap { $0 >= 0 ? $0 : nil } }
         var model = PortOrderModel(visit: visit, order: order, zone: portOrders.zone(of: order)).page(from: first ?? 0)
         if let problem { model["problem"] = AlertModel.make(problem) }
         return visit.page("port-order", title: "Port order", model, status: problem?.status ?? .ok)
     }
 
-    /// `done`: what became of the numbers, for the notice.
+    /// A route for one action on an order. `done` describes the outcome in the notice.
     private func step(
         _ verb: String,
         _ operation: Numbering.Operation,
@@ -71,41 +71,41 @@ struct PortOrderPages: Sendable {
 
     // MARK: - Reading forms
 
-    /// Numbers as a list or a table has them.
+    /// Reads numbers from a pasted list or table.
     private static func numbers(_ visit: PageRequest) throws -> [TelephoneNumber] {
         guard let list = visit.form["csv"] else { return [] }
         do {
             let numbers = try NumberTexts.read(list).map { try visit.site.configuration.api.number($0.text) }
-            // None would mean all.
-            guard !numbers.isEmpty else { throw Explanation.field("csv", "has no telephone number") }
+            // An empty selection would mean all numbers.
+            guard !numbers.isEmpty else { throw Explanation.field("csv", "must contain a telephone number") }
             return numbers
         } catch let problem as Problem {
             throw Explanation(problem)
         }
     }
 
-    /// The numbers of the order that are meant: ticked, or in a list; `nil` for all of them.
+    /// The checked or listed numbers, or `nil` for all numbers in the order.
     ///
-    /// `mayBeAll`: whether it is all of them where none is named. What ends a port has to be asked for.
+    /// `mayBeAll` makes an empty selection mean all numbers. Actions that end ports require an explicit selection.
     private static func picked(_ visit: PageRequest, mayBeAll: Bool) throws -> [TelephoneNumber]? {
         if visit.form.flag("all") { return nil }
         let numbers = try numbers(visit) + visit.form.all("number").compactMap { TelephoneNumber(e164: $0) }
         guard numbers.isEmpty else { return numbers }
-        guard mayBeAll else { throw Explanation.field("number", "is missing: tick one, or all of the order") }
+        guard mayBeAll else { throw Explanation.field("number", "is required. Select at least one number") }
         return nil
     }
 }
 
 extension PageRequest {
-    /// A time by the clocks where the numbers are, unless it names another zone.
+    /// Reads a time in the numbers' time zone, unless it specifies another zone.
     func dueAt(in zone: CivilZone) throws -> Timestamp {
         guard let dueAt = Timestamp(typed: form["due"] ?? "", in: zone) else {
-            throw Explanation.field("due", "must be a day and a time, as 2026-12-26 22:00")
+            throw Explanation.field("due", "must be a date and time, such as 2026-12-26 22:00")
         }
         return dueAt
     }
 
-    /// What the losing carrier compares, as a form has it.
+    /// Reads the CSR details from the form.
     func portDetails() throws -> PortDetails {
         do throws(FieldError) {
             return try PortDetails(

@@ -4,7 +4,7 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// `/ports`: a carrier's port desk. What it is to get, what it is to lose, by deadline, with what can be done.
+/// `/ports`: a carrier's port-ins and port-outs by deadline, with their actions.
 struct PortPages: Sendable {
     let ports: Ports
     let portOrders: PortOrders
@@ -35,7 +35,7 @@ struct PortPages: Sendable {
         do {
             var columns: [Model] = []
             if visit.caller?.role.isForAllCarriers ?? false, try visit.ocn("ocn") == nil {
-                // Of all carriers: each port once, which one of the sides has.
+                // Across all carriers, one side is enough to list each port once.
                 model["isWhole"] = true
                 model["isOneSide"] = false
                 columns.append(try await column(.gaining, isEnded: isEnded, isWhole: true, visit))
@@ -63,7 +63,7 @@ struct PortPages: Sendable {
         wanted.ocn = try visit.ocn("ocn")
         wanted.isEnded = isEnded
         if query["side"] != nil {
-            wanted.after = try query.read("cursor", "leads nowhere: begin at the first page") { PortsCursor($0) }
+            wanted.after = try query.read("cursor", "is no longer valid. Go back to the first page") { PortsCursor($0) }
         }
         let page = try await ports.list(wanted, caller: visit.person()).value(visit.site)
         // Orders come before single numbers, on the first page.
@@ -73,7 +73,7 @@ struct PortPages: Sendable {
             "side": side.rawValue, "isLosing": side == .losing,
             "isEmpty": page.items.isEmpty && page.next == nil && orders.isEmpty,
             "orders": orders.map(\.model),
-            "title": isWhole ? "Of all carriers" : side == .losing ? "Out: asked of you" : "In: asked by you",
+            "title": isWhole ? "All carriers" : side == .losing ? "Port-out" : "Port-in",
             "emptyText": Self.emptyText(side, isEnded: isEnded, isWhole: isWhole),
             "cards": page.items.compactMap { PortModel(visit, $0, next: visit.ownAddress)?.model },
         ]
@@ -88,14 +88,14 @@ struct PortPages: Sendable {
         return model
     }
 
-    /// What is late comes first, then what waits for the visitor, then the next to move.
+    /// Sorts late orders first, then those waiting for the visitor, then the rest by due date.
     private func orders(
         like ports: PortsQuery,
         _ visit: PageRequest
     ) async throws -> (orders: [PortOrderModel], next: PortOrdersCursor?) {
         var wanted = PortOrdersQuery(side: ports.side, limit: Self.orderPageSize)
         if visit.query["side"] != nil {
-            wanted.after = try visit.query.read("orders", "leads nowhere: begin at the first page") {
+            wanted.after = try visit.query.read("orders", "is no longer valid. Go back to the first page") {
                 PortOrdersCursor($0)
             }
         }
@@ -110,7 +110,7 @@ struct PortPages: Sendable {
         return (sorted, page.next)
     }
 
-    /// How many orders are late, wait for whom, and move soon.
+    /// Counts the orders by urgency.
     private static func standings(_ orders: [Model]) -> [Model] {
         PortOrderModel.Standing.allCases.compactMap { standing in
             let count = orders.count { $0["group"] as? String == standing.text }
@@ -120,22 +120,22 @@ struct PortPages: Sendable {
 
     private static func emptyText(_ side: PortsQuery.Side, isEnded: Bool, isWhole: Bool) -> String {
         switch (isEnded, isWhole, side) {
-        case (true, _, _): "No port has ended here."
-        case (false, true, _): "No port is under way."
-        case (false, false, .losing): "Nobody asks for your numbers."
-        case (false, false, .gaining): "Nothing is on its way to you."
+        case (true, _, _): "No closed ports."
+        case (false, true, _): "No pending ports."
+        case (false, false, .losing): "No pending port-outs."
+        case (false, false, .gaining): "No pending port-ins."
         }
     }
 
-    /// A warning when this carrier showed many wrong PINs, or may show none for a while.
+    /// A warning if this carrier has entered many wrong PINs or is temporarily blocked.
     private static func attempts(of ocn: OCN, _ visit: PageRequest) -> String {
         guard let attempts = visit.records.tables.ocn(ocn)?.record.portAttempts else { return "" }
         let now = visit.now
         if let end = attempts.lockedUntil, now < end {
-            return "Too many wrong PINs were shown in your name: no PIN opens a number for you until "
+            return "Your company entered too many wrong PINs. Its PIN ports are blocked until "
                 + TimeWords.exact(end) + "."
         }
         guard attempts.since.adding(milliseconds: PortAttempts.period) > now, attempts.failures > 0 else { return "" }
-        return "\(attempts.failures) of \(PortAttempts.limit) wrong PINs were shown in your name within the hour."
+        return "Your company entered \(attempts.failures) wrong PINs within the hour (limit: \(PortAttempts.limit))."
     }
 }

@@ -4,9 +4,9 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// `/ports/request`: asking for numbers of other carriers, with their PINs or without, each with an answer of its own.
+/// `/ports/request`: requests ports with or without PINs. Each number gets its own result.
 struct PortRequestPages: Sendable {
-    /// The most characters of a line of the list.
+    /// The maximum length of a line in the list.
     private static let lineLimit = 120
 
     var routes: [PageRoute] {
@@ -18,7 +18,7 @@ struct PortRequestPages: Sendable {
 
     private func form(_ visit: PageRequest, problem: Explanation? = nil, results: Model? = nil) -> Response {
         let form = visit.form
-        // A PIN never comes back, not even to whoever typed it.
+        // Never echo a PIN, even to the user who entered it.
         var model: Model = [
             "numberText": form["number"] ?? visit.query["number"] ?? "", "ocn": form["ocn"] ?? "",
             "needsOCN": visit.caller?.carrier == nil,
@@ -64,14 +64,14 @@ struct PortRequestPages: Sendable {
             }
             items.append(item(line))
         }
-        guard !items.isEmpty else { throw Explanation.field("number", "is missing") }
+        guard !items.isEmpty else { throw Explanation.field("number", "is required") }
         guard items.count <= PortBatch.maximumCount else {
-            throw Explanation.field("list", "has \(items.count) numbers; at most \(PortBatch.maximumCount) at a time")
+            throw Explanation.field("list", "has \(items.count) numbers, but the limit is \(PortBatch.maximumCount)")
         }
         return items
     }
 
-    /// A number, and behind a comma, semicolon or tab its PIN.
+    /// Parses a number, optionally followed by a comma, semicolon or tab and its PIN.
     private static func item(_ line: Substring) -> PortBatch.Item {
         let parts = line.split(maxSplits: 1) { ",;\t".contains($0) }.map { part in
             part.filter { $0 != "\"" }.trimmed
@@ -80,7 +80,7 @@ struct PortRequestPages: Sendable {
         return PortBatch.Item(number: parts.first ?? "", pin: pin)
     }
 
-    // MARK: - What became of it
+    // MARK: - Results
 
     private func model(_ results: [PortBatch.Result], _ visit: PageRequest) -> Model {
         let rows = results.map { row($0, visit) }
@@ -101,37 +101,38 @@ struct PortRequestPages: Sendable {
         }
         switch result.outcome {
         case .port(let port):
-            row["outcome"] = port.state == .completed ? "moved" : PortWords.state(port.state).lowercasedFirst
+            row["outcome"] = port.state == .completed ? "ported" : PortWords.state(port.state).lowercasedFirst
             row["class"] = PortWords.tag(port.state)
-            row["detail"] = detail(port, visit)
+            row["detail"] = detail(port, TelephoneNumber(e164: result.number), visit)
         case .problem(let problem):
             let explanation = Explanation(problem)
-            row["outcome"] = explanation.isUnknown ? "not known yet" : "refused"
+            row["outcome"] = explanation.isUnknown ? "outcome unknown" : "rejected"
             row["class"] = explanation.isUnknown ? "tag-warn" : "tag-bad"
             row["detail"] =
                 explanation.isUnknown
-                ? "Look at the number's page in a moment, or send the same form again."
+                ? "Check the number's page in a moment, or submit the same form again."
                 : explanation.title + (explanation.detail.isEmpty ? "" : " " + explanation.detail)
         }
         return row
     }
 
-    private func detail(_ port: NumberPort, _ visit: PageRequest) -> String {
+    private func detail(_ port: NumberPort, _ number: TelephoneNumber?, _ visit: PageRequest) -> String {
         let now = visit.now
         switch port.state {
-        case .cooling: return "It moves \(TimeWords.ahead(port.dueAt, now: now)), unless it is stopped before."
+        case .cooling: return "The number ports \(TimeWords.ahead(port.dueAt, now: now)) unless it is stopped."
         case .requested:
-            guard let respondBy = port.respondBy else { return "The losing carrier has to answer." }
+            guard let respondBy = port.respondBy, let number else { return "The losing carrier must respond." }
             let losing = port.losing.map { visit.site.carrier($0) } ?? "The losing carrier"
-            return "\(losing) has until \(TimeWords.exact(respondBy)) to answer; \(PortWords.silence(port.silence))."
-        case .approved: return "It moves \(TimeWords.ahead(port.dueAt, now: now))."
+            let due = TimeWords.deadline(respondBy, visit.site.ports.calendar(of: number).zone)
+            return "\(losing) must respond by \(due); \(PortWords.silence(port.silence))."
+        case .approved: return "The number ports \(TimeWords.ahead(port.dueAt, now: now))."
         default: return ""
         }
     }
 }
 
 extension StringProtocol {
-    /// Without spaces around it.
+    /// The text without surrounding spaces.
     fileprivate var trimmed: String {
         var text = Substring(self)
         while text.first?.isWhitespace ?? false { text.removeFirst() }

@@ -1,36 +1,36 @@
 import Numbering
 import RegistryAPI
 
-/// Ports in words.
+/// Display text for ports.
 package enum PortWords {
     /// A port's state, as a heading.
     static func state(_ state: PortState) -> String {
         switch state {
         case .idle: "No port"
-        case .cooling: "Cooling"
-        case .requested: "Waiting for an answer"
+        case .cooling: "In hold period"
+        case .requested: "Awaiting response"
         case .approved: "Approved"
         case .conflict: "In conflict"
         case .completed: "Completed"
         case .rejected: "Rejected"
-        case .cancelled: "Cancelled"
+        case .cancelled: "Canceled"
         case .expired: "Expired"
         }
     }
 
-    /// The state of an order, likewise.
+    /// A port order's state, as a heading.
     static func state(_ state: PortOrderState) -> String {
         switch state {
-        case .placing: "Being placed"
-        case .moving: "About to move"
+        case .placing: "Submitting"
+        case .moving: "About to port"
         case .requested, .approved, .completed, .rejected, .cancelled, .expired: self.state(state.portState)
         }
     }
 
-    /// What kept a number from being ordered, by the code of the API; `nil` for one that this console does not know.
+    /// Why a number is not portable, from the API's problem code. `nil` for an unknown code.
     static func obstacle(_ code: String) -> String? { ProblemCode(rawValue: code)?.title }
 
-    /// The colour of a state's tag.
+    /// The CSS class that colors a state's tag.
     static func tag(_ state: PortState) -> String {
         switch state {
         case .cooling, .requested, .approved: "tag-violet"
@@ -41,14 +41,14 @@ package enum PortWords {
         }
     }
 
-    /// Who did something.
+    /// The party that acted.
     static func party(_ party: PortParty?) -> String {
         switch party {
         case .gaining: "the gaining carrier"
         case .losing: "the losing carrier"
         case .subscriber: "the subscriber"
         case .registry: "the registry"
-        case nil: "time alone"
+        case nil: "the system"
         }
     }
 
@@ -57,33 +57,33 @@ package enum PortWords {
         causes[cause.rawValue] ?? cause.rawValue
     }
 
-    /// By the names that the API has for them; a test looks whether there are words for each.
+    /// Keyed by the API's cause names. A test checks that every cause has text.
     package static let causes: [String: String] = [
-        "number-not-served": "The number is not served here any more",
+        "number-not-served": "The losing carrier does not serve the number",
         "account-number-mismatch": "The account number does not match",
         "postal-code-mismatch": "The ZIP code does not match",
-        "passcode-mismatch": "The passcode does not match",
-        "not-authorised": "The subscriber did not ask for it",
-        "request-not-received": "The request was never received",
-        "not-confirmed": "It is not confirmed yet",
-        "due-date-mismatch": "Another date was agreed",
-        "general": "Another conflict",
-        "gaining-carrier-inactive": "The gaining carrier takes no numbers any more",
+        "passcode-mismatch": "The account passcode does not match",
+        "not-authorised": "The subscriber did not authorize the port",
+        "request-not-received": "The losing carrier did not receive the port request",
+        "not-confirmed": "The losing carrier has not confirmed the port yet",
+        "due-date-mismatch": "The due date is not the agreed date",
+        "general": "The losing carrier disputes the port",
+        "gaining-carrier-inactive": "The gaining carrier is no longer active",
     ]
 
-    /// What its silence means for a port order's numbers.
+    /// What happens to a port order's numbers if the losing carrier does not respond.
     static func silence(ofOrder silence: PortSilence) -> String {
         switch silence {
-        case .approves: "without an answer they move"
-        case .refuses: "without an answer they stay"
+        case .approves: "otherwise they are auto-approved"
+        case .refuses: "otherwise they are not ported"
         }
     }
 
-    /// What the losing carrier's silence means.
+    /// What happens if the losing carrier does not respond.
     static func silence(_ silence: PortSilence) -> String {
         switch silence {
-        case .approves: "silence approves"
-        case .refuses: "silence refuses"
+        case .approves: "otherwise the port is auto-approved"
+        case .refuses: "otherwise the request expires"
         }
     }
 }

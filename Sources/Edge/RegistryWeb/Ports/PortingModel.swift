@@ -1,11 +1,11 @@
 import Numbering
 import Registry
 
-/// What a number's page says about porting: the port, the PIN, the lock, and the ways to another carrier.
+/// The porting section of a number's page: the port, the PIN, the lock, and the options for switching carriers.
 struct PortingModel {
     let visit: PageRequest
     let entry: Versioned<NumberRecord>
-    /// What became of a form on the page.
+    /// The error from a form on the page.
     let problem: Explanation?
 
     private var site: Site { visit.site }
@@ -14,7 +14,7 @@ struct PortingModel {
     /// How long an ended port stays on the number's page, in days.
     private static let shownDays = 30
 
-    /// `nil` where nothing of it is this visitor's to see.
+    /// `nil` if the visitor may see none of it.
     var model: Model? {
         guard let caller = visit.caller else { return nil }
         let path = "/numbers/\(record.number)"
@@ -70,9 +70,9 @@ struct PortingModel {
             LifeCycle.move(of: operation, from: record.effectiveState(at: visit.now), isHeld: record.ocn != nil) != nil
         else { return nil }
         var consequences: [String] = []
-        if record.pin?.isUsable(at: visit.now) ?? false { consequences.append("The present PIN is void at once.") }
+        if record.pin?.isUsable(at: visit.now) ?? false { consequences.append("The current PIN will stop working.") }
         if record.port?.isOpen ?? false, caller.role != .carrier, caller.role != .ocnManager {
-            consequences.append("The port under way is stopped.")
+            consequences.append("The pending port will be canceled.")
         }
         return [
             "isOn": isOn, "question": isOn ? "" : consequences.joined(separator: " "),

@@ -2,11 +2,11 @@ import Numbering
 import Registry
 import Synchronization
 
-/// Reports that were counted not long ago: a report looks at every number in question, and a page must not.
+/// Caches recent reports, because a report scans every number in its scope and is too slow for each page view.
 ///
-/// One that is old is counted anew by whoever asks next, while others still get it; pages say as of when it is.
+/// The next request recomputes a stale report while other requests still get the cached one. Pages show its age.
 final class ReportCache: Sendable {
-    /// What a report is about.
+    /// A report's scope.
     struct Key: Hashable, Sendable {
         let grouping: ReportGrouping
         let ocn: OCN?
@@ -14,7 +14,7 @@ final class ReportCache: Sendable {
         let after: String?
     }
 
-    /// Its rows, and where the next page begins.
+    /// A report's rows and the cursor of the next page.
     typealias Report = Page<UtilisationRow, String>
 
     private struct Entry {
@@ -22,14 +22,14 @@ final class ReportCache: Sendable {
         var isBeingCounted: Bool
     }
 
-    /// How long a report is good, in milliseconds.
+    /// How long a report stays fresh, in milliseconds.
     static let lifetime: Int64 = 60_000
-    /// The most reports that are kept.
+    /// The maximum number of cached reports.
     private static let capacity = 64
 
     private let entries = Mutex<[Key: Entry]>([:])
 
-    /// A report from here, or counted now.
+    /// Returns the cached report, or computes it.
     func report(
         _ key: Key,
         now: Timestamp,

@@ -4,7 +4,7 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// `/reports`: how numbers are used, and how long they last.
+/// `/reports`: utilization and time to exhaust.
 struct ReportPages: Sendable {
     let reports: Reports
 
@@ -21,7 +21,7 @@ struct ReportPages: Sendable {
             ?? (visit.caller?.role.isForAllCarriers ?? false ? .ocn : .areaCode)
         var report = ReportQuery(grouping: grouping, limit: 60)
         report.ocn = try visit.ocn("ocn")
-        report.areaCode = try query.read("areaCode", "must be three digits, as 212") { AreaCode($0)?.nanp }
+        report.areaCode = try query.read("areaCode", "must be three digits, such as 212") { AreaCode($0)?.nanp }
         report.after = query["after"]
         let page = try await utilisation(report, visit)
         let rows = page.items
@@ -57,7 +57,7 @@ struct ReportPages: Sendable {
         return visit.page("reports", title: "Reports", model)
     }
 
-    /// What the chart of exhaust shows: what lasts less than ten years, soonest first; `nil` where nothing does.
+    /// The exhaust chart's rows: those with less than ten years left, soonest first. `nil` if there are none.
     private static func exhaust(_ rows: [UtilisationRow]) -> String? {
         let ends = rows.compactMap { row in row.monthsToExhaust.map { (row.key, $0) } }
             .filter { $0.1 < 120 }
@@ -72,10 +72,10 @@ struct ReportPages: Sendable {
         return String(buffer: writer.buffer)
     }
 
-    /// The rows in which there is anything, from the cache or counted now.
+    /// The nonempty rows, from the cache if possible.
     private func utilisation(_ query: ReportQuery, _ visit: PageRequest) async throws -> ReportCache.Report {
         let caller = try visit.person()
-        // What is kept is for whoever may see it.
+        // A cached report must reach only callers who may see it.
         let key = ReportCache.Key(
             grouping: query.grouping,
             ocn: query.ocn ?? caller.ocn,
@@ -89,7 +89,7 @@ struct ReportPages: Sendable {
             var query = query
             var page = try await reports.utilisation(query, caller: caller).value(visit.site)
             page.items = page.items.filter(Self.isUsed)
-            // Most carriers are in a few area codes only: what is looked at is bounded, not what is found.
+            // Most carriers use few area codes, so limit the rows scanned rather than the rows found.
             for _ in 0..<Self.furtherPages where page.items.count < 40 {
                 guard let next = page.next else { break }
                 query.after = next
@@ -101,10 +101,10 @@ struct ReportPages: Sendable {
         }
     }
 
-    /// How many times 60 rows are looked at beyond the first, for as many as a page shows.
+    /// The maximum number of extra 60-row batches to scan to fill a page.
     private static let furtherPages = 9
 
-    /// Whether there is anything in a row: the others would only hide these.
+    /// Whether a row has any data. Empty rows would only clutter the page.
     private static func isUsed(_ row: UtilisationRow) -> Bool {
         let use = row.utilisation
         return use.capacity + use.assigned + use.reserved + use.aging + use.administrative + use.intermediate > 0

@@ -2,14 +2,14 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// Where a carrier's calls go, as lines of a form: `917 +19175550000`.
+/// A carrier's routing as lines in a form, such as `917 +19175550000`.
 enum RoutingForm {
     static func text(_ routing: CarrierRouting) -> String {
         routing.areas.map { "\($0.areaCode.nanp == nil ? "\($0.areaCode)" : $0.areaCode.digits) \($0.routingNumber)" }
             .joined(separator: "\n")
     }
 
-    /// What the form says; area codes that it leaves out go where the others go.
+    /// Parses the form. Area codes that it omits use the default LRN.
     static func draft(_ visit: PageRequest, after current: CarrierRouting) throws -> OCNDraft {
         var draft = OCNDraft()
         draft.routingNumber = .some(try routingNumber(visit))
@@ -19,13 +19,15 @@ enum RoutingForm {
             guard let first = parts.first else { continue }
             guard parts.count == 2, let areaCode = AreaCode(first),
                 let number = TelephoneNumber(routing: String(parts[1]))
-            else { throw Explanation.field("routing", "must be lines as 917 +19175550000, not \(line.prefix(40))") }
+            else {
+                throw Explanation.field("routing", "must be lines such as 917 +19175550000, not \(line.prefix(40))")
+            }
             draft.areaRouting[areaCode] = number
         }
         return draft
     }
 
-    /// The form's routing number; `nil` when it is empty.
+    /// The form's LRN, or `nil` if it is empty.
     static func routingNumber(_ visit: PageRequest) throws -> TelephoneNumber? {
         guard let text = visit.form["routingNumber"] else { return nil }
         guard let number = TelephoneNumber(routing: text) else {

@@ -1,6 +1,6 @@
 import Numbering
 
-/// What a session was opened with, from the header `User-Agent`, which says more than people want to read.
+/// Summarizes a session's `User-Agent` header for display.
 enum BrowserWords {
     private static let programs: [(sign: String, name: String)] = [
         ("Firefox/", "Firefox"), ("Edg/", "Edge"), ("OPR/", "Opera"), ("Chrome/", "Chrome"), ("CriOS/", "Chrome"),
@@ -11,14 +11,14 @@ enum BrowserWords {
         ("CrOS", "ChromeOS"), ("Linux", "Linux"),
     ]
 
-    /// As `Firefox, Linux`; the header itself where it is none of those that are known.
+    /// For example, `Firefox, Linux`. An unrecognized header is returned as is.
     static func make(_ header: String) -> String {
         guard let program = programs.first(where: { header.contains($0.sign) }) else { return header }
         guard let system = systems.first(where: { header.contains($0.sign) }) else { return program.name }
         return program.name + ", " + system.name
     }
 
-    /// How somebody got in; empty when an older node let them.
+    /// The login method. Empty for sessions created by an older node.
     static func make(_ method: LogInMethod?) -> String {
         switch method {
         case .password: "password"

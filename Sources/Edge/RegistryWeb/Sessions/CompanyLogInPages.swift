@@ -3,10 +3,10 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// `/login/company`: logging in by the identity provider of one's company.
+/// `/login/company`: single sign-on through a company's identity provider.
 ///
-/// Browsers that follow a form to another site ask the page's policy first, which names none. So the form leads to a page of ours,
-/// and that one on to the provider.
+/// The Content Security Policy doesn't let a form redirect to another site, so the form leads to a console page that
+/// then forwards to the provider.
 struct CompanyLogInPages: Sendable {
     let sessions: Sessions
 
@@ -28,7 +28,7 @@ struct CompanyLogInPages: Sendable {
 
     private static let title = "Log in with your company"
 
-    // MARK: - There
+    // MARK: - To the provider
 
     private func begin(_ visit: PageRequest) async throws -> Response {
         let text = visit.form["mail"] ?? ""
@@ -40,7 +40,7 @@ struct CompanyLogInPages: Sendable {
         }
     }
 
-    /// A page that leads on to where somebody with this mail address logs in.
+    /// A page that forwards to the identity provider for this email address.
     func lead(_ visit: PageRequest, _ mail: MailAddress) async throws -> Response {
         let secret = visit.records.identifiers.gusi().uuid
         let way = ProviderVisit(secret: secret, returnAddress: visit.seen(ProviderVisit.returnPath))
@@ -50,7 +50,7 @@ struct CompanyLogInPages: Sendable {
             throw Explanation(
                 .unprocessableContent,
                 "no-provider",
-                "No company logs people in with addresses of \(mail.domain).",
+                "Single sign-on is not set up for \(mail.domain).",
                 advice: "Log in with your password or a passkey."
             )
         case .failure(let problem): throw Self.explanation(problem)
@@ -67,10 +67,10 @@ struct CompanyLogInPages: Sendable {
         }
     }
 
-    /// What a cookie has room for.
+    /// The longest value that fits in the cookie.
     private static let longestTarget = 2_000
 
-    // MARK: - And back
+    // MARK: - Back from the provider
 
     private func finish(_ visit: PageRequest) async throws -> Response {
         var response: Response
@@ -95,27 +95,27 @@ struct CompanyLogInPages: Sendable {
         } catch let explanation as Explanation {
             response = Self.form(visit, problem: explanation)
         }
-        // An answer counts once.
+        // The provider's response can be used only once.
         visit.set(&response, Cookies.company, "", seconds: 0)
         return response
     }
 
-    // MARK: - What went wrong
+    // MARK: - Errors
 
     private static let outOfDate = Explanation(
         .forbidden,
         "provider",
-        "Please begin again.",
-        detail: "Your company's answer has to come within ten minutes, to the browser that asked for it."
+        "Your login expired. Start again.",
+        detail: "Single sign-on must finish within 10 minutes, in the browser that started it."
     )
 
     private static func explanation(_ problem: ProviderProblem) -> Explanation {
         Explanation(
             .unprocessableContent,
             "provider",
-            "Your company could not log you in here.",
+            "Single sign-on failed.",
             detail: problem.sentence,
-            advice: "If that does not pass, tell whoever looks after your company's accounts."
+            advice: "If this keeps happening, contact your company's account administrator."
         )
     }
 
@@ -128,15 +128,15 @@ struct CompanyLogInPages: Sendable {
                 .forbidden,
                 "provider",
                 "\(mail) has no account here.",
-                advice: "An OCN manager of \(site.records.tables.company(of: ocn) ?? ocn.description) can make one."
+                advice: "An OCN manager of \(site.records.tables.company(of: ocn) ?? ocn.description) can create one."
             )
         case .otherPerson(let mail):
             Explanation(
                 .forbidden,
                 "provider",
-                "The account of \(mail) is another person's, or yours from before.",
+                "The account \(mail) is linked to a different identity.",
                 advice:
-                    "Whoever looks after your company's accounts can let it be yours: 'Forget identity' on their page People."
+                    "Ask your account administrator to choose “Unlink identity” on the People page."
             )
         }
     }

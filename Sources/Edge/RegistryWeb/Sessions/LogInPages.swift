@@ -37,10 +37,10 @@ struct LogInPages: Sendable {
         do {
             let name = try Self.name(text, visit, isSubscriber: visit.form["as"] == "subscriber")
             guard let password = visit.form.raw("password"), !password.isEmpty else {
-                throw Explanation.field("password", "is missing")
+                throw Explanation.field("password", "is required")
             }
             var answer = await sessions.beginLogIn(name, password: password, from: visit.origin)
-            // Blanks around a password were mostly copied with it, but may be its own.
+            // Spaces around a password are usually a copy-and-paste mistake, but can be part of it.
             if case .rejected(.wrongCredentials) = answer, let trimmed = visit.form["password"], trimmed != password {
                 answer = await sessions.beginLogIn(name, password: trimmed, from: visit.origin)
             }
@@ -60,7 +60,7 @@ struct LogInPages: Sendable {
         }
     }
 
-    /// On to where the visitor wanted to go.
+    /// Redirects to the page that the visitor originally requested.
     static func opened(_ opened: NewSession, _ visit: PageRequest, target wanted: String? = nil) -> Response {
         let target = (wanted ?? visit.form["next"]).flatMap { PageRequest.isOwnPath($0) && $0 != "/" ? $0 : nil }
         var response = visit.redirect(target ?? opened.caller.role.home)
@@ -69,7 +69,7 @@ struct LogInPages: Sendable {
         return response
     }
 
-    /// What somebody logs in with, as typed.
+    /// The login name as entered.
     static func name(_ text: String, _ visit: PageRequest, isSubscriber: Bool) throws -> LogInName {
         guard isSubscriber else {
             guard let mail = MailAddress(text) else { throw Explanation.field("mail", MailAddress.rule) }
@@ -91,7 +91,7 @@ struct LogInPages: Sendable {
 
     private func logOutEverywhere(_ visit: PageRequest) async throws -> Response {
         try await sessions.endAll(visit.command()).value(visit.site)
-        return ended(visit, "You are logged out, here and everywhere else.")
+        return ended(visit, "You are logged out of all sessions.")
     }
 
     private func ended(_ visit: PageRequest, _ notice: String) -> Response {
@@ -101,7 +101,7 @@ struct LogInPages: Sendable {
     }
 }
 
-/// A refusal above a form.
+/// An error shown above a form.
 enum AlertModel {
     static func make(_ explanation: Explanation) -> Model {
         [

@@ -4,7 +4,7 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// Passkeys: the log-in with one, alone or after the password, and one's own on `/me`.
+/// Passkey login, alone or after a password, and passkey management on `/me`.
 struct PasskeyPages: Sendable {
     let sessions: Sessions
     let profile: ProfilePages
@@ -20,7 +20,7 @@ struct PasskeyPages: Sendable {
 
     // MARK: - Logging in
 
-    /// After the password: the passkey, or the first one where there is none yet.
+    /// The step after the password: verifies a passkey, or enrolls the first one.
     private func secondStep(_ visit: PageRequest, problem: Explanation? = nil) async throws -> Response {
         guard let step = visit.cookies[Cookies.step], let passkeys = await sessions.passkeys(afterPassword: step) else {
             return LogInPages.form(visit, problem: Self.tooLate)
@@ -30,7 +30,7 @@ struct PasskeyPages: Sendable {
             "challenge": PasskeyChallenge.make(step, at: visit.now),
             "domain": visit.site.configuration.passkeyDomain ?? "",
             "allowed": passkeys.map { Hexadecimal.encode($0.id) }.joined(separator: " "),
-            // Until the first one is made nobody is logged in, and a device wants some name.
+            // There is no session until the first passkey is enrolled, but the device needs a user name.
             "user": "e164.space", "userID": step.passkeyUser,
         ]
         if let problem { model["problem"] = AlertModel.make(problem) }
@@ -66,19 +66,19 @@ struct PasskeyPages: Sendable {
     private static let tooLate = Explanation(
         .forbidden,
         "passkey",
-        "Please begin with your password.",
-        detail: "The passkey has to follow within ten minutes."
+        "Enter your password first.",
+        detail: "Then use your passkey within 10 minutes."
     )
 
     private static let notGood = Explanation(
         .forbidden,
         "passkey",
-        "That passkey did not open anything.",
-        detail: "It may be of another account or registry, or removed here, or the page was open for too long.",
+        "That passkey was not accepted.",
+        detail: "It may be for another account or registry, it may have been removed, or the page expired.",
         advice: "Try again, or log in with your password."
     )
 
-    // MARK: - One's own
+    // MARK: - Managing passkeys
 
     private func add(_ visit: PageRequest) async throws -> Response {
         do {
@@ -86,7 +86,7 @@ struct PasskeyPages: Sendable {
             let answer = await sessions.add(passkey, challengedBy: visit.formToken, try visit.command())
             if case .rejected(.wrongCredentials) = answer { throw Self.notGood }
             _ = try answer.value(visit.site)
-            return visit.redirect("/me", notice: "The passkey is added: you can log in with it.")
+            return visit.redirect("/me", notice: "Passkey added. You can now log in with it.")
         } catch let explanation as Explanation where !explanation.isUnknown {
             return try profile.page(visit, problem: explanation)
         }
@@ -96,13 +96,13 @@ struct PasskeyPages: Sendable {
         guard let id = Hexadecimal.decode(try visit.parameter("id")) else { throw Explanation.notFound }
         do {
             _ = try await sessions.removePasskey(id, visit.command()).value(visit.site)
-            return visit.redirect("/me", notice: "The passkey is removed: it opens nothing any more.")
+            return visit.redirect("/me", notice: "Passkey removed.")
         } catch let explanation as Explanation where !explanation.isUnknown {
             return try profile.page(visit, problem: explanation)
         }
     }
 
-    // MARK: - What scripts send
+    // MARK: - Script requests
 
     private static func bytes(_ name: String, _ visit: PageRequest) throws -> [UInt8] {
         guard let bytes = visit.form[name].flatMap({ Hexadecimal.decode($0) }) else { throw notGood }
@@ -129,6 +129,6 @@ struct PasskeyPages: Sendable {
 }
 
 extension String {
-    /// What a device knows a person by, instead of the name. Source: Web Authentication Level 2, section 14.6.1.
+    /// The opaque user handle that a device stores instead of the name (Web Authentication Level 2, section 14.6.1).
     var passkeyUser: String { Hexadecimal.encode(Array(SHA256.hash(data: Array("e164 passkey user \(self)".utf8)))) }
 }

@@ -3,7 +3,7 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// `/login/program`: lets a program on the visitor's machine act for them, as `e164 login --browser` asks for it.
+/// `/login/program`: authorizes a program on the visitor's machine, for `e164 login --browser`.
 struct ProgramPages: Sendable {
     let sessions: Sessions
 
@@ -18,7 +18,7 @@ struct ProgramPages: Sendable {
         let port = try Self.port(visit.query["port"])
         return visit.page(
             "program",
-            title: "Let a program act for you",
+            title: "Authorize a program",
             ["port": "\(port)", "challenge": visit.query["challenge"] ?? "", "actor": try visit.person().actor]
         )
     }
@@ -32,9 +32,9 @@ struct ProgramPages: Sendable {
             in: visit.session,
             from: visit.origin
         ).value(visit.site)
-        // To this machine and nowhere else: whoever wrote the link to this page chose the port alone.
+        // Redirect only to loopback. The author of the link controls nothing but the port.
         let address = "http://127.0.0.1:\(port)/?code=" + code.text
-        return visit.page("program", title: "Let a program act for you", ["address": address])
+        return visit.page("program", title: "Authorize a program", ["address": address])
     }
 
     private static func port(_ text: String?) throws -> UInt16 {

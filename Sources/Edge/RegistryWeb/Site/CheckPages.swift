@@ -3,7 +3,7 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// `/check`: whether a value fits its field, by the rules that the registry itself applies; for scripts on our forms.
+/// `/check`: validates a field with the registry's own rules, for the forms' scripts.
 struct CheckPages: Sendable {
     let places: any PlaceDirectory
 
@@ -23,7 +23,7 @@ struct CheckPages: Sendable {
         }
     }
 
-    /// What is wrong with a value, or what there is to say about it.
+    /// A value's validation error, or a hint about it.
     private func verdict(_ name: String, _ value: String, _ visit: PageRequest) async -> (
         problem: String?, hint: String?
     ) {
@@ -38,7 +38,7 @@ struct CheckPages: Sendable {
                 return (error.detail, nil)
             }
         case "ocn", "alt_spid":
-            guard let ocn = OCN(written: value) else { return ("Four digits or letters, as 9104.", nil) }
+            guard let ocn = OCN(written: value) else { return ("Enter four digits or letters, such as 9104.", nil) }
             return await visit.records.ocn(ocn).map { (nil, $0.record.company) } ?? ("No carrier has this OCN.", nil)
         case "contains":
             do {
@@ -53,7 +53,7 @@ struct CheckPages: Sendable {
                 return (error.rule.capitalisedFirst + ".", nil)
             }
             guard name == "location_zip" else { return (nil, nil) }
-            return (nil, places.place(postalCode: value)?.text ?? "We do not know this code's place.")
+            return (nil, places.place(postalCode: value)?.text ?? "No location found for this postal code.")
         }
     }
 }

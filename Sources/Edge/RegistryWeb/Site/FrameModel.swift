@@ -5,10 +5,10 @@ import Registry
 import RegistryAPI
 import Replication
 
-/// What a template shows: texts, truths, and lists and groups of them.
+/// A template's data: strings, Booleans, and nested lists and dictionaries.
 typealias Model = [String: Any]
 
-/// What the frame around each page shows.
+/// The data for the layout around every page.
 enum FrameModel {
     static func make(_ visit: PageRequest, title: String) -> Model {
         let site = visit.site
@@ -19,8 +19,8 @@ enum FrameModel {
             "node": "n\(status.node.rawValue)",
             "quorumClass": status.isQuorumReachable ? "ok" : "warn",
             "quorumText": status.isQuorumReachable
-                ? "This node sees a majority: it decides."
-                : "This node sees no majority: it answers from its own copy.",
+                ? "This node has a quorum."
+                : "This node has no quorum, so data may be out of date.",
             "isDegraded": !status.isQuorumReachable,
             "warnings": warnings(visit),
             "now": visit.now.description,
@@ -43,21 +43,21 @@ enum FrameModel {
         return model
     }
 
-    /// What keeps everybody from changing anything, and what only a system administrator can see to.
+    /// Banners for conditions that block all changes or that need an administrator's attention.
     private static func warnings(_ visit: PageRequest) -> [Model] {
         let readiness = visit.records.readiness
         var texts: [String] = []
         if readiness.reads, !readiness.changes, let problem = readiness.problem {
-            texts.append("Changes have to wait: \(problem).")
+            texts.append("Changes are unavailable: \(problem).")
         }
         if visit.caller?.role == .systemAdministrator {
-            texts += visit.site.configuration.api.certificates().compactMap { $0.warning(now: visit.now) }
+            texts += visit.site.configuration.api.certificates().compactMap { $0.banner(now: visit.now) }
             texts += visit.records.status.clocks.sorted { $0.key < $1.key }.filter(\.value.isOff).map { node, clock in
-                "The clock of node \(node.rawValue) is \(TimeWords.offset(of: clock)): set it. Until then it ends nothing that is due."
+                "Node \(node.rawValue) can't process expirations. Fix its clock: \(TimeWords.offset(of: clock))."
             }
         }
         if let ocn = visit.caller?.ocn, visit.may(.manageCertificates, .init(ocn: ocn)),
-            let warning = CertificateTerm(callsOf: ocn, visit.records.tables)?.warning(now: visit.now)
+            let warning = CertificateTerm(callsOf: ocn, visit.records.tables)?.banner(now: visit.now)
         {
             texts.append(warning)
         }
@@ -84,8 +84,24 @@ enum FrameModel {
     }
 }
 
+extension CertificateTerm {
+    /// The console's expiration warning. Unlike `warning(now:)`, it names no shell command or configuration key.
+    fileprivate func banner(now: Timestamp) -> String? {
+        guard warning(now: now) != nil else { return nil }
+        let subject =
+            switch use {
+            case .node: "This node's certificate"
+            case .authority: "The cluster's CA certificate"
+            case .api: "This node's HTTPS certificate"
+            case .carrier: "Your company's last call signing certificate"
+            }
+        let remedy = use == .carrier ? "Add a new one on your carrier page." : "Ask the node's operator to renew it."
+        return "\(subject) \(end < now ? "expired" : "expires") on \(TimeWords.date(end)). \(remedy)"
+    }
+}
+
 extension Role {
-    /// Where somebody with this role begins.
+    /// The role's home page.
     var home: String {
         switch self {
         case .subscriber: "/my-number"
@@ -95,7 +111,7 @@ extension Role {
     }
 }
 
-/// The left side: what this visitor's role can do, by the table of rights, and nothing else.
+/// The sidebar, limited to the pages that the permissions table allows for the visitor's role.
 enum Navigation {
     struct Item: Sendable {
         let path: String
@@ -135,7 +151,7 @@ enum Navigation {
             [
                 Item(path: "/ocns", text: "Carriers", icon: "building", access: .operation(.manageOCNs)),
                 Item(path: "/area-codes", text: "Area codes", icon: "geo-alt", access: .operation(.manageAreaCodes)),
-                Item(path: "/take-over", text: "Take over", icon: "upload", access: .operation(.takeOverNumber)),
+                Item(path: "/take-over", text: "Migration", icon: "upload", access: .operation(.takeOverNumber)),
                 Item(path: "/cluster", text: "Cluster", icon: "diagram-3", access: .operation(.showCluster)),
                 Item(path: "/messages", text: "Messages", icon: "bell", access: .operation(.readOutbox)),
                 Item(path: "/outbox", text: "Outbox", icon: "envelope", access: .operation(.readOutbox)),

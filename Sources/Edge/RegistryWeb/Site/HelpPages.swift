@@ -1,7 +1,7 @@
 import Hummingbird
 import Numbering
 
-/// `/help`: the fields, the states and the rules in plain words.
+/// `/help`: the help page and the glossary of terms, states and fields.
 struct HelpPages: Sendable {
     var routes: [PageRoute] {
         [
@@ -24,13 +24,13 @@ struct HelpPages: Sendable {
     }
 
     private static let states: [(NumberState, String)] = [
-        (.available, "Whoever is entitled to it can take it now."),
-        (.reserved, "Held for one carrier for some days; then it is available again by itself."),
-        (.assigned, "A holder has it and it is in service."),
-        (.suspended, "The holder has it, but it is out of service."),
-        (.aging, "Given back, and resting: so the next holder does not get the last one's calls."),
-        (.intermediate, "Passed on to another carrier or a reseller."),
-        (.administrative, "In use by the registry or by a carrier itself, as for tests."),
-        (.quarantined, "Held back by the registry, as after fraud."),
+        (.available, "An eligible carrier can allocate it now."),
+        (.reserved, "Held for one carrier until the reservation expires."),
+        (.assigned, "Assigned and in service."),
+        (.suspended, "Assigned, but temporarily out of service."),
+        (.aging, "Disconnected and waiting, so the next subscriber doesn't get the previous one's calls."),
+        (.intermediate, "Made available to another carrier or a reseller."),
+        (.administrative, "Used internally by the registry or a carrier, such as for testing."),
+        (.quarantined, "Withheld by the registry, such as after fraud."),
     ]
 }

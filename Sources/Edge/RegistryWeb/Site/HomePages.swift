@@ -6,7 +6,7 @@ import Registry
 import RegistryAPI
 import ServiceLifecycle
 
-/// The public's first page, with the registry's pulse.
+/// The public home page, with live activity.
 struct HomePages: Sendable {
     let changes: Changes
 
@@ -31,7 +31,7 @@ struct HomePages: Sendable {
             "nodes": pulse.nodes.map { node -> Model in
                 [
                     "id": "n\(node.id)", "class": node.isReachable ? "ok" : "warn",
-                    "text": node.isReachable ? "heard" : "not heard",
+                    "text": node.isReachable ? "reachable" : "unreachable",
                 ]
             },
             "latest": pulse.latest.map { decision -> Model in
@@ -45,7 +45,7 @@ struct HomePages: Sendable {
         ]
     }
 
-    /// The pulse as server-sent events, one a second.
+    /// Streams live activity as one server-sent event per second.
     private func pulse(_ visit: PageRequest) async throws -> Response {
         EventStream.response { output in
             var writer = JSONWriter()

@@ -5,7 +5,7 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// Answers the requests of one page: finds out who visits, checks a form's token, and turns refusals into pages.
+/// Handles one route: identifies the visitor, checks the form token, and renders errors as pages.
 struct PageResponder: HTTPResponder {
     typealias Context = APIRequestContext
 
@@ -39,15 +39,15 @@ struct PageResponder: HTTPResponder {
         }
     }
 
-    /// Whoever has not logged in is sent to do so, and comes back.
+    /// Redirects anonymous visitors to the login page, which returns them here.
     private func refused(_ visit: PageRequest) throws -> Response {
         guard visit.caller == nil else {
             throw Explanation(
                 .forbidden,
                 "forbidden",
-                "Your role does not include this page.",
+                "You don't have permission to view this page.",
                 detail: "You are logged in as \(visit.caller?.role.words ?? "nobody").",
-                advice: "Log in as somebody else, or ask whoever looks after your account."
+                advice: "Log in with another account, or contact your administrator."
             )
         }
         guard route.method == .get else {
@@ -55,8 +55,8 @@ struct PageResponder: HTTPResponder {
                 .unauthorized,
                 "unauthorised",
                 "Your session has ended.",
-                detail: "It ends after an hour without use.",
-                advice: "Nothing was changed. Log in again, then repeat it."
+                detail: "Sessions expire after one hour of inactivity.",
+                advice: "Nothing was changed. Log in again, then retry."
             )
         }
         return visit.redirect("/login?next=" + visit.ownAddress.percentEncoded)
@@ -65,7 +65,7 @@ struct PageResponder: HTTPResponder {
     private func form(_ request: Request) async throws -> FormValues {
         let type = request.headers[.contentType]?.prefix { $0 != ";" }.lowercased() ?? ""
         guard type == "application/x-www-form-urlencoded" else {
-            throw Explanation(.unsupportedMediaType, "unsupported-media-type", "This is not how our forms are sent.")
+            throw Explanation(.unsupportedMediaType, "unsupported-media-type", "Unsupported form encoding.")
         }
         let body: ByteBuffer
         do {
@@ -74,8 +74,8 @@ struct PageResponder: HTTPResponder {
             throw Explanation(
                 .contentTooLarge,
                 "body-too-large",
-                "That is too much for this form.",
-                detail: "At most \(route.formLimit / 1024) kB.",
+                "The form is too large.",
+                detail: "The limit is \(route.formLimit / 1024) kB.",
                 advice: "Nothing was changed."
             )
         }
@@ -85,8 +85,8 @@ struct PageResponder: HTTPResponder {
             throw Explanation(
                 .badRequest,
                 "malformed-body",
-                "The form did not arrive as it should.",
-                detail: "A field may be too long (\(FormValues.maximumValueLength) bytes), or not be UTF-8.",
+                "The form could not be read.",
+                detail: "A field may be over \(FormValues.maximumValueLength) bytes or not valid UTF-8.",
                 advice: "Nothing was changed."
             )
         }

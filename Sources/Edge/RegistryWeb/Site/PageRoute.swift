@@ -2,26 +2,26 @@ import HTTPTypes
 import Hummingbird
 import Numbering
 
-/// One row of the console's table: a page or a form, and what it takes.
+/// A page or form in the console's route table, with its access requirement.
 package struct PageRoute: Sendable {
-    /// Who can use it at all; the registry decides about the rest.
+    /// Who can reach the route. The registry makes the finer permission checks.
     package enum Access: Hashable, Sendable {
         case anybody
-        /// Whoever has logged in.
+        /// Any logged-in user.
         case person
-        /// Whoever has logged in with a role that the table of rights gives the operation.
+        /// A logged-in user whose role permits the operation.
         case operation(Numbering.Operation)
     }
 
     package let method: HTTPRequest.Method
-    /// As `/numbers/{number}`.
+    /// For example, `/numbers/{number}`.
     package let path: String
     package let access: Access
-    /// The most bytes of a form.
+    /// The maximum form size in bytes.
     let formLimit: Int
     let handle: @Sendable (PageRequest) async throws -> Response
 
-    /// The most bytes of an ordinary form.
+    /// The default maximum form size in bytes.
     static let ordinaryFormLimit = 64 << 10
 
     init(
@@ -38,7 +38,7 @@ package struct PageRoute: Sendable {
         self.handle = handle
     }
 
-    /// Whether somebody may come here at all.
+    /// Whether the caller can reach the route.
     package static func admits(_ caller: Caller?, _ access: Access) -> Bool {
         switch access {
         case .anybody: true

@@ -3,11 +3,11 @@ import Logging
 import Registry
 import RegistryAPI
 
-/// The console: the registry in a browser, rendered here, for the public, subscribers, carriers and administrators.
+/// The server-rendered web console for the public, subscribers, carriers and administrators.
 public enum RegistryWeb {
-    /// Answers for API and pages at one address: whatever is no path of the API is a page's.
+    /// Serves the API and the console on one address. Paths outside the API go to the console.
     ///
-    /// - Throws: `WebFilesError` when a template does not hang together, which a test finds first.
+    /// - Throws: `WebFilesError` if a template is invalid, which tests catch before a release.
     public static func responder(
         api: RouterResponder<APIRequestContext>,
         registry: Registry,
@@ -98,6 +98,6 @@ public enum RegistryWeb {
         return pages + AssetPages(site: site).routes
     }
 
-    /// Method and path of every page, and the operation that it takes; for tests.
+    /// The method, path and required operation of every route, for tests.
     package static func names(_ site: Site, _ registry: Registry) -> [PageRoute] { routes(site, registry) }
 }

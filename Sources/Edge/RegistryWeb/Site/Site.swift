@@ -6,15 +6,15 @@ import RegistryAPI
 
 /// What all pages share: the registry, the templates and the files.
 package final class Site: Sendable {
-    /// For clock, bounds and companies' names.
+    /// Provides the clock, limits and company names.
     let records: Records
-    /// Who shows a session's token.
+    /// Resolves session tokens to callers.
     let sessions: Sessions
-    /// For the ports that wait for a carrier's answer, which every page of its counts, and for what can be done with a port.
+    /// Counts the ports that await a carrier's response, and determines a port's available actions.
     let ports: Ports
-    /// For those that wait for an answer, likewise.
+    /// Counts the port orders that await a response.
     let portOrders: PortOrders
-    /// For customers' names in lists of numbers.
+    /// Provides customer names for number lists.
     let customers: Customers
     let configuration: WebConfiguration
     let templates: MustacheLibrary
@@ -33,18 +33,18 @@ package final class Site: Sendable {
         streams = StreamGuard(sessions: registry.sessions, configuration: configuration.api)
         for missing in assets.missing {
             logger.error(
-                "a file of the console is missing; pages are plain without it: install the package and start again",
+                "A console file is missing, so pages are unstyled. Install the package and restart the node.",
                 metadata: ["file": "\(missing.name)", "package": "\(missing.package)"]
             )
         }
     }
 
-    /// Whether a visitor came by HTTPS, to this node or to a proxy before it.
+    /// Whether the visitor used HTTPS, to this node or to a proxy in front of it.
     func isSecure(_ request: Request, _ context: APIRequestContext) -> Bool {
         configuration.isSecure || context.isSecure(request, through: configuration.api.proxies)
     }
 
-    /// The header that tells browsers what pages may load: our own files, and nothing that stands in the page itself.
+    /// The Content Security Policy, which allows the console's own files and no inline code.
     var contentSecurityPolicy: String {
         let tiles = configuration.tiles?.origin.map { " " + $0 } ?? ""
         return """
@@ -54,7 +54,7 @@ package final class Site: Sendable {
     }
 }
 
-/// Why the console's own files do not hang together.
+/// An error in the console's embedded files.
 public struct WebFilesError: Error, CustomStringConvertible, Sendable {
     public let description: String
 }

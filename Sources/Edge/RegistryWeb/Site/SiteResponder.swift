@@ -4,7 +4,7 @@ import Logging
 import Registry
 import RegistryAPI
 
-/// Everything that a node answers at its clients' address: the API's paths by the API, the others by the pages.
+/// Routes every request on a node's client address to either the API or the console.
 public struct SiteResponder: HTTPResponder {
     public typealias Context = APIRequestContext
 
@@ -41,7 +41,7 @@ public struct SiteResponder: HTTPResponder {
     }
 }
 
-/// Turns what no page answers, and what goes wrong unexpectedly, into pages.
+/// Renders unmatched paths and unexpected errors as pages.
 struct ErrorPages: RouterMiddleware {
     let site: Site
 
@@ -71,9 +71,9 @@ struct ErrorPages: RouterMiddleware {
             Explanation(
                 .internalServerError,
                 "internal",
-                "Something went wrong in this node.",
-                detail: "It was logged under the request id below.",
-                advice: "Try again, or use another node. If you changed something, look whether it took effect."
+                "Something went wrong on this node.",
+                detail: "The error was logged with the request ID below.",
+                advice: "Try again, or use another node. If you changed something, check whether it took effect."
             )
         )
     }

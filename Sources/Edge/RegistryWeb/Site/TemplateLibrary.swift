@@ -1,8 +1,8 @@
 import Mustache
 
-/// The templates, parsed once at the start.
+/// The templates, parsed once at startup.
 enum TemplateLibrary {
-    /// Every template, by the name of its file without its ending.
+    /// Every template, keyed by its file name without the extension.
     static func make() throws -> MustacheLibrary {
         MustacheContentTypes.register(PageText(), named: PageText.name)
         var library = MustacheLibrary()
@@ -17,10 +17,10 @@ enum TemplateLibrary {
     }
 }
 
-/// Text within HTML: every byte that means something to HTML is written as a reference.
+/// Escapes every character that is special in HTML.
 ///
-/// Scalar by scalar: Mustache's own escaping goes by characters, and passes over a quotation mark that a combining mark
-/// follows, as both make one character.
+/// This works on Unicode scalars. Mustache's escaping works on characters, so it misses a quotation mark that is
+/// followed by a combining mark.
 struct PageText: MustacheContentType {
     static let name = "PAGE"
 

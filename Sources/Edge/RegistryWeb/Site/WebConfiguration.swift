@@ -1,34 +1,34 @@
 import Numbering
 import RegistryAPI
 
-/// What the pages need to know beyond the registry.
+/// The console's settings.
 public struct WebConfiguration: Sendable {
-    /// Reading of numbers, members and the clock, as for the API.
+    /// Number parsing, members and the clock, shared with the API.
     public var api: APIConfiguration
-    /// As dialled inside the country.
+    /// Formats a number for national dialing.
     public var national: @Sendable (TelephoneNumber) -> String
-    /// As dialled from anywhere.
+    /// Formats a number for international dialing.
     public var international: @Sendable (TelephoneNumber) -> String
-    /// Where a number was issued, in words; `nil` when that is not known.
+    /// The place where a number was issued, or `nil` if it is unknown.
     public var placeName: @Sendable (TelephoneNumber) -> String?
-    /// Whether browsers come by HTTPS: cookies are for HTTPS only then. Off on plain HTTP, which is for loopback.
+    /// Whether browsers use HTTPS, which makes cookies HTTPS-only. Off for plain HTTP on loopback.
     public var isSecure: Bool
-    /// Folders that are searched for the libraries of Debian's packages.
+    /// The directories to search for libraries from Debian packages.
     public var assetFolders: [String]
-    /// Tiles under the map, as `https://tiles.example/{z}/{x}/{y}.png`; `nil` for the outline alone.
+    /// The map tiles, such as `https://tiles.example/{z}/{x}/{y}.png`. `nil` shows only the outline.
     public var tiles: MapTiles?
-    /// The carrier whose node it is, which takes people in who want a number; `nil` where nobody does.
+    /// The carrier that runs this node and accepts self-service signups. `nil` disables signups.
     public var registrar: OCN?
-    /// Where passkeys are good, as `example.net` for all nodes below it; `nil` for the host that one visits.
+    /// The passkey domain, such as `example.net` for all nodes under it. `nil` uses the request's host.
     public var passkeyDomain: String?
     /// Whether messages are kept on a page instead of sent.
     public var hasOutbox: Bool
-    /// The race and the cutting off of nodes; `nil` where the configuration does not allow them.
+    /// The controls for races and disconnecting nodes. `nil` if the configuration disables them.
     public var experiment: (any Experiment)?
 
     /// - Parameters:
     ///   - api: The API's own configuration.
-    ///   - isSecure: Whether browsers come by HTTPS.
+    ///   - isSecure: Whether browsers use HTTPS.
     public init(api: APIConfiguration, isSecure: Bool) {
         self.api = api
         self.isSecure = isSecure
@@ -43,11 +43,11 @@ public struct WebConfiguration: Sendable {
     }
 }
 
-/// Somebody's map tiles.
+/// A map tile service.
 public struct MapTiles: Hashable, Sendable {
-    /// With `{z}`, `{x}` and `{y}`.
+    /// A URL template with `{z}`, `{x}` and `{y}`.
     public var url: String
-    /// Whom to thank for the map.
+    /// The map's attribution.
     public var attribution: String
 
     public init(url: String, attribution: String) {
@@ -55,7 +55,7 @@ public struct MapTiles: Hashable, Sendable {
         self.attribution = attribution
     }
 
-    /// Scheme, host and port, for the pages' Content-Security-Policy; `nil` for what is no URL of that kind.
+    /// The scheme, host and port for the Content Security Policy. `nil` if the URL is invalid.
     public var origin: String? {
         guard let scheme = ["https://", "http://"].first(where: { url.hasPrefix($0) }) else { return nil }
         let host = url.dropFirst(scheme.count).prefix { $0 != "/" }

@@ -1,4 +1,4 @@
-// Charts: figures come with the page, colours from its style.
+// Charts. The data comes from the page and the colors from its style sheet.
 "use strict";
 document.addEventListener("DOMContentLoaded", () => {
   if (!window.Chart) return;
@@ -12,9 +12,9 @@ document.addEventListener("DOMContentLoaded", () => {
       data: { labels: rows.map(row => row.key), datasets: kinds.map(([key, label, name]) => ({ label, data: rows.map(row => row[key]), backgroundColor: colour(name), ...bars })) },
       options: { scales: { x: { stacked: true, grid: { display: false } }, y: { stacked: true, beginAtZero: true, ticks: { precision: 0 } } } },
     }),
-    // Soonest first; what lasts less than half a year, after which a carrier can ask for more, stands out.
+    // Soonest first. Rows under six months are highlighted, because the carrier can then request another block.
     exhaust: rows => ({
-      data: { labels: rows.map(row => row.key), datasets: [{ label: "Months until nothing is left", data: rows.map(row => row.months), backgroundColor: rows.map(row => colour(row.months < 6 ? "--amber" : "--accent")), ...bars }] },
+      data: { labels: rows.map(row => row.key), datasets: [{ label: "Months to exhaust", data: rows.map(row => row.months), backgroundColor: rows.map(row => colour(row.months < 6 ? "--amber" : "--accent")), ...bars }] },
       options: { indexAxis: "y", scales: { x: { beginAtZero: true, ticks: { precision: 0 } }, y: { grid: { display: false } } } },
     }),
   };

@@ -39,15 +39,15 @@ document.addEventListener("DOMContentLoaded", () => {
   };
   const source = new EventSource("/cluster/events");
   window.addEventListener("pagehide", () => source.close());
-  source.onerror = () => { text("stream-state", "This node does not answer. Trying again …"); document.getElementById("quorum-dot").className = "dot dot-bad"; };
+  source.onerror = () => { text("stream-state", "This node is not responding. Retrying …"); document.getElementById("quorum-dot").className = "dot dot-bad"; };
   source.onmessage = event => {
     const view = JSON.parse(event.data);
     const up = view.members.filter(member => member.isReachable).length;
     text("stream-state", "");
     document.getElementById("quorum-dot").className = "dot dot-" + (view.isQuorumReachable ? (up === view.members.length ? "ok" : "warn") : "bad");
     text("quorum-text", view.isQuorumReachable
-      ? (up === view.members.length ? "All " + up + " nodes are here" : up + " of " + view.members.length + " nodes are here: enough to decide")
-      : "Only " + up + " of " + view.members.length + " nodes: changes have to wait");
+      ? (up === view.members.length ? "All " + up + " nodes are online" : up + " of " + view.members.length + " nodes are online: quorum available")
+      : "Only " + up + " of " + view.members.length + " nodes are online: changes are unavailable");
     text("settled", view.settled.toLocaleString());
     text("unsettled", view.unsettled);
     text("requests", view.requests);
@@ -65,7 +65,7 @@ document.addEventListener("DOMContentLoaded", () => {
       const card = document.getElementById("node-" + member.id);
       if (!card) continue;
       card.querySelector(".dot").className = "dot dot-" + (member.isReachable ? "ok" : "bad");
-      card.querySelector("[data-state]").textContent = member.isReachable ? "heard" : "not heard";
+      card.querySelector("[data-state]").textContent = member.isReachable ? "reachable" : "unreachable";
       if (member.isSelf) continue;
       card.querySelector("[data-heard]").textContent = member.heard === null ? "never" : member.heard < 10000 ? member.heard + " ms ago" : Math.round(member.heard / 1000) + " s ago";
       card.querySelector("[data-lag]").textContent = member.lag.toLocaleString();

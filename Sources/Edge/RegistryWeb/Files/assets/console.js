@@ -1,4 +1,4 @@
-// Makes the console's pages pleasant. Everything it does a form can do without it.
+// Progressive enhancement for the console. Every form also works without JavaScript.
 "use strict";
 document.documentElement.classList.add("js");
 
@@ -18,11 +18,11 @@ const svg = (name, attributes = {}, text) => {
   return made;
 };
 
-// The time by the node's clock: the reader's may be wrong.
+// Use the node's clock, because the browser's may be wrong.
 const ahead = Date.parse(document.body.dataset.now) - Date.now() || 0;
 const now = () => Date.now() + ahead;
 
-// Times: relative, with the exact one in the reader's zone on hover.
+// Times are relative. Hovering shows the exact time in the browser's language and time zone.
 const length = seconds => {
   for (const [limit, unit, name] of [[60, 1, "s"], [3600, 60, "min"], [86400, 3600, "h"], [86400 * 60, 86400, "d"]]) {
     if (seconds < limit) return Math.floor(seconds / unit) + " " + name;
@@ -30,7 +30,7 @@ const length = seconds => {
   return Math.floor(seconds / 86400 / 30) + " months";
 };
 const ago = milliseconds => milliseconds < 2000 ? "just now" : length(milliseconds / 1000) + " ago";
-// What is left until then, as 6 d 23 h; to the second in the last hour.
+// The time remaining, such as 6 d 23 h. Seconds appear in the last hour.
 const left = milliseconds => {
   const seconds = Math.floor(milliseconds / 1000);
   if (seconds <= 0) return "no time";
@@ -41,7 +41,7 @@ const left = milliseconds => {
 const countDown = root => {
   for (const time of root.querySelectorAll("time[data-countdown]")) time.textContent = left(new Date(time.dateTime) - now());
 };
-const exact = new Intl.DateTimeFormat(undefined, { dateStyle: "long", timeStyle: "medium" });
+const exact = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "long" });
 const tellTimes = root => {
   for (const time of root.querySelectorAll("time[datetime]")) {
     const at = new Date(time.dateTime);
@@ -71,14 +71,14 @@ const prepareCopies = root => {
   }
 };
 
-// In an address a blank is a plus sign, which a number must not get by a blank before it.
+// A space in a query is encoded as a plus sign, so a leading space must not become a number's plus sign.
 document.addEventListener("formdata", event => {
   if (event.target.method !== "get") return;
   const { formData } = event;
   for (const [name, value] of [...formData]) if (formData.getAll(name).length === 1) formData.set(name, value.trim());
 });
 
-// Filters answer without a new page: the part of the page that changes is taken from the same page.
+// Live filters fetch the same page and replace only the results.
 const prepareLive = root => {
   for (const form of root.querySelectorAll("form[data-live]")) {
     let timer, running;
@@ -111,7 +111,7 @@ const prepareLive = root => {
   }
 };
 
-// A value is checked by the server's own rules while it is typed.
+// Validate a value with the server's rules as the user types.
 const prepareChecks = root => {
   for (const input of root.querySelectorAll("[data-check]")) {
     let timer;
@@ -133,7 +133,7 @@ const prepareChecks = root => {
   }
 };
 
-// What is wrong with a value is said beside its field, too, and there one goes on typing.
+// Repeat a validation error next to its field, and focus the field.
 const prepareProblems = () => {
   for (const alert of document.querySelectorAll("[data-problem]")) {
     const name = CSS.escape(alert.dataset.problem);
@@ -153,7 +153,7 @@ const prepareProblems = () => {
 };
 
 const keys = { A: 2, B: 2, C: 2, D: 3, E: 3, F: 3, G: 4, H: 4, I: 4, J: 5, K: 5, L: 5, M: 6, N: 6, O: 6, P: 7, Q: 7, R: 7, S: 7, T: 8, U: 8, V: 8, W: 9, X: 9, Y: 9, Z: 9 };
-// X and N are places to fill in, unless they are letters of a word; O and l beside digits are digits.
+// X and N are wildcards unless they are part of a word. O and l next to digits are read as digits.
 const pressed = word =>
   /^[\dxn]*$/i.test(word) ? word.toUpperCase()
     : /\d/.test(word) && /^[\dOoIl]*$/.test(word) ? word.replace(/o/gi, "0").replace(/[Il]/g, "1")
@@ -161,7 +161,7 @@ const pressed = word =>
 const prepareKeypads = root => {
   for (const input of root.querySelectorAll("[data-keypad]")) {
     const hint = document.getElementById(input.getAttribute("aria-describedby"));
-    const first = "Letters stand for the digits of their keys.";
+    const first = "Letters match their keypad digits.";
     input.addEventListener("input", () => {
       const text = input.value.toUpperCase();
       const digits = input.value.replace(/[a-z\d]+/gi, pressed);
@@ -170,13 +170,13 @@ const prepareKeypads = root => {
   }
 };
 
-// North American telephone numbers take their form while they are typed; what begins with + or has letters stays as it is.
+// Format North American numbers as the user types. Input that starts with + or has letters is left alone.
 const prepareMasks = root => {
   for (const input of root.querySelectorAll("input[type=tel]")) {
     input.addEventListener("input", () => {
       const digits = input.value.replace(/\D/g, "");
       if (/[^\d\s().-]/.test(input.value) || /^[01]/.test(digits) || digits.length > 10) return;
-      // Who corrects something in the middle is left alone.
+      // Don't reformat while the user edits the middle of the value.
       if (input.selectionStart !== input.value.length) return;
       const [area, exchange, line] = [digits.slice(0, 3), digits.slice(3, 6), digits.slice(6)];
       input.value = line ? "(" + area + ") " + exchange + "-" + line : exchange ? "(" + area + ") " + exchange : area;
@@ -184,7 +184,7 @@ const prepareMasks = root => {
   }
 };
 
-// Questions before what can't be taken back.
+// Confirm irreversible actions.
 const prepareQuestions = root => {
   for (const form of root.querySelectorAll("form[data-confirm], form:has(button[data-confirm], option[data-confirm])")) {
     form.addEventListener("submit", event => {
@@ -195,7 +195,7 @@ const prepareQuestions = root => {
       event.preventDefault();
       const dialog = element("dialog", { "aria-labelledby": "dialog-title" });
       const cancel = element("button", { type: "button", class: "btn btn-outline" }, "Cancel");
-      const go = element("button", { type: "button", class: "btn btn-accent" }, confirmTitle || "Go on");
+      const go = element("button", { type: "button", class: "btn btn-accent" }, confirmTitle || "Continue");
       dialog.append(
         element("h2", { id: "dialog-title" }, (confirmTitle || "Are you sure") + "?"),
         element("p", {}, confirm), element("div", { class: "button-row" }, go, cancel));
@@ -209,7 +209,7 @@ const prepareQuestions = root => {
   }
 };
 
-// A form that was sent is not sent twice.
+// Prevent double submission.
 const prepareForms = root => {
   for (const form of root.querySelectorAll("form[method=post]")) {
     form.addEventListener("submit", event => {
@@ -222,7 +222,7 @@ const prepareForms = root => {
   for (const form of root.querySelectorAll("form[data-resubmit]")) setTimeout(() => form.requestSubmit(), 1500);
 };
 
-// Columns of a table in another order.
+// Sortable table columns.
 const prepareSorting = root => {
   for (const header of root.querySelectorAll("th[data-sort]")) {
     const button = element("button", { type: "button" }, ...header.childNodes);
@@ -241,7 +241,7 @@ const prepareSorting = root => {
   }
 };
 
-// One box ticks all of a form's boxes of a name.
+// The select-all checkbox toggles all of the form's checkboxes with a given name.
 const prepareTicks = root => {
   for (const box of root.querySelectorAll("[data-tick]")) {
     const boxes = () => box.form.querySelectorAll(`input[type=checkbox][name="${box.dataset.tick}"]`);
@@ -251,9 +251,8 @@ const prepareTicks = root => {
   }
 };
 
-// A file goes into the text area of a form, dropped or chosen.
-// The node knows how tables are saved and packed: it turns a file's bytes into a table with commas. What is too large for
-// that goes in parts as it is.
+// Load a dropped or chosen file into the form's text area. The node decodes and decompresses it to CSV. A file that is
+// too large for that is sent unchanged, in batches.
 const readTable = async (file, form) => {
   const bytes = new Uint8Array(await file.arrayBuffer());
   let csv = "";
@@ -261,7 +260,7 @@ const readTable = async (file, form) => {
   const response = await fetch(form.dataset.reader ?? "/import/file", { method: "POST", body: new URLSearchParams({ token: form.elements.token.value, csv }) });
   if (response.status === 413) return file.text();
   const text = await response.text();
-  if (!response.ok) throw new Error(response.status === 422 ? text : "The file can't be read now.");
+  if (!response.ok) throw new Error(response.status === 422 ? text : "The file could not be read. Try again.");
   return text;
 };
 
@@ -287,13 +286,13 @@ const prepareDrops = root => {
   }
 };
 
-// The grid of a block: drag selects many.
+// Drag to select numbers in a block's grid.
 const prepareGrid = root => {
   const grid = root.querySelector("[data-grid]");
   if (!grid) return;
   const count = document.getElementById("selected-count");
   const tell = () => { if (count) count.textContent = grid.querySelectorAll("input:checked").length; };
-  // A finger scrolls the grid and taps a cell, as it does with any box to tick; dragging is for the mouse.
+  // Touch scrolls the grid and taps cells like any checkbox. Only a mouse drags.
   let setting, isMouse = false;
   grid.addEventListener("pointerdown", event => {
     const box = event.target.closest("label.cell")?.querySelector("input");
@@ -323,7 +322,7 @@ const prepareGrid = root => {
   });
 };
 
-// Pages of something under way look again until it is over.
+// Progress pages poll until the work is finished.
 const followReload = () => {
   const part = document.querySelector("[data-reload]");
   if (!part) return;
@@ -340,7 +339,7 @@ const followReload = () => {
   }, Number(part.dataset.reload) || 700);
 };
 
-// The rejected rows as a file: as they were, with the reason behind.
+// Download the rejected rows unchanged, with a reason column added.
 const prepareSaving = root => {
   for (const button of root.querySelectorAll("[data-save]")) {
     button.hidden = false;
@@ -355,7 +354,7 @@ const prepareSaving = root => {
   }
 };
 
-// The records of a CSV text with the lines on which they begin. Where quotation marks don't match up, each line is one.
+// Splits CSV text into records with their line numbers. If quotes are unbalanced, each line is a record.
 const csvRecords = text => {
   const lines = text.split(/\r?\n/), records = [];
   let isOpen = false;
@@ -366,7 +365,7 @@ const csvRecords = text => {
   return isOpen ? lines.map((text, index) => ({ line: index + 1, text })) : records;
 };
 
-// Adds the numbers by carrier and state of one part to those of the parts before.
+// Adds one batch's counts by carrier and state to the running totals.
 const addBalance = (sum, part) => {
   if (!sum || !part) return sum ?? part;
   const texts = row => [...row.cells].map(cell => cell.textContent);
@@ -380,7 +379,7 @@ const addBalance = (sum, part) => {
   return sum;
 };
 
-// A large import goes in parts, with progress; each part is a form of its own with an id that follows from the first.
+// Send a large import in batches, with progress. Each batch's request ID is derived from the form's.
 const prepareImport = root => {
   const form = root.querySelector("#import-form");
   if (!form) return;
@@ -390,7 +389,7 @@ const prepareImport = root => {
     const size = Number(form.dataset.part);
     if (records.length <= size + 1) return;
     event.preventDefault();
-    // Each part begins with the heading, which a pasted table may have below a title.
+    // Each batch starts with the header row, which can follow a title line in pasted data.
     const table = await readTable(new Blob([form.elements.csv.value]), form);
     records = csvRecords(table.trimEnd());
     const bar = document.getElementById("import-progress");
@@ -413,16 +412,16 @@ const prepareImport = root => {
       problems.push(...page.querySelectorAll("#rejects tbody tr"));
       head ||= page.getElementById("rejects")?.dataset.head ?? "";
       unused ??= page.getElementById("unused-columns");
-      if (!response.ok) { problems.push(element("tr", {}, element("td", {}, String(records[first].line)), element("td", {}, page.querySelector(".alert-box")?.textContent ?? "The part was refused."), element("td", {}, ""))); break; }
+      if (!response.ok) { problems.push(element("tr", {}, element("td", {}, String(records[first].line)), element("td", {}, page.querySelector(".alert-box")?.textContent ?? "This batch was rejected."), element("td", {}, ""))); break; }
       bar.value = Math.min(first + size - 1, records.length - 1);
     }
     const results = document.getElementById("import-results");
-    results.replaceChildren(element("h2", { class: "section-title" }, run === "dry" ? "What would happen" : "What happened"),
+    results.replaceChildren(element("h2", { class: "section-title" }, run === "dry" ? "Preview of changes" : "Results"),
       element("div", { class: "counts" }, ...[...totals].map(([name, figure]) => element("div", { class: "count" }, element("span", { class: "figure" }, figure.toLocaleString()), element("span", {}, name)))));
     if (balance) results.append(element("div", { class: "card table-card" }, balance));
     if (unused) results.append(unused);
     if (problems.length) {
-      const save = element("button", { type: "button", class: "btn btn-outline btn-sm", "data-save": "#rejects", "data-name": "rejects.csv" }, "Download the rejects");
+      const save = element("button", { type: "button", class: "btn btn-outline btn-sm", "data-save": "#rejects", "data-name": "rejects.csv" }, "Download rejected rows");
       results.append(element("div", { class: "card table-card" }, element("table", { class: "table", id: "rejects", "data-head": head }, element("tbody", {}, ...problems)), save));
       prepareSaving(results);
     }
@@ -435,7 +434,7 @@ const prepare = root => {
   prepareGrid(root); prepareSaving(root); prepareImport(root);
 };
 
-// The registry's pulse on the first page.
+// Live activity on the home page.
 const followPulse = () => {
   const card = document.querySelector("[data-pulse]");
   if (!card || !window.EventSource) return;
@@ -453,7 +452,7 @@ const followPulse = () => {
     last = { at, decided: pulse.decided };
     document.getElementById("pulse-nodes").replaceChildren(...pulse.nodes.map(node => element("span", { class: "pulse-node" },
       element("span", { class: "dot dot-" + (node.isReachable ? "ok" : "warn") }), "n" + node.id,
-      element("span", { class: "visually-hidden" }, node.isReachable ? " heard" : " not heard"))));
+      element("span", { class: "visually-hidden" }, node.isReachable ? " reachable" : " unreachable"))));
     if (!pulse.latest.length) return;
     const body = document.getElementById("pulse-latest");
     body.replaceChildren(...pulse.latest.map(change => {
@@ -468,7 +467,7 @@ const followPulse = () => {
   };
 };
 
-// Free numbers are asked for again every few seconds; one that was taken fades.
+// Refresh available numbers every few seconds, and fade out any that were allocated.
 const watchChips = () => {
   const form = document.getElementById("find-form");
   if (!form) return;
@@ -503,11 +502,11 @@ document.addEventListener("DOMContentLoaded", () => {
     button.setAttribute("aria-expanded", open);
     if (open) document.querySelector("#sidebar a")?.focus();
   });
-  // The switch shows the other one of what is seen now.
+  // The toggle offers the opposite of the current theme.
   const theme = document.getElementById("theme-button");
   if (theme && document.documentElement.dataset.theme === "auto" && matchMedia("(prefers-color-scheme: dark)").matches) {
     theme.value = "light";
-    theme.setAttribute("aria-label", "Light colours");
+    theme.setAttribute("aria-label", "Switch to light theme");
   }
   prepare(document);
   prepareProblems();

@@ -1,4 +1,4 @@
-// Rounds as a sequence diagram, from the table of the nodes' own traces; replayed slowly on request.
+// Draws the nodes' traces as a sequence diagram, with an optional slow-motion replay.
 "use strict";
 document.addEventListener("DOMContentLoaded", () => {
   const place = document.getElementById("sequence");
@@ -9,7 +9,7 @@ document.addEventListener("DOMContentLoaded", () => {
   const top = 50, step = 26, height = top + step * (messages.length + 1) + 10;
   let left, gap;
   const measure = () => {
-    // On a phone three lanes fit; more are scrolled to.
+    // Three lanes fit on a phone. More lanes scroll.
     const isNarrow = lanes.length <= 3 && phone.matches;
     place.classList.toggle("narrow", isNarrow);
     let right;
@@ -34,7 +34,7 @@ document.addEventListener("DOMContentLoaded", () => {
     const kind = message.kind.replace("-range", "");
     const part = svg("g", {});
     part.append(svg("line", { class: "message " + kind + (message.kind.startsWith("refused") ? " nack" : "") + (message.lost ? " lost" : ""), x1: from + way * 3, y1: y, x2: end, y2: y + 9, "marker-end": "url(#arrow)" }),
-      svg("text", { x: (from + end) / 2, y: y - 1, "text-anchor": "middle" }, message.kind.replace("-", " ") + (message.ballot ? " " + message.ballot : "") + (message.lost ? " (held back)" : "")),
+      svg("text", { x: (from + end) / 2, y: y - 1, "text-anchor": "middle" }, message.kind.replace("-", " ") + (message.ballot ? " " + message.ballot : "") + (message.lost ? " (dropped)" : "")),
       svg("text", { class: "ms", x: 6, y: y + 4 }, message.time.toFixed(2) + " ms"));
     place.append(part);
   };

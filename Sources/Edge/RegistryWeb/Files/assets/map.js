@@ -1,4 +1,4 @@
-// The map of area codes: an outline that needs no network beyond this node, tiles where they are configured.
+// The area code map: an outline served by this node, plus tiles if they are configured.
 "use strict";
 document.addEventListener("DOMContentLoaded", async () => {
   const place = document.getElementById("map");
@@ -16,7 +16,7 @@ document.addEventListener("DOMContentLoaded", async () => {
   const icon = (text, kind, width) => L.divIcon({ html: L.Util.template("{text}", { text }), className: "map-pin " + kind, iconSize: [width, 20] });
   const group = L.markerClusterGroup
     ? L.markerClusterGroup({ maxClusterRadius: 44, showCoverageOnHover: false, iconCreateFunction: cluster => {
-      // Of holdings the sum, else how many area codes.
+      // A cluster shows the inventory total, or else the count of area codes.
       const sum = cluster.getAllChildMarkers().reduce((sum, marker) => sum + (marker.options.count ?? 1), 0).toLocaleString();
       return icon(sum, "map-cluster", 22 + 8 * sum.length);
     } })

@@ -1,4 +1,4 @@
-// Forms that a passkey signs: they are sent once the device has answered.
+// Passkey forms, which are submitted once the authenticator responds.
 "use strict";
 document.addEventListener("DOMContentLoaded", () => {
   const bytes = text => Uint8Array.from(text.match(/../g) ?? [], digits => parseInt(digits, 16));
@@ -16,7 +16,7 @@ document.addEventListener("DOMContentLoaded", () => {
       ? navigator.credentials.create({ publicKey: {
         challenge: challenge(data.challenge), rp: { id: domain, name: "e164.space" },
         user: { id: bytes(data.userId), name: data.user, displayName: data.user },
-        // ES256 and RS256: every device knows one of them.
+        // Every authenticator supports ES256 or RS256.
         pubKeyCredParams: [-7, -257].map(alg => ({ type: "public-key", alg })), excludeCredentials: known(data.allowed),
         authenticatorSelection: { residentKey: "preferred", userVerification: "preferred" }, attestation: "none",
       } })
@@ -39,8 +39,8 @@ document.addEventListener("DOMContentLoaded", () => {
         for (const [name, value] of Object.entries(values)) form.append(element("input", { type: "hidden", name, value }));
         form.submit();
       } catch (error) {
-        alert.textContent = error.name === "NotAllowedError" ? "The device was not used. Try again."
-          : error.name === "InvalidStateError" ? "This device has a passkey for you already." : error.message;
+        alert.textContent = error.name === "NotAllowedError" ? "The passkey prompt was canceled or timed out. Try again."
+          : error.name === "InvalidStateError" ? "This device already has a passkey for your account." : error.message;
       }
     });
   }
