@@ -59,7 +59,7 @@ struct ClientChannelTests {
     @Test("Parts of an answer arrive as they are written")
     func streaming() async throws {
         let (received, tell) = AsyncStream.makeStream(of: Void.self)
-        let answer: ClientChannel.Responder = { _, _ in
+        let answer: ClientChannel.RequestHandler = { _, _ in
             let body = ResponseBody { writer in
                 try await writer.write(ByteBuffer(string: "first"))
                 _ = await received.first { true }
@@ -79,7 +79,7 @@ struct ClientChannelTests {
     @Test("An answer waits for a client that reads slowly, and ends with one that leaves")
     func slowAndGone() async throws {
         let (ends, ended) = AsyncStream.makeStream(of: Int.self)
-        let answer: ClientChannel.Responder = { _, _ in
+        let answer: ClientChannel.RequestHandler = { _, _ in
             let body = ResponseBody { writer in
                 var written = 0
                 defer { ended.yield(written) }
@@ -100,7 +100,7 @@ struct ClientChannelTests {
     @Test("An answer ends with a connection that closed while it still had room")
     func goneWithRoom() async throws {
         let (failures, failed) = AsyncStream.makeStream(of: Bool.self)
-        let answer: ClientChannel.Responder = { _, channel in
+        let answer: ClientChannel.RequestHandler = { _, channel in
             let body = ResponseBody { writer in
                 try await channel.close()
                 let written: Void? = try? await writer.write(ByteBuffer(string: "x"))
@@ -116,7 +116,7 @@ struct ClientChannelTests {
 
     @Test("No header of one request shows in the next")
     func headers() async throws {
-        let answer: ClientChannel.Responder = { request, _ in
+        let answer: ClientChannel.RequestHandler = { request, _ in
             let fields = request.headers.map { "\($0.name.canonicalName)=\($0.value)" }
             let text = ([request.head.authority ?? "-", request.uri.path] + fields).joined(separator: " ")
             return Response(status: .ok, body: ResponseBody(byteBuffer: ByteBuffer(string: text)))
@@ -143,7 +143,7 @@ struct ClientChannelTests {
         arguments: [0, 65_536, 65_537, 8 << 20]
     )
     func lastAnswer(size: Int) async throws {
-        let answer: ClientChannel.Responder = { _, _ in
+        let answer: ClientChannel.RequestHandler = { _, _ in
             let body = ResponseBody(byteBuffer: ByteBuffer(repeating: 0x78, count: size))
             return Response(status: .created, headers: [.location: "/é\r\nA: b"], body: body)
         }
@@ -157,7 +157,7 @@ struct ClientChannelTests {
 
     @Test("A server that stops answers what has begun, and then closes the connection")
     func stopping() async throws {
-        let answer: ClientChannel.Responder = { [echo] request, channel in
+        let answer: ClientChannel.RequestHandler = { [echo] request, channel in
             channel.pipeline.fireUserInboundEventTriggered(ChannelShouldQuiesceEvent())
             return await echo(request, channel)
         }
@@ -172,7 +172,7 @@ struct ClientChannelTests {
 
             func flush(context: ChannelHandlerContext) {}
         }
-        let answer: ClientChannel.Responder = { [echo] request, channel in
+        let answer: ClientChannel.RequestHandler = { [echo] request, channel in
             try? await channel.pipeline.addHandler(Stuck(), position: .first)
             channel.pipeline.fireUserInboundEventTriggered(ChannelShouldQuiesceEvent())
             return await echo(request, channel)
@@ -218,7 +218,7 @@ struct ClientChannelTests {
     // MARK: A server, and a client that writes what a test says
 
     /// Answers with the path and the size of the request's body.
-    private let echo: ClientChannel.Responder = { request, _ in
+    private let echo: ClientChannel.RequestHandler = { request, _ in
         let body = try? await request.body.collect(upTo: 1 << 20)
         let text = "\(request.uri.path) \(body?.readableBytes ?? -1)"
         return Response(
@@ -230,7 +230,7 @@ struct ClientChannelTests {
 
     /// Everything that the server sends until it closes the connection; `then` is called once `text` has arrived.
     private func conversation(
-        _ answer: @escaping ClientChannel.Responder,
+        _ answer: @escaping ClientChannel.RequestHandler,
         until text: String = "",
         leaves: Bool = false,
         _ send: @escaping @Sendable (Client) async throws -> Void,

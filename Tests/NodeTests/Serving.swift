@@ -8,7 +8,7 @@ import Testing
 
 /// Runs a client listener on loopback while `body` runs, and then shuts it down gracefully.
 func serving<Result>(
-    _ answer: @escaping ClientChannel.Responder,
+    _ answer: @escaping ClientChannel.RequestHandler,
     connections: ConnectionTable = ConnectionTable(),
     _ body: (_ listener: any Channel) async throws -> Result
 ) async throws -> Result {

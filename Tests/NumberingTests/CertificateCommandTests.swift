@@ -18,7 +18,7 @@ struct CertificateCommandTests {
 
     @Test("One that is there is not added again, and one that was removed never comes back")
     func removal() throws {
-        guard case .write(let added) = add("a", after: nil), case .repeated(added) = add("b", after: added) else {
+        guard case .write(let added) = add("a", after: nil), case .repeated(added, _) = add("b", after: added) else {
             Issue.record("it is not added once")
             return
         }

@@ -125,7 +125,7 @@ struct RequestRingTests {
         }
         for node in [UInt16(1), 2, 3] {
             let again = try update("first", at: node, second: 30)
-            #expect(try again.decide(current: record, version: 21).repeated == record)
+            #expect(again.decide(current: record, version: 21).repeated == record)
         }
     }
 
