@@ -40,18 +40,12 @@ public final class Registry: Sendable {
     private let secrets: Secrets
     private let blockHolders: BlockHolders
 
-    /// `registers`: The node beneath.
-    /// `audit`: Compares what the nodes hold.
-    /// `backup`: Writes down what was decided.
-    /// `policy`: The same on all nodes of a cluster.
-    /// `porting`: The same on all nodes of a cluster.
-    /// `certificates`: Checks what is to prove authority over a number.
-    /// `revocation`: Signs which certificates are revoked.
-    /// `identityProviders`: Speaks with those of carriers.
-    /// `places`: Knows where postal codes are.
-    /// `clock`: The node's wall clock.
-    /// `messenger`: Brings codes and notices to people.
-    /// `sessionPolicy`: The same on all nodes of a cluster.
+    /// Creates a registry on top of a node's `registers`.
+    ///
+    /// `policy`, `porting` and `sessionPolicy` must be the same on all nodes of a cluster. `audit` runs anti-entropy
+    /// checks and `backup` writes backups. `certificates` checks proofs of authority over a number, and `revocation`
+    /// signs revocation lists. `identityProviders` contacts carriers' providers, `places` locates postal codes, and
+    /// `messenger` delivers codes and notices. `clock` is the node's wall clock.
     public convenience init(
         registers: any Registers,
         audit: any ClusterAudit = NoAudit(),
@@ -168,7 +162,7 @@ public final class Registry: Sendable {
         cluster = Cluster(records: records, audit: audit, backup: backup)
     }
 
-    /// The same parts over records that answer each command as they would now, write nothing and tell nobody: for dry runs.
+    /// Returns a registry for dry runs, which evaluates commands without writing or notifying.
     public func rehearsal() -> Registry {
         Registry(
             records: Records(rehearsing: records),

@@ -3,21 +3,22 @@ public import Numbering
 /// A warning that a carrier will soon be unable to sign calls.
 public struct CertificateEnding: Sendable {
     public let ocn: OCN
-    /// When its last certificate ends.
+    /// When the carrier's last certificate expires.
     public let end: Timestamp
-    /// When it is time to tell.
+    /// When the warning is due.
     public let since: Timestamp
-    /// The same at every node, and another one for each time.
+    /// An ID that is the same on every node and differs for each warning.
     public let cause: String
-    /// The node that tells: the one that took the certificate.
+    /// The node that sends the warning, which is the one that accepted the certificate.
     public let node: UInt16
 }
 
 extension Certificates {
-    /// So many days before the end carriers are told, if that is not more than a quarter of the certificate's life.
+    /// Days before expiration at which carriers are warned, unless that exceeds a quarter of the certificate's
+    /// lifetime.
     private static let days = [60, 14, 3]
 
-    /// What it has become time to tell since a time.
+    /// Returns the warnings that have become due since `start`.
     public func endings(since start: Timestamp, until now: Timestamp) -> [CertificateEnding] {
         records.tables.ocns.flatMap { carrier -> [CertificateEnding] in
             let ocn = carrier.record.ocn

@@ -9,10 +9,10 @@ public final class Certificates: Sendable {
     let ended: EndedCertificates
     let checker: any NumberCertificateChecking
     let signer: any RevocationListSigning
-    /// The list of this node, made once for each time, be it in vain; the task ends with it.
+    /// This node's revocation list, built once per update time even if building fails.
     private let latest = Mutex<(update: Timestamp, list: Task<SignedRevocationList?, Never>)?>(nil)
 
-    /// Certificates that a carrier can use at a time.
+    /// The maximum number of active certificates per carrier.
     private static let greatestCount = 20
     /// What verifiers read of a file.
     private static let fileByteCount = 8_192
@@ -32,9 +32,7 @@ public final class Certificates: Sendable {
 
     // MARK: - Of carriers
 
-    /// Adds a carrier's certificate.
-    ///
-    /// `text`: the chain, in any form that people have it in.
+    /// Adds a carrier's certificate. `text` is the chain in any common format.
     public func add(
         _ text: String,
         to ocn: OCN,
@@ -60,9 +58,7 @@ public final class Certificates: Sendable {
         return await records.run(key, AddCertificate(context: context, ocn: ocn, certificate: certificate).decide)
     }
 
-    /// Ends the use of a carrier's certificate, for good.
-    ///
-    /// `name`: its fingerprint, or the beginning of it.
+    /// Permanently removes a carrier's certificate. `name` is its fingerprint or a prefix of it.
     public func remove(
         _ name: String,
         of ocn: OCN,
@@ -77,12 +73,12 @@ public final class Certificates: Sendable {
         return await records.run(key, RemoveCertificate(context: records.context(request), ocn: ocn).decide)
     }
 
-    /// Those that a carrier uses, the one that ends last first. Public, as certificates are.
+    /// Lists a carrier's active certificates, latest expiration first. Certificates are public.
     public func list(of ocn: OCN) -> [Versioned<CarrierCertificate>] {
         records.tables.certificates(of: ocn).filter { $0.record.removedAt == nil }
     }
 
-    /// One that a carrier uses, by its fingerprint or the beginning of it; `nil` when there is none or several.
+    /// Returns an active certificate by fingerprint or prefix, or `nil` unless exactly one matches.
     public func show(_ name: String, of ocn: OCN) -> Versioned<CarrierCertificate>? {
         entry(name, of: ocn).flatMap { $0.record.removedAt == nil ? $0 : nil }
     }
@@ -101,7 +97,7 @@ public final class Certificates: Sendable {
         return await records.history(reading, window, caller)
     }
 
-    /// The same as `show`, of removed ones too: a removal may be repeated.
+    /// Like `show`, but includes removed certificates so that a removal can be retried.
     private func entry(_ name: String, of ocn: OCN) -> Versioned<CarrierCertificate>? {
         // As openssl prints it: capital letters, with colons.
         let name = name.lowercased().replacing(":", with: "")
@@ -120,8 +116,8 @@ public final class Certificates: Sendable {
         return record?.certificate.flatMap { $0.fingerprintText == fingerprint ? Self.file($0) : nil }
     }
 
-    /// As many certificates of the chain, from the first on, as verifiers read. What is cut off is nearest to the root, which they
-    /// have themselves.
+    /// Returns as much of the chain, from the leaf, as verifiers read. The omitted part is nearest the root, which they
+    /// have.
     public static func file(_ certificate: NumberCertificate) -> String {
         let end = "-----END CERTIFICATE-----\n"
         var file = ""
@@ -133,7 +129,7 @@ public final class Certificates: Sendable {
         return file
     }
 
-    /// Certificates that are revoked now; `nil` when this node can't say it, as its log explains.
+    /// Returns the current revocation list, or `nil` if this node cannot produce it. The log explains why.
     public func revocationList() async -> SignedRevocationList? {
         let update = RevocationList.update(at: records.now)
         let task = latest.withLock { latest in
@@ -148,7 +144,7 @@ public final class Certificates: Sendable {
     /// Periodically forgets numbers' former certificates once they have expired. Runs until the task is canceled.
     func forgetEnded(every pause: Duration) async {
         while (try? await Task.sleep(for: pause)) != nil {
-            // A day's room for clocks that differ.
+            // Allow a day for clock skew.
             await ended.forget(before: RevocationList.earliestEnd(at: records.now).adding(days: -1))
         }
     }

@@ -4,17 +4,17 @@ import Replication
 import Synchronization
 import Wire
 
-/// Certificates that numbers lost before their time: by a port, a release, a removal or a successor.
+/// Certificates that numbers lost before expiration, through a port, release, removal or replacement.
 ///
-/// The index says which there may be, the number's history when it happened. So every node finds the same, whichever node
-/// wrote the version that ended one.
+/// The index lists the candidates, and each number's history gives the time. Every node therefore finds the same set,
+/// regardless of which node wrote the change.
 final class EndedCertificates: Sendable {
     let records: Records
     private let checker: any NumberCertificateChecking
     /// What was found, by rows of the index: it stays as it is.
     private let known = Mutex<[[UInt8]: RevokedCertificate]>([:])
 
-    /// More are not listed at all: a list that lacks some is worse than none.
+    /// Above this count no list is produced, because an incomplete list is worse than none.
     private static let greatestCount = 1_000_000
     private static let versionsAtOnce: UInt64 = 64
 
@@ -47,7 +47,7 @@ final class EndedCertificates: Sendable {
         return list
     }
 
-    /// Why a number can't have a certificate again that it lost before: the revocation list names it until its end.
+    /// Refuses a certificate that the number lost earlier, because it stays on the revocation list until it expires.
     /// Source: RFC 5280, section 3.3.
     func refusal(of certificate: NumberCertificate, for number: TelephoneNumber) async -> Refusal? {
         guard let row = RegistryIndex.row(of: certificate, number).flatMap(RegistryIndex.pastCertificate),
@@ -57,7 +57,7 @@ final class EndedCertificates: Sendable {
         return .field(FieldError(field: NumberField.certificate.name, value: "", rule: rule))
     }
 
-    /// Forgets certificates whose time was over before another.
+    /// Forgets certificates that expired before `time`.
     func forget(before time: Timestamp) async {
         let end = RegistryIndex.pastCertificates(endingSince: time)
         while true {
@@ -72,9 +72,9 @@ final class EndedCertificates: Sendable {
         }
     }
 
-    /// How the certificate of a row ended; `nil` when its number still has it, or never had it.
+    /// Returns how a row's certificate ended, or `nil` if its number still has it or never had it.
     ///
-    /// `isCertain`: whether nothing is missing in the history from there on.
+    /// `isCertain` says whether the history is complete from that point on.
     private func ended(_ row: [UInt8]) async -> (certificate: RevokedCertificate, isCertain: Bool)? {
         if let certificate = known.withLock({ $0[row] }) { return (certificate, true) }
         guard let (number, fingerprint) = RegistryIndex.readPastCertificate(row) else { return nil }

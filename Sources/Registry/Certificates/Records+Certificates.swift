@@ -3,14 +3,14 @@ import Paxos
 import Replication
 
 extension Records {
-    /// Where verifiers find a carrier's certificate: what `x5u` names. `nil` when this node's address is not known.
+    /// Returns the URL of a carrier's certificate (`x5u`), or `nil` if this node's address is unknown.
     ///
-    /// With the fingerprint in it, so that a renewed certificate has another address than what they keep of the old one.
+    /// The URL includes the fingerprint, so verifiers do not confuse a renewed certificate with a cached one.
     public func address(of certificate: NumberCertificate, _ ocn: OCN) -> String? {
         address("/v1/ocns/\(ocn)/certificates/\(certificate.fingerprintText).pem")
     }
 
-    /// The same of a number's certificate.
+    /// Returns the URL of a number's certificate.
     public func address(of certificate: NumberCertificate, _ number: TelephoneNumber) -> String? {
         address("/v1/numbers/\(number.digits)/certificates/\(certificate.fingerprintText).pem")
     }

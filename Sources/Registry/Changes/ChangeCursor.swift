@@ -1,10 +1,10 @@
 import Replication
 
-/// How far somebody has followed the registry's changes: a position in the feed of each store that is known to matter.
+/// A client's position in the change feed: one position in the log of each relevant store.
 ///
-/// A position of store S says: whatever S's feed had up to there was seen, from S itself or from another node that had
-/// taken it over before. So a follower can go on at any node that the cursor names, and meets some changes again but
-/// misses none. Which store a position belongs to never changes: stores are named for ever.
+/// A position for store S means that the client has seen everything in S's log up to that point, from S or from a node
+/// that replicated it. The client can therefore resume on any node that the cursor names. It may see some changes twice
+/// but misses none. Store IDs are permanent.
 public struct ChangeCursor: Hashable, Sendable, CustomStringConvertible {
     /// At most `maximumStores`.
     private(set) var positions: [StoreID: UInt64]
@@ -37,14 +37,14 @@ public struct ChangeCursor: Hashable, Sendable, CustomStringConvertible {
 
     subscript(store: StoreID) -> UInt64? { positions[store] }
 
-    /// The same, after everything up to a position of a store's feed.
+    /// Returns the cursor advanced to a position in a store's log.
     func at(_ position: UInt64, of store: StoreID) -> ChangeCursor {
         var cursor = self
         cursor.positions[store] = position
         return cursor
     }
 
-    /// The same, after what is said to be contained in what was seen.
+    /// Returns the cursor advanced by the positions that the changes already seen are known to contain.
     func containing(_ contained: [StoreID: UInt64]) -> ChangeCursor {
         var cursor = self
         cursor.positions.merge(contained) { max($0, $1) }

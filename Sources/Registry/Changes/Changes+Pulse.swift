@@ -3,7 +3,7 @@ import Paxos
 import Replication
 import Wire
 
-/// What everybody may see of how the registry is doing: that it lives, and that things are decided, without whose.
+/// A public summary of registry activity that shows liveness and recent decisions without identifying their owners.
 public struct Pulse: Sendable {
     /// A change of a number, with the last four digits left out.
     public struct Decision: Sendable {
@@ -15,10 +15,10 @@ public struct Pulse: Sendable {
         public let node: UInt16
     }
 
-    /// All records.voters, ascending, and whether this node hears them.
+    /// All voters in ascending order, and whether this node can reach each.
     public let nodes: [(id: UInt16, isReachable: Bool)]
     public let isQuorumReachable: Bool
-    /// Counts what is decided: the difference of two pulses' figures is what was decided in between.
+    /// A running count of decisions. Subtract two pulses' values to get the number made in between.
     public let decided: UInt64
     /// Newest first.
     public let latest: [Decision]
@@ -26,13 +26,11 @@ public struct Pulse: Sendable {
 }
 
 extension Changes {
-    /// The registry's pulse, as this node knows it.
-    ///
-    /// `limit`: how many decisions to tell of, at most 50.
+    /// Returns this node's view of registry activity, with up to `limit` decisions (at most 50).
     public func pulse(limit: Int) async -> Pulse {
         let status = records.status
         let limit = max(0, min(limit, 50))
-        // Changes of sessions, keys and records.tables are not told of: some more are read than are shown.
+        // Changes to sessions, keys and tables are omitted, so read more than are shown.
         let window = UInt64(limit) * 4
         let start = status.settledThrough > window ? status.settledThrough - window : 0
         let page = await records.registers.changes(after: start, limit: Int(window))

@@ -20,12 +20,10 @@ public final class Changes: Sendable {
         case cursor(ChangeCursor)
     }
 
-    /// What changed, as this node learned of it, as far as the caller may see it. A local read.
+    /// Lists the changes of the given `kinds` that the caller can see, in the order this node learned of them.
     ///
-    /// At least once: a follower compares versions, which only rise. Records of which the caller may see nothing are
-    /// left out, so a page can be shorter than `limit` and even empty while `hasMore` is true.
-    ///
-    /// `kinds`: those to tell of.
+    /// Delivery is at least once, so clients should compare versions, which only increase. Records that the caller
+    /// cannot see are omitted, so a page can be shorter than `limit`, or empty, while `hasMore` is true.
     public func list(
         from start: Start,
         kinds: Set<RegistryChange.Kind> = Set(RegistryChange.Kind.allCases),
@@ -46,7 +44,7 @@ public final class Changes: Sendable {
         let limit = max(1, min(limit, records.limits.pageSize))
         var page = await records.registers.changes(after: cursor[store] ?? 0, limit: limit)
         if let position = cursor[store], position > page.head {
-            // The store is not as far as it once was, as after a disk was put back: what was seen here is not known.
+            // The store is behind the cursor, for example after a disk was restored, so what the client saw is unknown.
             isRestarted = true
             cursor = ChangeCursor()
             page = await records.registers.changes(after: 0, limit: limit)
@@ -94,7 +92,7 @@ public final class Changes: Sendable {
         }
     }
 
-    /// What a register holds, who made it, and whose it is; `nil` for what the feed does not tell of.
+    /// Returns a record's content, author and owner, or `nil` if the feed omits it.
     private static func content(
         _ register: ScannedRegister
     ) -> (RegistryChange.Content, Provenance, OCN?)? {

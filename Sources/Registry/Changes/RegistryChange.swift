@@ -1,11 +1,11 @@
 import Numbering
 
-/// The latest version of one record, as the feed of changes tells it.
+/// The latest version of one record in the change feed.
 ///
-/// A record that changed several times since somebody looked is told once, with its latest version: `version` shows the
-/// gap, and the record's history fills it.
+/// A record that changed several times since the client's last read appears once. `version` reveals the gap, and the
+/// record's history fills it.
 public struct RegistryChange: Sendable {
-    /// Where a follower goes on after this change.
+    /// The cursor for resuming after this change.
     public let cursor: ChangeCursor
     public let content: Content
     public let provenance: Provenance
@@ -23,7 +23,7 @@ public struct RegistryChange: Sendable {
         case session(Versioned<SessionRecord>)
     }
 
-    /// The kinds of records that are told of.
+    /// The kinds of records in the feed.
     public enum Kind: String, CaseIterable, Sendable {
         case number
         case block
@@ -77,7 +77,7 @@ extension RegistryChange.Content {
 /// A part of the changes, in the order in which this node learned of them.
 public struct ChangePage: Sendable {
     public var changes: [RegistryChange]
-    /// Where to go on, at this node or another one.
+    /// The cursor for resuming on this or another node.
     public var next: ChangeCursor
     /// Whether more is known already.
     public var hasMore: Bool

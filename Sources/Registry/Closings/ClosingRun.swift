@@ -1,11 +1,11 @@
 import Synchronization
 import Replication
 
-/// Which closings this node is working on, so that each has one worker.
+/// Tracks the two-phase deactivations that this node is working on, so that each has one worker.
 final class ClosingRun: Sendable {
     private let keys = Mutex<Set<RegisterKey>>([])
 
-    /// Whether the closing had no worker yet; it has one now.
+    /// Claims a deactivation. Returns `false` if it already has a worker.
     func begin(_ key: RegisterKey) -> Bool {
         keys.withLock { $0.insert(key).inserted }
     }

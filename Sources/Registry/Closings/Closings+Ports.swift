@@ -3,16 +3,16 @@ import Paxos
 import Replication
 import Wire
 
-/// What a closing of an OCN does to ports that are under way to it.
+/// How deactivating an OCN affects its pending port-ins.
 extension Closings {
-    /// Ends the ports to a carrier that this node knows of: a carrier that is closed gets no number, however long ago it
-    /// was asked for.
+    /// Stops the pending ports to a carrier that this node knows of. A deactivated carrier receives no numbers, no
+    /// matter when they were requested.
     ///
-    /// Each node does it twice for a closing. When it first hears of it, so that little comes through while a node is
-    /// away; and after its fence, when it knows what became of everything that it had accepted, so that nothing is left:
-    /// whatever was asked for before and was chosen is known to some voter by then.
+    /// Each node does this twice per deactivation. The first pass runs when it learns of the deactivation, so that few
+    /// ports complete while another node is down. The second runs after its fence, when it knows the outcome of
+    /// everything it accepted. By then every earlier chosen request is known to some voter, so none is missed.
     ///
-    /// - Returns: whether none is left that it knows of.
+    /// - Returns: Whether no known ports remain.
     func stopPorts(to ocn: OCN) async -> Bool {
         let prefix = RegistryIndex.ports(.gaining, isEnded: false, of: ocn)
         var last: [UInt8]?
@@ -36,7 +36,7 @@ extension Closings {
         }
     }
 
-    /// The same for orders. Numbers that are about to move, within a minute, are waited for.
+    /// Stops pending port orders in the same way. Waits for numbers that are due within a minute.
     private func stopPortOrders(to ocn: OCN) async -> Bool {
         let prefix = RegistryIndex.portOrders(.gaining, isEnded: false, of: ocn)
         var isDone = true

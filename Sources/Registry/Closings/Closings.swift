@@ -3,7 +3,7 @@ import Paxos
 import Replication
 import Wire
 
-/// A closing as this node sees it, and what it has to do next.
+/// A two-phase deactivation as this node sees it, with the node's next step.
 private struct OpenClosing {
     let operation: Numbering.Operation
     let closing: Closing
@@ -26,7 +26,7 @@ public final class Closings: Sendable {
         self.records = records
     }
 
-    /// Looks at a record that may be closing, and sets this node's steps going.
+    /// Starts this node's steps if the record is being deactivated.
     func note(_ key: RegisterKey) {
         guard open(key) != nil, workers.begin(key) else { return }
         Task { [weak self] in
@@ -49,7 +49,7 @@ public final class Closings: Sendable {
         }
     }
 
-    /// Sets going whatever this node has to do for a closing.
+    /// Starts any deactivation steps that this node has to perform.
     func resume() async {
         for entry in records.tables.ocns where entry.record.closing != nil {
             note(RegisterKeys.key(entry.record.ocn))
@@ -99,7 +99,7 @@ public final class Closings: Sendable {
         guard await records.registers.fence(through: round, timeout: records.limits.closingStep) else { return false }
         switch RegisterKeys.kind(of: key) {
         case .ocn:
-            // While a node is away a port may take effect until this one's turn comes; nothing does once all have fenced.
+            // While a node is down, a port can complete before this node's turn. None can once all nodes have fenced.
             guard let ocn = records.local(key, as: OCNRecord.self)?.record.ocn, await stopPorts(to: ocn) else {
                 return false
             }
@@ -128,7 +128,7 @@ public final class Closings: Sendable {
         case .done(let entry, _):
             // What was chosen is here soon; until then this node would take the step again.
             return await arrived(key, version: entry.version)
-        // Somebody ended or restarted it.
+        // The deactivation was ended or restarted.
         case .rejected: return true
         case .unknown, .unavailable, .unreadable: return false
         }
@@ -144,7 +144,7 @@ public final class Closings: Sendable {
 
     // MARK: - Waiting
 
-    /// Waits for the closing that a command began, and answers with the record as it is then.
+    /// Waits for the deactivation that a command started, and returns the resulting record.
     func closed<Record: StoredRecord & ClosableRecord>(
         _ answer: Answer<Versioned<Record>>,
         _ key: RegisterKey

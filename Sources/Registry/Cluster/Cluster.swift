@@ -14,10 +14,10 @@ public enum MembershipFailure: Error, Sendable {
     case unknown
 }
 
-/// The cluster itself: its members, how they do, and whether they hold the same.
+/// Cluster membership, health and replica consistency.
 public final class Cluster: Sendable {
     let records: Records
-    /// Compares what the nodes hold.
+    /// Runs anti-entropy checks.
     public let audit: any ClusterAudit
     let backup: any ClusterBackup
 
@@ -27,7 +27,7 @@ public final class Cluster: Sendable {
         self.backup = backup
     }
 
-    /// Proposes the membership of the next epoch, as the present one says it: of two operators at once one succeeds.
+    /// Proposes the next epoch's membership, based on the current one. If two operators race, one succeeds.
     public func changeMembership(
         _ change: MembershipChange,
         caller: Caller
@@ -51,7 +51,7 @@ public final class Cluster: Sendable {
         case .chosen:
             return .success(next)
         case .unchanged(let found):
-            // The own proposal, that another node settled, counts as well.
+            // It also counts if another node completed this node's proposal.
             guard found.flatMap({ Membership(content: $0.version.content) }) == next else {
                 return .failure(.overtaken(epoch: next.epoch))
             }
@@ -63,7 +63,7 @@ public final class Cluster: Sendable {
         }
     }
 
-    /// Begins a comparison.
+    /// Starts an anti-entropy run.
     public func startAudit(caller: Caller) -> Result<AuditReport?, Refusal> {
         if let denial = records.denial(of: .changeMembership, caller: caller, resource: .common) {
             return .failure(denial)
@@ -72,7 +72,7 @@ public final class Cluster: Sendable {
         return .success(audit.report)
     }
 
-    /// The comparison that was asked for last.
+    /// Returns the report of the latest anti-entropy run.
     public func auditReport(caller: Caller) -> Result<AuditReport?, Refusal> {
         if let denial = denial(to: caller) { return .failure(denial) }
         return .success(audit.report)

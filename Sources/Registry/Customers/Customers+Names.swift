@@ -18,15 +18,13 @@ extension Caller {
 
 /// Customers are named by id or by their carrier's reference; records have ids.
 extension Customers {
-    /// Changes with the customer by id whom they may name by reference.
-    ///
-    /// `ocn`: The carrier whose customer it is; `nil` where nobody says.
+    /// Resolves a customer reference in the changes to a customer ID. `ocn` is the customer's carrier, if known.
     func naming(_ changes: NumberChanges, at ocn: OCN?) async throws(FieldError) -> NumberChanges {
         guard let name = changes.customer else { return changes }
         return changes.naming(try await id(of: name, at: ocn))
     }
 
-    /// The id of a customer that is there.
+    /// Returns the ID of an existing customer.
     func id(of name: CustomerName, at ocn: OCN?) async throws(FieldError) -> CustomerID {
         switch name {
         case .id(let id):
@@ -49,7 +47,7 @@ extension Customers {
         }
     }
 
-    /// The same for many at once, each asked for once.
+    /// Resolves many names, looking each up once.
     func ids(
         of names: some Sequence<(CustomerName?, OCN?)>
     ) async -> [CarriersCustomer: Result<CustomerID, FieldError>] {
@@ -66,7 +64,7 @@ extension Customers {
         return ids
     }
 
-    /// Those with a reference: one, unless two were given it at the same time.
+    /// Returns the customers with a reference. There is more than one only if it was assigned concurrently.
     func ids(by reference: String, _ ocn: OCN) async -> [CustomerID] {
         let rows = await records.registers.scanIndex(
             prefix: RegistryIndex.customers(of: ocn, by: reference),

@@ -3,9 +3,9 @@ import Numbering
 import Replication
 import Wire
 
-/// The customers that carriers keep: whom their numbers are for.
+/// Manages carriers' customers, the end users of their numbers.
 ///
-/// There can be very many, so they are in no table of the node's memory.
+/// There can be too many customers to keep in an in-memory table.
 public final class Customers: Sendable {
     let records: Records
 
@@ -30,7 +30,7 @@ public final class Customers: Sendable {
         return await put(id, draft, mustExist: false, request)
     }
 
-    /// Changes what the draft says about a customer.
+    /// Updates a customer from a draft.
     public func change(
         _ id: CustomerID,
         _ draft: CustomerDraft,
@@ -56,7 +56,7 @@ public final class Customers: Sendable {
         return await records.run(RegisterKeys.key(id), put.decide)
     }
 
-    /// Takes a customer that has no numbers out of the list, and closes the accounts of its people.
+    /// Removes a customer that has no numbers and disables its users' accounts.
     public func remove(_ id: CustomerID, _ request: RegistryRequest) async -> Answer<Versioned<CustomerRecord>> {
         if let denial = denial(of: request.caller, id) { return .rejected(denial) }
         guard await !hasNumbers(id) else { return .rejected(.hasNumbers) }
@@ -95,7 +95,7 @@ public final class Customers: Sendable {
 
     // MARK: - Reading
 
-    /// A customer, as a majority has it.
+    /// Returns a customer from a quorum read.
     public func show(_ id: CustomerID, caller: Caller) async -> Answer<Versioned<CustomerRecord>> {
         if let denial = denial(of: caller, id) { return .rejected(denial) }
         switch await records.latest(RegisterKeys.key(id), as: CustomerRecord.self) {
@@ -109,10 +109,9 @@ public final class Customers: Sendable {
         }
     }
 
-    /// A carrier's customers by name.
+    /// Lists a carrier's customers by name. `ocn` defaults to the caller's own.
     ///
-    /// `ocn`: `nil` for the caller's own.
-    /// `text`: Stands somewhere in name or reference, in letters of any case; `nil` for all of them.
+    /// If `text` is set, it must occur in the name or reference, ignoring case.
     public func list(
         of ocn: OCN? = nil,
         containing text: String? = nil,

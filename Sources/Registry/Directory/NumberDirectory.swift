@@ -1,7 +1,7 @@
 import Numbering
 import Wire
 
-/// What anybody may know of a number: its carrier, since when, and how it stands. Nothing of the person who has it.
+/// A number's public directory entry: its carrier, assignment date and state. It has no subscriber data.
 public struct DirectoryEntry: Hashable, Sendable {
     public let number: TelephoneNumber
     public let ocn: OCN
@@ -12,8 +12,8 @@ public struct DirectoryEntry: Hashable, Sendable {
     public let changedAt: Timestamp
 }
 
-/// Tells strangers about single numbers, as whois and RDAP do. Answered from this node's own copy; an address may ask for so
-/// many a minute, so that nobody copies the registry that way.
+/// Answers public WHOIS and RDAP queries from this node's local replica. Queries are rate-limited per client address to
+/// prevent bulk copying of the registry.
 public final class NumberDirectory: Sendable {
     let records: Records
     let routes: Routes
@@ -24,10 +24,10 @@ public final class NumberDirectory: Sendable {
         self.routes = routes
     }
 
-    /// Whether this node's copy is worth asking.
+    /// Whether this node's replica can serve queries.
     public var isReady: Bool { routes.isReady }
 
-    /// `address`: who asks, for counting; `nil` where there is no address.
+    /// Returns a number's entry. `address` is the client address for rate limiting, if any.
     public func entry(of number: TelephoneNumber, from address: String?) -> Answer<DirectoryEntry> {
         if let until = limiter.refuse(address ?? "", records.limits.directoryPerAddress, at: records.now) {
             return .rejected(.rateLimited(until: until))

@@ -18,7 +18,7 @@ public struct AvailableQuery: Hashable, Sendable {
 
     public var place: Place
     public var pattern: NumberPattern
-    /// Whom the numbers are for: numbers in blocks of this carrier come first. `nil` finds the open pool only.
+    /// The carrier that the numbers are for, whose blocks are searched first. `nil` searches only the open pool.
     public var ocn: OCN?
     /// The cursor from the previous page.
     public var cursor: AvailableCursor?
@@ -32,7 +32,7 @@ public struct AvailableQuery: Hashable, Sendable {
     }
 }
 
-/// Where a search goes on: in an area code, in its own blocks or in the pool, at a number.
+/// The position of a search: an area code, a phase (own blocks or open pool) and a number.
 public struct AvailableCursor: Hashable, Sendable, CustomStringConvertible {
     var areaCode: UInt16
     var phase: Phase

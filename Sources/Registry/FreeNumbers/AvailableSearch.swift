@@ -3,11 +3,10 @@ import Paxos
 import Replication
 import Wire
 
-/// One search for free numbers: walks area codes, blocks and candidates, within a budget of steps.
+/// One search for available numbers, which walks area codes, blocks and candidates within a step budget.
 ///
-/// Candidates come from `NumberSearch` in slices; which of a slice are taken is found out with one scan where they
-/// stand close together, and one by one where they don't. A local search: what it finds can be taken by somebody else
-/// in the next moment.
+/// `NumberSearch` yields candidates in slices. A dense slice is checked with one scan, and a sparse one with individual
+/// lookups. The search is local, so another caller can take a result at any moment.
 struct AvailableSearch {
     private let freeNumbers: FreeNumbers
     private let records: Records
@@ -15,7 +14,7 @@ struct AvailableSearch {
     private let policy: NumberingPolicy
     let query: AvailableQuery
     let now: Timestamp
-    /// Numbers that count as taken, as those an order has planned already.
+    /// Numbers to treat as taken, such as those that an order has already planned.
     var excluded: Set<TelephoneNumber> = []
 
     private(set) var found: [TelephoneNumber] = []
@@ -194,7 +193,7 @@ struct AvailableSearch {
             let range = try policy.checkBlock(block, facts: facts)
             return admits(facts.blockHolder) ? .search(range) : .skipBlock
         } catch {
-            // A code that nobody can have is passed over at once; only a grant of one of its blocks could change that.
+            // Skip an unassignable code entirely. Only granting one of its blocks could make it assignable.
             return facts.blockHolder == nil && block.thousandsDigit == 0 && error.rule != .fictionalExchange
                 && error.rule != .serviceExchange ? .skipCode : .skipBlock
         }

@@ -11,7 +11,7 @@ import Wire
 /// arrives earlier loads its own area code, which takes on the order of ten milliseconds. Commands do not use this
 /// table; they look up the one block they need.
 final class BlockHolders: Sendable {
-    /// One area code's blocks, as they were when somebody asked.
+    /// A snapshot of one area code's blocks.
     struct Area: Sendable {
         /// By place: 0 without a record, 1 for the open pool, else the holder; with `changing` while it changes hands.
         fileprivate var holders = Area.zeros
@@ -36,7 +36,7 @@ final class BlockHolders: Sendable {
             OCN(packed: entry(block) & ~Area.changing)
         }
 
-        /// Whether that block changes hands, so that nobody gets a number of it for the moment.
+        /// Whether the block is being transferred, so that its numbers cannot be allocated for now.
         func isChanging(_ block: BlockPrefix) -> Bool { entry(block) & Area.changing != 0 }
 
         private func entry(_ block: BlockPrefix) -> UInt32 {
@@ -44,10 +44,10 @@ final class BlockHolders: Sendable {
             return own == 0 ? holders[Area.place(block.wholeCode)] : own
         }
 
-        /// Whether a block has a record, be it that nobody holds it.
+        /// Whether a block has its own record, even one without a holder.
         func hasOwnRecord(_ block: BlockPrefix) -> Bool { holders[Area.place(block)] != 0 }
 
-        /// How many thousands-blocks somebody holds who may allocate, or one carrier.
+        /// Counts the thousands-blocks held by one carrier, or by any carrier that can allocate.
         func thousandsHeld(by ocn: OCN?) -> Int {
             let wanted = ocn.map(\.packed)
             var count = 0
@@ -86,7 +86,7 @@ final class BlockHolders: Sendable {
 
     /// The blocks of an area code, loaded if need be.
     func area(_ code: UInt16, from registers: any Registers) async -> Area {
-        // It is there before it is loaded, so that no change is missed meanwhile.
+        // Register the area before loading it, so that no concurrent change is missed.
         let loaded = areas.withLock { areas in
             if areas[code] == nil { areas[code] = Area() }
             return areas[code].flatMap { $0.isLoaded ? $0 : nil }
@@ -117,7 +117,7 @@ final class BlockHolders: Sendable {
 
     private static let pageSize = 2_000
 
-    /// Takes a chosen version over where its area code is kept here.
+    /// Applies a chosen version if its area code is loaded.
     func note(_ block: BlockListing, version: UInt64) {
         areas.withLock { $0[block.prefix.areaCode]?.note(block, version: version) }
     }

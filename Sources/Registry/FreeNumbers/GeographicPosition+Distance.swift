@@ -9,8 +9,8 @@ import Darwin
 #endif
 
 extension GeographicPosition {
-    /// The square of the chord between two points of a unit sphere: orders points by distance, without the last steps
-    /// to kilometres.
+    /// The squared chord length between two points on a unit sphere. It orders points by distance without converting to
+    /// kilometers.
     func squaredChord(to other: GeographicPosition) -> Double {
         let (ownX, ownY, ownZ) = vector
         let (otherX, otherY, otherZ) = other.vector

@@ -1,7 +1,7 @@
 import Numbering
 import Wire
 
-/// Whether a number is taken, read from its record without the rest of it: a search looks at thousands.
+/// Decodes only whether a number is taken, because a search examines thousands of records.
 package struct NumberStanding {
     /// `nil` for a record that can't be read.
     private let standing: (state: NumberState, until: Timestamp?)?

@@ -22,16 +22,16 @@ extension Hooks {
     /// The most versions of one number that are looked for at once.
     private static let depth = 256
 
-    /// Every webhook that is told of something.
+    /// All active webhooks.
     public var active: [HookRecord] { records.tables.hooks.map(\.record).filter { $0.state == .active } }
 
     /// How far the feed of this node goes.
     public var head: UInt64 { records.status.settledThrough }
 
-    /// What was decided about numbers since a time, after a position of this node's feed.
+    /// Returns number versions decided since a time, starting after a position in this node's feed.
     ///
-    /// The feed has each number once, at its latest version. Earlier ones come along, those too that came with another page:
-    /// the queue knows what it has.
+    /// The feed holds each number once, at its latest version. Earlier versions are included even if another page had
+    /// them, because the queue deduplicates.
     public func versions(after position: UInt64, since time: Timestamp, limit: Int) async -> NumberVersionPage {
         let page = await records.registers.changes(after: position, limit: limit)
         var versions: [NumberVersion] = []
@@ -51,7 +51,7 @@ extension Hooks {
                 found.append(NumberVersion(version: version, record: record, former: nil))
                 break
             }
-            // Without the version before nobody can say what this one did: a node that has it tells.
+            // An event needs the previous version. Without it, leave the event to a node that has it.
             let history = await records.registers.history(register.key, version - 1...version - 1)
             guard let former = history.first.flatMap({ NumberRecord(content: $0.content) }) else { break }
             found.append(NumberVersion(version: version, record: record, former: former))
@@ -60,9 +60,10 @@ extension Hooks {
         return found.reversed()
     }
 
-    /// A position of this node's feed after which everything lies that was decided about numbers since a time.
+    /// Returns a feed position that precedes all number changes decided since a time.
     ///
-    /// By halves, as the feed is in the order of time, but for what this node learned late: that another node told.
+    /// Uses binary search. The feed is in time order except for changes that this node learned of late, which another
+    /// node has reported.
     public func position(of time: Timestamp) async -> UInt64 {
         var (low, high) = (UInt64(0), head)
         while low < high {

@@ -3,11 +3,11 @@ import Numbering
 import Synchronization
 import Wire
 
-/// What a webhook should be.
+/// The settings for a new webhook.
 public struct HookDraft: Hashable, Sendable {
     public var address: WebAddress
     public var kinds: [NumberEvent.Kind]
-    /// The carrier whose numbers it is about; `nil` for everybody's.
+    /// The carrier whose numbers the webhook covers, or `nil` for all carriers.
     public var ocn: OCN?
 
     public init(address: WebAddress, kinds: [NumberEvent.Kind] = NumberEvent.Kind.allCases, ocn: OCN?) {
@@ -17,7 +17,7 @@ public struct HookDraft: Hashable, Sendable {
     }
 }
 
-/// What becomes of a webhook; what is `nil` stays.
+/// Changes to a webhook. Properties that are `nil` are left unchanged.
 public struct HookEdit: Hashable, Sendable {
     public var address: WebAddress?
     public var kinds: [NumberEvent.Kind]?
@@ -33,13 +33,13 @@ public struct HookEdit: Hashable, Sendable {
 /// A webhook with a secret that was just made.
 public struct NewHook: Sendable {
     public let hook: Versioned<HookRecord>
-    /// `nil` when the request made it at an earlier attempt: it was shown to that attempt only.
+    /// `nil` if an earlier attempt of the request generated the secret, because only that attempt received it.
     public let secret: HookSecret?
 }
 
-/// Webhooks: addresses of carriers that are told of what happens to their numbers.
+/// Manages webhooks, which notify carriers of events on their numbers.
 public final class Hooks: Sendable {
-    /// The most hooks of one carrier.
+    /// The maximum number of webhooks per carrier.
     public static let limit = 20
 
     let records: Records
@@ -53,7 +53,7 @@ public final class Hooks: Sendable {
 
     // MARK: - Changing
 
-    /// Makes a webhook. Its id follows from the request id, so that a repeated request makes no second one.
+    /// Creates a webhook. Its ID is derived from the request ID, so a retry does not create a second one.
     public func add(_ draft: HookDraft, _ request: RegistryRequest) async -> Answer<NewHook> {
         let seed = SHA256.hash(data: Array("hook \(request.caller.principal) \(request.id)".utf8))
         let id = Base32.encode(Array(seed).prefix(10))
@@ -93,7 +93,7 @@ public final class Hooks: Sendable {
         return await records.run(key, change.decide)
     }
 
-    /// Gives a hook a new secret. The present one signs along for a day.
+    /// Rotates the signing secret. The old one stays valid for 24 hours.
     public func renewSecret(of id: String, _ request: RegistryRequest) async -> Answer<NewHook> {
         guard let key = RegisterKeys.key(hook: id) else { return .rejected(.notFound) }
         if case .rejected(let refusal) = show(id, visibleTo: request.caller) { return .rejected(refusal) }
@@ -125,7 +125,7 @@ public final class Hooks: Sendable {
         return problem.map { .field(FieldError(field: "url", value: address.text, rule: $0)) }
     }
 
-    /// As far as this node knows: of two that come at once both may find room.
+    /// The check is local, so two concurrent requests can both pass it.
     private func refusalOfOneMore(_ draft: HookDraft, _ id: String) -> Refusal? {
         let others = records.tables.hooks.filter { $0.record.ocn == draft.ocn && $0.record.state != .removed }
         guard others.count >= Self.limit, !others.contains(where: { $0.record.id == id }) else { return nil }
@@ -147,7 +147,7 @@ public final class Hooks: Sendable {
         return .done(visible, isRepetition: false)
     }
 
-    /// One webhook; one that the caller may not see counts as not there.
+    /// Returns a webhook. One that the caller cannot see is reported as not found.
     public func show(_ id: String, visibleTo caller: Caller) -> Answer<Versioned<HookRecord>> {
         switch list(visibleTo: caller) {
         case .done(let hooks, _):
@@ -160,7 +160,7 @@ public final class Hooks: Sendable {
 
     // MARK: - Deliveries
 
-    /// Says who sends the events.
+    /// Registers the component that delivers events.
     public func show(_ deliveries: any HookDeliveries) {
         self.deliveries.withLock { $0 = deliveries }
     }
@@ -170,12 +170,12 @@ public final class Hooks: Sendable {
         await ask(id, caller) { deliveries, hook in await deliveries.deliveries(of: hook.id) }
     }
 
-    /// Sends an event that says nothing, from this node, and tells what became of it.
+    /// Sends a test event from this node and returns the result.
     public func test(_ id: String, _ request: RegistryRequest) async -> Answer<HookDelivery> {
         await ask(id, request.caller) { deliveries, hook in await deliveries.test(hook, request: request.id) }
     }
 
-    /// Sends an event again from this node, and tells what became of it.
+    /// Resends an event from this node and returns the result.
     public func resend(_ delivery: String, of id: String, _ request: RegistryRequest) async -> Answer<HookDelivery> {
         await ask(id, request.caller) { deliveries, hook in
             await deliveries.resend(delivery, of: hook, request: request.id)
@@ -201,12 +201,12 @@ public final class Hooks: Sendable {
 
     // MARK: - Delivery
 
-    /// A hook that is told of something; `nil` for one that is paused, gone or removed.
+    /// Returns an active webhook, or `nil` if it is paused, gone or removed.
     public func active(_ id: String) -> HookRecord? {
         records.tables.hook(id).flatMap { $0.record.state == .active ? $0.record : nil }
     }
 
-    /// What signs a hook's events now, the present secret first; empty when it can't be opened here.
+    /// Returns a webhook's valid signing secrets, current first. Empty if this node cannot decrypt them.
     public func secrets(of hook: HookRecord) async -> [HookSecret] {
         guard let secret = await seal.open(hook.secret, of: hook.id).map(HookSecret.init) else { return [] }
         guard let former = hook.formerSecret, records.now < former.until,
@@ -215,7 +215,7 @@ public final class Hooks: Sendable {
         return [secret, second]
     }
 
-    /// Switches a hook off whose receiver says that it is gone.
+    /// Disables a webhook whose receiver reported that it is gone.
     public func markGone(_ id: String) async {
         _ = await change(id, HookEdit(state: .gone), records.ownRequest)
     }

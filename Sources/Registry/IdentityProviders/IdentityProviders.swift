@@ -1,7 +1,7 @@
 import Numbering
 import Wire
 
-/// What somebody says about a carrier's identity provider; `nil` leaves it.
+/// Changes to a carrier's identity provider. Properties that are `nil` are left unchanged.
 public struct IdentityProviderDraft: Hashable, Sendable {
     public var issuer: String?
     public var clientID: String?
@@ -14,7 +14,7 @@ public struct IdentityProviderDraft: Hashable, Sendable {
     public init() {}
 }
 
-/// Where the people of carriers log in with their companies' accounts (OpenID Connect).
+/// Manages carriers' single sign-on providers (OpenID Connect).
 public final class IdentityProviders: Sendable {
     let records: Records
     let access: any IdentityProviderAccess
@@ -54,7 +54,7 @@ public final class IdentityProviders: Sendable {
         return await run(ocn, edit, request)
     }
 
-    /// Takes a carrier's provider away: sessions that it opened are over. The mail domains stay the carrier's.
+    /// Removes a carrier's provider and ends the sessions that it opened. The carrier keeps its email domains.
     public func remove(_ ocn: OCN, _ request: RegistryRequest) async -> Answer<Versioned<IdentityProviderRecord>> {
         var edit = IdentityProviderEdit()
         edit.isRemoval = true
@@ -81,8 +81,8 @@ public final class IdentityProviders: Sendable {
             return .field(FieldError(field: "clientSecret", value: "", rule: rule))
         }
         if draft.mailDomains != nil, let denial = denial(of: .assignMailDomains, ocn, caller) { return denial }
-        // By the tables: of two that give a domain away at the same moment both may succeed. Then its people are sent to one of the
-        // two providers, and neither opens the other carrier's accounts.
+        // The check is local, so two concurrent assignments of a domain can both succeed. Its users are then sent to
+        // one of the two providers, and neither provider can open the other carrier's accounts.
         for domain in draft.mailDomains ?? [] {
             let owner = records.tables.identityProviders.first {
                 $0.record.ocn != ocn && $0.record.mailDomains.contains(domain.lowercased())
@@ -149,7 +149,7 @@ public final class IdentityProviders: Sendable {
         records.tables.identityProviders.first { $0.record.serves(mail) }?.record
     }
 
-    /// Whether a caller can log in by nothing but the carrier's provider.
+    /// Whether the caller must log in through the carrier's provider.
     func isRequired(of caller: Caller) -> Bool {
         guard let mail = caller.account, let ocn = caller.ocn else { return false }
         return records.tables.identityProvider(of: ocn)?.record.isRequired(of: mail) ?? false

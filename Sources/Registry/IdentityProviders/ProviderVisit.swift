@@ -2,10 +2,10 @@ import Crypto
 import Formats
 import Numbering
 
-/// A visitor's way to an identity provider and back.
+/// A browser's round trip to an identity provider.
 ///
-/// State, nonce and verifier follow from a secret in the visitor's cookie and from the time: every node can take the answer, and
-/// none has to remember anything.
+/// The state, nonce and verifier are derived from the time and a secret in the browser's cookie, so any node can handle
+/// the response without storing anything.
 public struct ProviderVisit: Sendable {
     /// Random, and known to the visitor's browser alone.
     let secret: String
@@ -15,7 +15,7 @@ public struct ProviderVisit: Sendable {
     /// Where providers send browsers back to, on every node.
     public static let returnPath = "/login/company/return"
 
-    /// Milliseconds. An answer is good for one to two of them; the cookie lasts for one.
+    /// The slot length in milliseconds. A response is valid for one to two slots, and the cookie lasts for one.
     public static let lifetime: UInt64 = 600_000
 
     public init(secret: String, returnAddress: String) {

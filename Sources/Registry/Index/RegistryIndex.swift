@@ -69,7 +69,7 @@ public enum RegistryIndex {
         }
     }
 
-    /// Whether the versions of a register before the present one are worth keeping: all are, but for those of marks of messages.
+    /// Whether to keep a record's earlier versions. True for everything except message marks.
     @Sendable
     public static func keepsHistory(of key: RegisterKey) -> Bool { !MessageMarks.isKey(key) }
 
@@ -107,7 +107,7 @@ public enum RegistryIndex {
         return rows
     }
 
-    /// The rows that stay when a version with these rows has had its time: who once had a number.
+    /// Returns the rows that remain after a version with these rows is superseded, such as a number's past holders.
     @Sendable
     public static func lastingRows(of rows: [[UInt8]]) -> [[UInt8]] {
         rows.compactMap { row in
@@ -118,7 +118,7 @@ public enum RegistryIndex {
         }
     }
 
-    // MARK: - What rows begin with
+    // MARK: - Row prefixes
 
     /// Of an OCN's numbers that start with `digits`.
     static func holdings(of ocn: OCN, digits: String) -> [UInt8] { row(holding, ocn, digits) }

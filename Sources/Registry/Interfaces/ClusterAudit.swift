@@ -2,15 +2,15 @@ import Numbering
 import Paxos
 import Replication
 
-/// Compares what the nodes hold. The node implements it; tests have none.
+/// Runs anti-entropy checks between nodes. The node implements it; tests have none.
 public protocol ClusterAudit: Sendable {
     /// Starts a full-speed anti-entropy run against all peers, unless one is in progress.
     func start()
 
-    /// The comparison that was asked for last; `nil` before the first one.
+    /// The report of the latest run, or `nil` before the first.
     var report: AuditReport? { get }
 
-    /// Registers for which, since the start of this node, two values under one ballot were found: what must never happen.
+    /// The number of records found with two values under one ballot since this node started. This must never happen.
     var conflicts: Int { get }
 }
 
@@ -29,7 +29,7 @@ public struct NoAudit: ClusterAudit {
 public struct AuditReport: Sendable {
     public struct Finding: Hashable, Sendable {
         public let difference: RegisterDifference
-        /// Who was compared with.
+        /// The peer that was compared.
         public let neighbour: NodeID
         public var isRepaired = false
 
@@ -46,7 +46,7 @@ public struct AuditReport: Sendable {
     public var compared: [NodeID] = []
     /// Members that could not be asked, or stopped answering.
     public var missing: [NodeID] = []
-    /// Differences that stayed for some seconds.
+    /// Differences that persisted for several seconds.
     public var findings: [Finding] = []
 
     public init() {}

@@ -35,7 +35,7 @@ public struct BackupReport: Sendable {
     public var registers: UInt64 = 0
     /// Their versions, the present ones included.
     public var versions: UInt64 = 0
-    /// Earlier versions that no node that could be reached remembers.
+    /// Earlier versions that no reachable node has.
     public var missingVersions: UInt64 = 0
     public var bytes: UInt64 = 0
     /// SHA-256 over everything in the file, in hexadecimal digits, once it is done.

@@ -1,26 +1,24 @@
 import Numbering
 
-/// Sends events to the addresses of webhooks, and knows what became of them.
+/// Delivers webhook events and tracks the results.
 public protocol HookDeliveries: Sendable {
-    /// Why this node would never send to an address, as far as it can be told without asking anybody; `nil` when it would.
+    /// Returns the reason this node would never send to an address, as far as it can tell without network access.
     func problem(of address: WebAddress) -> String?
 
     /// The last deliveries of a hook, the latest first.
     func deliveries(of hook: String) async -> [HookDelivery]
 
-    /// Sends an event that says nothing, and waits some seconds for what becomes of it.
-    ///
-    /// `request`: One that is repeated sends nothing more.
+    /// Sends a test event and waits a few seconds for the result. Retrying the same `request` sends nothing more.
     func test(_ hook: HookRecord, request: RequestID) async -> HookDelivery?
 
-    /// Sends an event again, under its id, and waits likewise; `nil` when this node does not know the delivery.
+    /// Resends an event under its original ID and waits for the result. Returns `nil` if the delivery is unknown here.
     func resend(_ delivery: String, of hook: HookRecord, request: RequestID) async -> HookDelivery?
 }
 
 /// An event on its way to a webhook's address.
 public struct HookDelivery: Sendable {
     public let id: String
-    /// What receivers know the event by, the same however often it is sent (`webhook-id`).
+    /// The event ID (`webhook-id`), which is the same for every attempt.
     public let event: String
     /// As `number.port`.
     public let type: String
@@ -30,7 +28,7 @@ public struct HookDelivery: Sendable {
     public let state: String
     public let attempts: Int
     public let queuedAt: Timestamp
-    /// When it came into its state, or is tried next.
+    /// When the delivery entered its state, or when it will be retried.
     public let time: Timestamp
     /// The beginning of what the receiver answered last, or why there was no answer.
     public let answer: String?

@@ -1,9 +1,9 @@
 import Paxos
 import Replication
 
-/// What this node knows, for searches that look at much of it. May be behind.
+/// A possibly stale view of this node's data, for large searches.
 ///
-/// Its reads may touch the disk: `Registers.reading` lends it where that holds nobody up.
+/// Its reads can hit the disk, so `Registers.reading` provides it on a thread where blocking is harmless.
 public protocol LocalView {
     /// The latest versions that this node knows to be chosen, in the order of the keys.
     func registers(_ keys: [RegisterKey]) -> [Accepted?]
@@ -15,7 +15,7 @@ public protocol LocalView {
     func index(prefix: [UInt8], from first: [UInt8]) -> any IndexRows
 }
 
-/// Rows of the index in their order, as they were when somebody began to walk them.
+/// An iterator over a snapshot of the index rows.
 public protocol IndexRows: AnyObject {
     /// The row here; `nil` behind the last one.
     var row: [UInt8]? { get }
@@ -23,8 +23,8 @@ public protocol IndexRows: AnyObject {
     /// Goes on to the next row.
     func next()
 
-    /// Goes on to the first row that is not before this one, and never back.
+    /// Advances to the first row at or after `row`. It never moves backward.
     ///
-    /// - Returns: What it cost, in rows that could have been looked at meanwhile.
+    /// - Returns: The cost, as the equivalent number of rows examined.
     func advance(to row: [UInt8]) -> Int
 }

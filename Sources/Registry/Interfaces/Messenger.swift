@@ -1,12 +1,12 @@
 import Numbering
 
-/// Brings messages to people: by mail, SMS or voice, or not at all.
+/// Delivers messages by email, SMS or voice.
 ///
-/// It has one method, and it is asked after the decision: what becomes of a message changes nothing that was decided.
+/// It is called after the decision, so a delivery failure never changes what was decided.
 public protocol Messenger: Sendable {
-    /// Takes a message over, to deliver it now or later. Must not wait for the outside world.
+    /// Accepts a message for delivery now or later. It must not wait on the network.
     ///
-    /// The event may hold a secret: it goes to the recipient, and into no log.
+    /// The event can contain a secret, which must go only to the recipient and never into a log.
     func send(_ event: NotificationEvent, to recipient: MessageRecipient)
 
     /// Whether there is a way to send anything there.
@@ -16,22 +16,22 @@ public protocol Messenger: Sendable {
     var deliversCodes: Bool { get }
 }
 
-/// Knows what became of the messages that this node knows of.
+/// Reports the delivery status of the messages that this node knows of.
 public protocol MessageDeliveries: Sendable {
     /// The messages of the last days, the latest first.
     var messages: [MessageState] { get async }
 
-    /// How the providers do.
+    /// The status of the providers.
     var services: [MessageServiceState] { get async }
 
-    /// Sends a message that says nothing, and waits some seconds for what becomes of it.
+    /// Sends a test message and waits a few seconds for the result.
     func test(_ address: ContactAddress) async -> MessageState?
 }
 
-/// Who is to be told, and where.
+/// A message's recipient and channel.
 public enum MessageRecipient: Hashable, Sendable {
     case mail(MailAddress, name: String)
-    /// The number that it is about, by SMS or voice as its kind of line wants it.
+    /// The affected number itself, reached by SMS or voice depending on its line type.
     case telephone(TelephoneNumber)
     /// A contact's phone number, reached by SMS.
     case sms(TelephoneNumber)
@@ -48,6 +48,6 @@ public struct NoMessenger: Messenger {
     public func reaches(_ recipient: MessageRecipient) -> Bool { false }
 
     public func send(_ event: NotificationEvent, to recipient: MessageRecipient) {
-        // There is nobody to hand it to, and a log is no place for secrets.
+        // There is no way to deliver the message, and secrets must not be logged.
     }
 }

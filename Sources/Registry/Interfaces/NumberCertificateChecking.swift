@@ -1,6 +1,6 @@
 public import Numbering
 
-/// What the registry needs to know whether a text proves authority over a number. The node brings it.
+/// Checks whether a certificate proves authority over a number. The node provides the implementation.
 public protocol NumberCertificateChecking: Sendable {
     /// Checks a chain of certificates in PEM, the leaf first.
     ///
@@ -18,7 +18,7 @@ public protocol NumberCertificateChecking: Sendable {
     ) -> RevokedCertificate?
 }
 
-/// Takes no certificate for a proof.
+/// An implementation that rejects every certificate.
 public struct NoNumberCertificates: NumberCertificateChecking {
     public init() {}
 

@@ -1,17 +1,17 @@
 public import Numbering
 
-/// What the registry needs to know about places. The node brings it.
+/// Looks up places. The node provides the implementation.
 public protocol PlaceDirectory: Sendable {
     /// The place of a postal code in a form of the field `location_zip`, without asking anybody: microseconds.
     func place(postalCode: String) -> Place?
 
-    /// The same, and where the node alone knows none, by asking somebody over the network, for some seconds at most.
+    /// Like `place`, but falls back to a network lookup that takes a few seconds at most.
     func find(postalCode: String) async -> Place?
 
-    /// The postal codes nearest to a point, the nearest first, and their distances in metres.
+    /// Returns the postal codes nearest to a point, nearest first, with their distances in meters.
     func places(near point: GeographicPosition, limit: Int) -> [(place: Place, distance: Double)]
 
-    /// Towns whose names begin with a text, the greatest first.
+    /// Returns the towns whose names start with a text, largest first.
     func places(named text: String, limit: Int) -> [Place]
 }
 

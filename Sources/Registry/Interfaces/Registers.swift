@@ -1,9 +1,9 @@
 import Paxos
 import Replication
 
-/// What the registry needs from the node beneath it: registers that are changed by consensus, and local views of them.
+/// The registry's interface to the node: registers that are changed by consensus, and local views of them.
 ///
-/// The node implements it; tests have one in memory.
+/// The node implements it. Tests use an in-memory implementation.
 public protocol Registers: Sendable {
     /// This node, as it appears in every change's provenance.
     var node: NodeID { get }
@@ -18,10 +18,10 @@ public protocol Registers: Sendable {
     /// A linearizable read: `.unchanged`, `.refused` or `.unknown`.
     func read(_ key: RegisterKey, timeout: Duration) async -> Outcome
 
-    /// Shuts out all proposals up to a round: they get no vote of this node any more. `true` when what this node accepted
-    /// before is settled and what it wrote before is durable; `false` when it did not come to that in time.
+    /// Stops this node from voting for proposals up to `round`. Pass 0 to wait only for pending writes.
     ///
-    /// `round`: 0 to wait for the writing only.
+    /// Returns `true` once everything this node accepted earlier is settled and its earlier writes are durable, or
+    /// `false` on timeout.
     func fence(through round: UInt64, timeout: Duration) async -> Bool
 
     /// Returns the latest version that this node knows to be chosen, which may be stale. This point lookup takes
@@ -38,11 +38,10 @@ public protocol Registers: Sendable {
     /// Looks at `limit` index rows as `scanIndex` does, and returns those that contain `text`, which may be empty.
     func searchIndex(prefix: [UInt8], after: [UInt8]?, limit: Int, containing text: [UInt8]) async -> IndexPage
 
-    /// Lends this node's view of registers and index for a search that looks at much: all of it in one go, away from the
-    /// threads that serve requests.
+    /// Runs a large search against this node's records and index in one step, off the threads that serve requests.
     func reading<Result: Sendable>(_ search: @escaping @Sendable (any LocalView) -> Result) async -> Result
 
-    /// Deletes index rows of this node that have had their time. Rows of present versions must not be among them.
+    /// Deletes obsolete index rows on this node. They must not include rows of current versions.
     func forgetIndex(_ rows: [[UInt8]]) async
 
     /// Returns the requested versions in ascending order, fetching from peers any that this node missed. Omits gaps
@@ -62,7 +61,7 @@ public protocol Registers: Sendable {
     /// What is known of the cluster now.
     var status: ReplicaStatus { get }
 
-    /// Whether a majority's clocks agree with this node's. If not, it leaves to others what is due by time.
+    /// Whether a majority of clocks agree with this node's. If not, it leaves expirations to other nodes.
     var isTimeCertain: Bool { get }
 
     /// Calls back for each version of a register of these kinds (first letters of keys) that becomes known to be chosen

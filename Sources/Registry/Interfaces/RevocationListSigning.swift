@@ -1,6 +1,6 @@
 public import Numbering
 
-/// What the registry needs to publish which certificates are revoked. The node brings it, with its key.
+/// Signs revocation lists. The node provides the implementation and the key.
 public protocol RevocationListSigning: Sendable {
     /// The list in DER (RFC 5280, section 5); `nil` when it can't be signed, which the node's log explains.
     func sign(_ list: RevocationList) async -> [UInt8]?

@@ -11,7 +11,7 @@ public final class DevelopmentOutbox: Messenger {
         public let content: Content
         public let recipient: MessageRecipient
 
-        /// What the registry told by itself; `nil` for a notice about a number.
+        /// The event that the registry sent directly, or `nil` for a notice about a number.
         public var event: NotificationEvent? {
             guard case .event(let event) = content else { return nil }
             return event
@@ -19,7 +19,7 @@ public final class DevelopmentOutbox: Messenger {
     }
 
     public enum Content: Sendable {
-        /// What the registry tells by itself.
+        /// An event that the registry sends directly.
         case event(NotificationEvent)
         /// A notice about a number, written already. `name`: as `port-completed`.
         case notice(name: String, text: String)

@@ -8,12 +8,12 @@ public struct MessageMark: Hashable, Sendable {
     public var id: String
     /// The node that sends it.
     public var owner: UInt16
-    /// When what it tells of happened, or when its node took it up.
+    /// When the event occurred, or when the node queued the message.
     public var queuedAt: Timestamp
     public var state: State
     /// How often sending was tried.
     public var attempts: Int
-    /// Why the last try failed, in a sentence of the program's own; of a webhook's event what its receiver answered.
+    /// The reason the last attempt failed, in the program's own words. For a webhook event, the receiver's response.
     public var problem: String?
 
     public enum State: Hashable, Sendable {
@@ -98,7 +98,7 @@ public struct MessageState: Sendable {
     public let state: String
     public let attempts: Int
     public let queuedAt: Timestamp
-    /// When it came into its state, or is tried next.
+    /// When the message entered its state, or when it will be retried.
     public let time: Timestamp
     public let problem: String?
 

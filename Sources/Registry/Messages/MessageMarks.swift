@@ -1,10 +1,10 @@
 import Numbering
 import Replication
 
-/// The marks in one register: those of the messages whose ids begin with the same four digits.
+/// The marks in one record: those of the messages whose IDs share the first four digits.
 ///
-/// There are 65,536 such registers at most, and old marks leave them, so that messages told long ago take no room for ever.
-/// A mark may leave when no node can want to send its message any more (`Sources/Adapters/Notification/DESIGN.md`, "Connected").
+/// There are at most 65,536 such records, and old marks are dropped, so storage stays bounded. A mark can be dropped
+/// once no node could still send its message (`Sources/Adapters/Notification/DESIGN.md`, "Connected").
 struct MessageMarks {
     private static let prefix = "m"
     /// The digits of an id that name its register.
@@ -13,8 +13,8 @@ struct MessageMarks {
     /// skew. After the first period, later versions of the number no longer trigger the message. After the second, no
     /// node finds the last version that did. After the third, a node that found it at the last moment has given up.
     static let period = 3 * NumberRecord.noticePeriod + 86_400_000
-    /// The latest marks of a register stay however old they are. Whether another one is old is told by the earliest of
-    /// them, so that it takes as many messages of the same register from a node whose clock is wrong to drive out one too many.
+    /// The number of latest marks that are kept regardless of age. Other marks are aged against the earliest of these,
+    /// so a node with a wrong clock needs this many messages in the same record to evict a mark too early.
     static let spared = 4
     /// The most marks of one register; beyond that the oldest go.
     static let limit = 1_000
@@ -35,7 +35,7 @@ struct MessageMarks {
 
     subscript(id: String) -> MessageMark? { marks.first { $0.id == id } }
 
-    /// Keeps a mark in the place of an earlier one of its message, and drops those that have had their time.
+    /// Stores a mark, replacing an earlier one for the same message, and drops expired marks.
     mutating func keep(_ mark: MessageMark) {
         marks.removeAll { $0.id == mark.id }
         marks.append(mark)

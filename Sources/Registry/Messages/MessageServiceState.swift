@@ -1,12 +1,13 @@
 import Numbering
 
-/// How the provider of a channel does at one node, as administrators see it.
+/// The status of a channel's provider on one node, as administrators see it.
 public struct MessageServiceState: Sendable {
     /// As `Twilio`.
     public let name: String
     /// `mail`, `sms` or `voice`.
     public let channel: String
-    /// Messages that it took, that it refused because of the recipient, and tries that failed, since the node's start.
+    /// Counts since the node started: messages accepted, messages rejected because of the recipient, and failed
+    /// attempts.
     public let sentCount: Int
     public let refusedCount: Int
     public let failedCount: Int

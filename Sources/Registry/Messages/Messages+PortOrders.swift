@@ -1,7 +1,7 @@
 import Numbering
 import Wire
 
-/// A version of a port order that people may have to be told about.
+/// A version of a port order that may require notifications.
 public struct PortOrderCause: Sendable {
     /// Names it among those that were seen before.
     public let row: [UInt8]
@@ -10,16 +10,16 @@ public struct PortOrderCause: Sendable {
     public let former: PortOrderRecord
 }
 
-/// Somebody who hears of a port order, and the numbers in it that are his.
+/// A recipient of port order notifications, with their numbers in the order.
 public struct OrderListener: Sendable {
     public let address: ContactAddress
     public let numbers: OrderedNumbers
 }
 
 extension Messages {
-    /// The versions of port orders since a time, by time, except those of rows that were seen.
+    /// Returns the port order versions since a time, in time order, skipping rows that were already seen.
     ///
-    /// `isPatient`: Whether to ask other nodes for versions that are missing here.
+    /// `isPatient` says whether to ask peers for versions that this node lacks.
     public func portOrderCauses(
         since time: Timestamp,
         seen: Set<[UInt8]>,
@@ -43,9 +43,10 @@ extension Messages {
         }
     }
 
-    /// Who hears of numbers of an order, each address once: the people of the numbers' customer, and their verified contacts.
+    /// Returns the recipients for an order's numbers without duplicates: the customer's users and the verified
+    /// contacts.
     ///
-    /// `includingLines`: Whether to tell a number itself where there is nobody else.
+    /// `includingLines` says whether to notify the number itself if it has no other recipient.
     public func listeners(
         to numbers: [TelephoneNumber],
         of order: PortOrderRecord,

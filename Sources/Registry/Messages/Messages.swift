@@ -4,7 +4,7 @@ import Replication
 import Synchronization
 import Wire
 
-/// A version of a number's record that people are to be told about.
+/// A version of a number's record that requires notifications.
 public struct NoticeCause: Sendable {
     /// Names it among those that were seen before.
     public let row: [UInt8]
@@ -13,7 +13,7 @@ public struct NoticeCause: Sendable {
     public let former: NumberRecord?
 }
 
-/// What people are to be told of, and what became of it.
+/// Finds pending notifications and tracks their delivery.
 public final class Messages: Sendable {
     let records: Records
     let messenger: any Messenger
@@ -24,9 +24,10 @@ public final class Messages: Sendable {
         self.messenger = messenger
     }
 
-    /// The versions since a time that people are to be told about, by time, except those of rows that were seen.
+    /// Returns the versions since a time that require notifications, in time order, skipping rows that were already
+    /// seen.
     ///
-    /// `isPatient`: Whether to ask other nodes for versions that are missing here.
+    /// `isPatient` says whether to ask peers for versions that this node lacks.
     public func noticeCauses(
         since time: Timestamp,
         seen: Set<[UInt8]>,
@@ -49,9 +50,9 @@ public final class Messages: Sendable {
         }
     }
 
-    /// Forgets that versions before a time caused notices, which is long enough after they were told, or given up.
+    /// Removes the notice rows of versions before a time, long after they were sent or abandoned.
     ///
-    /// - Returns: how many rows went.
+    /// - Returns: The number of rows removed.
     @discardableResult
     public func forgetNotices(before time: Timestamp) async -> Int {
         await forgetRows(of: RegistryIndex.notices, before: RegistryIndex.notices(since: time))
@@ -73,7 +74,7 @@ public final class Messages: Sendable {
         await self.version(version, RegisterKeys.key(number), isPatient: isPatient)
     }
 
-    /// One version of a record that was chosen; `nil` for one that was not, or that nobody reachable has.
+    /// Returns a chosen version of a record, or `nil` if it was not chosen or no reachable node has it.
     func version<Record: StoredRecord>(
         _ version: UInt64,
         _ key: RegisterKey,
@@ -87,11 +88,12 @@ public final class Messages: Sendable {
         return found.flatMap { Record(content: $0.content) }
     }
 
-    // MARK: - What became of messages
+    // MARK: - Delivery status
 
-    /// Keeps how far a message has come, for every node to know. What is done stays done.
+    /// Replicates a message's delivery progress. A finished message stays finished.
     ///
-    /// - Returns: whether a majority has it; `false` too when the message was done already, which another node may know first.
+    /// - Returns: Whether a majority stored the mark. Also `false` if the message was already finished, which another
+    ///   node may know first.
     public func keep(_ mark: MessageMark) async -> Bool {
         guard let key = MessageMarks.key(of: mark.id) else { return false }
         let change = Change(remembered: nil) { base in
@@ -120,12 +122,12 @@ public final class Messages: Sendable {
         await answer(to: caller) { await $0.messages }
     }
 
-    /// How the providers of this node do; `.notFound` where there are none.
+    /// Returns the status of this node's providers, or `.notFound` if it has none.
     public func services(for caller: Caller) async -> Answer<[MessageServiceState]> {
         await answer(to: caller) { await $0.services }
     }
 
-    /// Sends a message that says nothing, and tells what became of it; `.notFound` where none are sent.
+    /// Sends a test message and returns the result, or `.notFound` if this node sends no messages.
     public func test(_ address: ContactAddress, for caller: Caller) async -> Answer<MessageState> {
         await answer(to: caller) { await $0.test(address) }
     }
@@ -141,7 +143,7 @@ public final class Messages: Sendable {
         return .done(value, isRepetition: false)
     }
 
-    /// Says where to look for what became of messages.
+    /// Registers the source of delivery status.
     public func show(_ deliveries: any MessageDeliveries) {
         self.deliveries.withLock { $0 = deliveries }
     }

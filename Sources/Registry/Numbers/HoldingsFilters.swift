@@ -1,7 +1,6 @@
 import Numbering
 
-/// What a list's filters say of a number's digits, and other rows of the index of the number: leads from one number that may be
-/// in the list to the next, past those that can't be.
+/// Uses a query's digit filters and other index rows to skip from one candidate number to the next.
 struct HoldingsFilters {
     /// The word whose rows are walked; empty where they are not by words.
     let word: [UInt8]

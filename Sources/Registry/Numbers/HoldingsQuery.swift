@@ -1,6 +1,6 @@
 import Numbering
 
-/// Which numbers to list. Everything given must hold.
+/// Selects the numbers to list. All specified filters must match.
 public struct HoldingsQuery: Hashable, Sendable {
     /// The carrier. `nil` means the caller's own, or all carriers for a system administrator.
     public var ocn: OCN?
@@ -58,7 +58,7 @@ public struct HoldingsQuery: Hashable, Sendable {
     }
 }
 
-/// Where a list of numbers goes on: after a number, and in searches by words after a word's number.
+/// A position in a list of numbers: a number and, in word searches, its word.
 public struct HoldingsCursor: Hashable, Sendable, CustomStringConvertible {
     let number: TelephoneNumber
     /// Empty where the list is not by words.

@@ -3,7 +3,7 @@ import Paxos
 import Replication
 import Wire
 
-/// Looks for the numbers of a list in what this node knows: rows of the index say which may be among them.
+/// Searches this node's replica for a list's numbers, using index rows to find candidates.
 struct HoldingsSearch: Sendable {
     /// A number that may be one of the list.
     struct Candidate: Sendable {

@@ -2,7 +2,7 @@ import Numbering
 
 /// What the registry knows about one number.
 public enum NumberStatus: Sendable {
-    /// Somebody has it, or it is held back.
+    /// The number is held by a carrier or quarantined.
     case held(Versioned<NumberRecord>)
     /// Any eligible caller can allocate the number.
     case available(AvailableNumber)
@@ -24,8 +24,8 @@ extension FieldError {
 
 /// How recent a read must be.
 public enum Consistency: String, CaseIterable, Sendable {
-    /// What was done before the read began is seen, whichever node did it. One round trip to a quorum.
+    /// Sees every write that completed on any node before the read began. Costs one round trip to a quorum.
     case linearizable
-    /// What this node knows. Answered without the others, and possibly behind.
+    /// Reads this node's replica, which may be stale.
     case local
 }

@@ -2,7 +2,7 @@ import Numbering
 import Wire
 
 extension Numbers {
-    /// What the records.tables say about a number's area code and block.
+    /// Returns the reference data for a number's area code and block.
     func facts(about number: TelephoneNumber) -> CodeFacts {
         guard let block = BlockPrefix.thousandsBlock(of: number) else {
             return CodeFacts(areaCode: records.tables.areaCode(of: number), thousandsBlock: nil, wholeCode: nil)

@@ -3,10 +3,10 @@ import Paxos
 import Wire
 
 extension Numbers {
-    /// Versions of a number's record, as many of them as the caller may see.
+    /// Returns the versions of a number's record that the caller can see.
     ///
-    /// The chain of hashes is recomputed from the contents. A subscriber sees the versions since the number is theirs,
-    /// a customer those in which it is the customer's: the others are somebody else's.
+    /// The hash chain is recomputed from the contents. Subscribers see only the versions since they got the number, and
+    /// customers only those in which the number is theirs.
     public func history(
         of number: TelephoneNumber,
         _ window: HistoryWindow = .first,
@@ -56,12 +56,12 @@ extension Numbers {
     ) -> HistoryEntry<FieldChange> {
         let changes = differences(from: previous, to: record).compactMap { change -> FieldChange? in
             guard change.field.access != .secret else { return change }
-            // The last holder's data may be closed to the present one, and the other way round.
+            // A previous holder's data may be hidden from the current holder, and vice versa.
             let showsOld = previous.map { $0.shows(change.field.property, to: caller, isPast: true) } ?? false
             let showsNew = record.shows(change.field.property, to: caller, isPast: true)
             let old = showsOld ? change.old : nil
             let new = showsNew ? change.new : nil
-            // That there was something is closed, too.
+            // Even the existence of a value is hidden.
             return old == nil && new == nil ? nil : FieldChange(field: change.field, old: old, new: new)
         }
         return HistoryEntry(

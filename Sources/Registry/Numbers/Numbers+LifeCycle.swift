@@ -5,10 +5,8 @@ import Wire
 extension Numbers {
     // MARK: - Taking an available number
 
-    /// Holds an available number for a carrier.
-    ///
-    /// `ocn`: The carrier; `nil` for the caller's own.
-    /// `days`: How long; `ReserveNumber` has the bounds.
+    /// Reserves an available number for `ocn`, or the caller's carrier if `nil`. `ReserveNumber` defines the range of
+    /// `days`.
     public func reserve(
         _ number: TelephoneNumber,
         for ocn: OCN?,
@@ -58,9 +56,7 @@ extension Numbers {
         }
     }
 
-    /// Gives a number that rests back to the carrier that had it last.
-    ///
-    /// `ocn`: That carrier; `nil` for the caller's own.
+    /// Returns an aging number to its last carrier, `ocn`, which defaults to the caller's own.
     public func reclaim(
         _ number: TelephoneNumber,
         for ocn: OCN?,
@@ -75,7 +71,7 @@ extension Numbers {
         }
     }
 
-    // MARK: - While somebody has it
+    // MARK: - Held numbers
 
     /// Takes a number out of service.
     public func suspend(_ number: TelephoneNumber, _ request: RegistryRequest) async -> Answer<Versioned<NumberRecord>>
@@ -129,9 +125,9 @@ extension Numbers {
         await records.perform(.unlock(locks), on: number, request)
     }
 
-    // MARK: - The registry's hold
+    // MARK: - Quarantine
 
-    /// Holds a number back, whatever its state.
+    /// Quarantines a number in any state.
     public func quarantine(
         _ number: TelephoneNumber,
         _ request: RegistryRequest

@@ -4,10 +4,10 @@ import Replication
 import Wire
 
 extension Numbers {
-    /// Lists numbers that somebody has: ascending by digits, or in searches by words ascending by word first.
+    /// Lists held numbers from the local replica, sorted by digits. Word searches sort by word first.
     ///
-    /// A local read. Filters that leave out much make pages short rather than slow: a page looks at a bounded count of
-    /// rows and records, and then hands out a cursor.
+    /// Selective filters make pages short rather than slow: each page examines a bounded number of rows and records and
+    /// then returns a cursor.
     public func list(
         _ query: HoldingsQuery,
         caller: Caller

@@ -5,16 +5,16 @@ import Wire
 /// What is known of one of many numbers that were looked up. All of it is public.
 public struct NumberFinding: Sendable {
     public let number: TelephoneNumber
-    /// `nil` for a number that nobody can have.
+    /// `nil` if the number is not assignable.
     public var state: NumberState?
     /// The carrier responsible for the number; `nil` when none is.
     public var ocn: OCN?
     public var type: LineType?
-    /// What keeps it from being ported now; empty when nothing does.
+    /// The reasons the number is not portable now, if any.
     public var obstacles: [Refusal] = []
     /// Whether the number was disconnected since the requested time, or `nil` if no time was requested.
     public var isDisconnected: Bool?
-    /// Why nobody can have it.
+    /// The reason the number is not assignable.
     public var refusal: Refusal?
 }
 

@@ -3,9 +3,9 @@ import Replication
 import Wire
 
 extension Numbers {
-    /// Asks a majority for whatever in this node's tables would keep carriers from numbers: once, before many are decided.
+    /// Before a batch is decided, refreshes by quorum read any local reference data that would refuse the claims.
     ///
-    /// `others`: Carriers that the changes name besides.
+    /// `others` lists additional carriers that the changes refer to.
     func inform(about claims: some Sequence<(number: TelephoneNumber, ocn: OCN?)>, _ others: [OCN] = []) async {
         var facts: [BlockPrefix: CodeFacts] = [:]
         var grounds: Set<RegisterKey> = []

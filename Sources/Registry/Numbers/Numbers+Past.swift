@@ -6,7 +6,7 @@ import Wire
 /// Which of a number's versions is meant.
 public enum PastVersion: Hashable, Sendable {
     case number(UInt64)
-    /// The one that stood at this instant, by the time stamps of the versions.
+    /// The version that was current at this time, according to the versions' timestamps.
     case asOf(Timestamp)
 }
 
@@ -44,7 +44,7 @@ extension Numbers {
         guard wanted > 0, wanted <= records.registers.local(key)?.version.number ?? 0 else {
             return .rejected(.notAssigned)
         }
-        // Somebody has it, but nobody who could be asked.
+        // The version exists, but no reachable node has it.
         guard let version = await records.registers.history(key, wanted...wanted).first else {
             return .unavailable(.noQuorum)
         }
@@ -52,10 +52,10 @@ extension Numbers {
         return .done(Versioned(record, version: wanted), isRepetition: false)
     }
 
-    /// The version that stood at an instant; `.rejected(.notAssigned)` when there was none yet.
+    /// Returns the version that was current at a time, or `.rejected(.notAssigned)` if there was none yet.
     ///
-    /// Time stamps never fall along a chain, so the last version not after the instant is the one, unless versions that
-    /// nobody had lie between it and the next. It is found by halves: histories can be long.
+    /// Timestamps never decrease along a chain, so this is the last version not after that time, unless unavailable
+    /// versions lie between it and the next. Histories can be long, so it uses binary search.
     func standing(at time: Timestamp, of key: RegisterKey) async -> Answer<Versioned<NumberRecord>> {
         guard let last = records.registers.local(key)?.version.number else { return .rejected(.notAssigned) }
         var standing: Versioned<NumberRecord>?

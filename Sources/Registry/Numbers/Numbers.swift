@@ -2,9 +2,9 @@ import Numbering
 import Replication
 import Wire
 
-/// Numbers: who may take one, what may be done with it, and what was done with it.
+/// Allocates, updates and reads numbers and their histories.
 ///
-/// A number's rules are the commands in `Numbering/Commands`, one file each; here they get what they must know.
+/// The rules are the commands in `Numbering/Commands`, one per file. This type supplies the data that they need.
 public final class Numbers: Sendable {
     let records: Records
     let customers: Customers
@@ -35,9 +35,7 @@ public final class Numbers: Sendable {
 
     // MARK: - Commands
 
-    /// Gives an available number to a carrier.
-    ///
-    /// `ocn`: The carrier; `nil` for the caller's own.
+    /// Allocates an available number to `ocn`, or to the caller's carrier if `nil`.
     public func allocate(
         _ number: TelephoneNumber,
         to ocn: OCN?,
@@ -104,7 +102,7 @@ public final class Numbers: Sendable {
         }
     }
 
-    /// Gives a number back.
+    /// Releases a number.
     public func release(
         _ number: TelephoneNumber,
         _ request: RegistryRequest
@@ -114,10 +112,9 @@ public final class Numbers: Sendable {
 
     // MARK: - Reading
 
-    /// What is known of a number. Rules of the numbering plan are named for numbers that nobody can have.
+    /// Returns a number's status. For an unassignable number, the refusal names the numbering plan rule.
     ///
-    /// `caller`: `nil` for the public.
-    /// `origin`: Where the request comes from. The public is rate-limited by it, so that nobody harvests caller names.
+    /// `caller` is `nil` for the public, which is rate-limited by `origin` to prevent harvesting of caller names.
     public func show(
         _ number: TelephoneNumber,
         consistency: Consistency = .linearizable,
@@ -211,10 +208,10 @@ public final class Numbers: Sendable {
         return Command(key: RegisterKeys.key(number), decide: release.decide)
     }
 
-    /// Why an allocation needs no round: the number's record can't change the answer.
+    /// Returns a refusal that needs no consensus round because the number's record cannot change it.
     ///
-    /// `nil` when the record must be asked, as for a request that this node knows to have been carried out before the
-    /// reason arose.
+    /// Returns `nil` if the record must be consulted, for example if this node knows that the request succeeded before
+    /// the reason arose.
     func earlyRefusal(_ allocate: AllocateNumber) -> Refusal? {
         guard let refusal = allocate.refusalWithoutRecord ?? refusal(of: allocate.changes) else { return nil }
         return earlyRefusal(refusal, of: Self.command(allocate))
@@ -254,14 +251,14 @@ public final class Numbers: Sendable {
         }
     }
 
-    /// A number that was just read, as of now: what time or an order did to its port is written down first.
+    /// Brings a number that was just read up to date, first writing any port transition caused by time or an order.
     private func completed(_ entry: Versioned<NumberRecord>) async -> Answer<Versioned<NumberRecord>> {
         if let id = entry.record.boundOrder { return await records.settled(entry, under: id) }
         guard entry.record.settled(at: records.now) != entry.record else { return .done(entry, isRepetition: false) }
         return await completePort(of: entry.record.number)
     }
 
-    /// Writes down what time alone did to a number's port.
+    /// Writes a number's time-based port transitions.
     func completePort(of number: TelephoneNumber) async -> Answer<Versioned<NumberRecord>> {
         let complete = CompletePort(context: records.context(records.ownRequest))
         return await records.run(RegisterKeys.key(number), complete.decide)

@@ -2,9 +2,9 @@ import Numbering
 import Replication
 import Wire
 
-/// What this node may still give carriers of the open pool this month, as it has leased it from their records.
+/// This node's share of each carrier's monthly open pool quota, leased from the carrier's record.
 ///
-/// So no allocation waits for a count that all nodes share, but for one in some hundred.
+/// With leases, only one allocation in a few hundred waits for the shared counter.
 actor PoolQuota {
     private struct Lease {
         var month: UInt32
@@ -49,7 +49,7 @@ actor PoolQuota {
         }
     }
 
-    /// What was not taken after all.
+    /// Refunds quota that was not used.
     func giveBack(_ count: Int, for ocn: OCN) {
         leases[ocn]?.left += count
     }
@@ -63,7 +63,7 @@ actor PoolQuota {
                 let left = leases[ocn].flatMap { $0.month == use.month ? $0.left : nil } ?? 0
                 leases[ocn] = Lease(month: use.month, left: left + Int(use.last))
             }
-            // Nothing was taken, so an outcome that is not known is at worst a portion lost.
+            // No number was allocated, so an unknown outcome at worst loses one lease.
             if case .unknown = answer { return Answer<Int>.unavailable(.noQuorum) }
             return answer.map { Int($0.record.poolUse?.last ?? 0) }
         }
@@ -83,7 +83,7 @@ extension Numbers {
         return nil
     }
 
-    /// Runs what takes a number, unless its carrier has had what it may take of the open pool.
+    /// Runs an allocating command unless the carrier has exhausted its open pool quota.
     func run(_ command: Command<NumberRecord>, countedFor ocn: OCN?) async -> Answer<Versioned<NumberRecord>> {
         guard let ocn else { return await records.run(command) }
         switch await quota.take(1, for: ocn) {

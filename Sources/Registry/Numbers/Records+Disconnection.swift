@@ -3,8 +3,8 @@ import Paxos
 import Replication
 
 extension Records {
-    /// The version with which the number began to age last, unless its carrier took it back before somebody else could.
-    /// It is looked for from the end: histories can be long.
+    /// Returns the version in which the number last began aging, unless its carrier reclaimed it before it became
+    /// available. Histories can be long, so it searches from the end.
     func lastDisconnection(of key: RegisterKey) async -> NumberRecord? {
         guard var end = registers.local(key)?.version.number else { return nil }
         var aging: NumberRecord?

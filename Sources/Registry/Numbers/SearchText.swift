@@ -1,10 +1,10 @@
 import Numbering
 import Wire
 
-/// What somebody typed to find a number among those that a carrier has.
+/// A search query over a carrier's numbers.
 ///
-/// Digits, with or without the marks people write between them, are looked for anywhere in the number. Anything else is
-/// words, each of which a word of the caller name, the location or a tag must begin with, in letters of either case.
+/// Digits, with or without punctuation, match anywhere in the number. Any other text is split into words, each of which
+/// must be a case-insensitive prefix of a word in the caller name, the location or a tag.
 public struct SearchText: Hashable, Sendable {
     /// As it was typed.
     public let text: String

@@ -11,12 +11,12 @@ public final class OCNs: Sendable {
         self.closings = closings
     }
 
-    /// Adds an OCN, or changes what the draft says about one.
+    /// Adds an OCN or updates it from a draft.
     ///
-    /// A deactivation is waited for, as long as `RegistryLimits.closingPatience`; if it takes longer, the record says
-    /// so (`closing`), and the nodes go on with it.
+    /// It waits up to `RegistryLimits.closingPatience` for a deactivation. If that takes longer, the record shows
+    /// `closing` and the nodes finish it in the background.
     ///
-    /// `mustExist`: whether an OCN without a record is refused instead of added.
+    /// If `mustExist` is set, an unknown OCN is refused instead of added.
     public func put(
         _ ocn: OCN,
         _ draft: OCNDraft,

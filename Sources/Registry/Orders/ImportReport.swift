@@ -28,7 +28,7 @@ public struct ImportReport: Sendable {
         /// The chunk has another row for the same thing; this is the line of the first, which counts.
         case duplicate(of: Int)
         case rejected(Refusal)
-        /// It may take effect; importing the row again tells.
+        /// The outcome is unknown. Import the row again to find out.
         case unknown
         /// This node could not try.
         case unavailable

@@ -2,7 +2,7 @@ import Numbering
 import Paxos
 import Replication
 
-/// Works on one job, part by part, until it ends or somebody else is at it.
+/// Runs one job, part by part, until it ends or another node takes over.
 struct JobRunner {
     let orders: Orders
     let key: RegisterKey
@@ -26,9 +26,9 @@ struct JobRunner {
         return OrderJob(content: accepted.version.content)
     }
 
-    /// Writes how far it is. When somebody has asked to stop in between, that is kept.
+    /// Saves the job's progress, preserving any cancellation requested in the meantime.
     ///
-    /// - Returns: The job as it stands; `nil` when another node has gone on with it, or it can't be written.
+    /// - Returns: The current job, or `nil` if another node has taken it over or it cannot be written.
     private func save(_ job: OrderJob, after before: OrderJob) async -> OrderJob? {
         let change = Change(remembered: nil) { base in
             guard let base, let current = OrderJob(content: base.content), current.isAt(before) else { return nil }

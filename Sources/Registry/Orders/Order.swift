@@ -1,18 +1,18 @@
 import Numbering
 
-/// Many numbers at once.
+/// A bulk operation on many numbers.
 public struct Order: Sendable {
     public enum Operation: String, CaseIterable, Sendable {
         case allocate
         case release
-        /// Changes fields of numbers that somebody has.
+        /// Updates fields of held numbers.
         case update
         case lock
         case unlock
         case suspend
         case resume
 
-        /// What the table of rights calls it.
+        /// The operation that authorizes this action.
         var permission: Numbering.Operation {
             switch self {
             case .allocate: .allocateNumber
@@ -33,7 +33,7 @@ public struct Order: Sendable {
         case block(BlockPrefix)
         /// The registry picks free ones. For allocation only.
         case matching(AvailableQuery, count: Int)
-        /// Numbers that somebody has, as a list of them would show. For jobs, and for everything but allocation.
+        /// Held numbers that match a list query. Only for jobs, and not for allocation.
         case holdings(HoldingsQuery)
     }
 
@@ -73,7 +73,7 @@ public struct OrderReport: Sendable {
     public enum State: String, Sendable {
         /// Carried out, as far as the results say.
         case done
-        /// Nothing was tried: it was a dry run, or not everything could be had.
+        /// Nothing was attempted, because this was a dry run or some numbers were unavailable.
         case notDone = "not-done"
         /// Some numbers turned out to be unavailable, so the allocated ones were released.
         case undone
@@ -99,9 +99,9 @@ public struct OrderReport: Sendable {
         case rejected(Refusal)
         /// The number was allocated and then released, so it is now aging.
         case released
-        /// Could have been had, but the order wants all or nothing.
+        /// The number was available, but the all-or-nothing order failed.
         case skipped
-        /// It may take effect, now or later; the same request id tells.
+        /// The outcome is unknown. Retry with the same request ID to find out.
         case unknown
         case unavailable
     }

@@ -1,26 +1,26 @@
 import Numbering
 
-/// An order that is carried out in the background, in a register of its own: any node can go on with it.
+/// An order that runs in the background. It has its own record, so any node can continue it.
 ///
-/// Whatever is done twice, because two nodes took it for theirs, is done once: each number's record remembers the
-/// request. So the register holds how far the order is, and not what became of each number.
+/// If two nodes repeat the same work, it takes effect once, because each number's record remembers the request. The job
+/// therefore stores only its progress, not each number's result.
 public struct OrderJob: Equatable, Sendable {
     /// How far an order is.
     public enum Step: String, CaseIterable, Sendable {
         /// The numbers that match are written down, so that every node works on the same ones.
         case listing
-        /// A look whether everything can be had: before an order that wants all or nothing, and in a dry run.
+        /// Checks that all numbers are available, before an all-or-nothing order and in a dry run.
         case checking
         case working
         /// The job is releasing the numbers that it allocated.
         case undoing
         /// Carried out, as far as the results say.
         case done
-        /// Nothing was tried: it was a dry run, or not everything could be had.
+        /// Nothing was attempted, because this was a dry run or some numbers were unavailable.
         case notDone = "not-done"
         /// Some numbers turned out to be unavailable, so the allocated ones were released.
         case undone
-        /// Somebody stopped it; what was done until then stays.
+        /// The job was canceled. Work completed before that is kept.
         case cancelled
 
         public var isEnd: Bool {
@@ -85,7 +85,7 @@ public struct OrderJob: Equatable, Sendable {
     public internal(set) var node: UInt16
     public internal(set) var updatedAt: Timestamp
 
-    /// Numbers of one part: between two of them the register is written, and a cancellation is seen.
+    /// The number of numbers per part. Between parts, the job saves its progress and checks for cancellation.
     static let partSize = 1_000
 
     init(_ order: Order, _ request: RegistryRequest, selection: Selection, total: Int, node: UInt16, now: Timestamp) {
@@ -153,7 +153,7 @@ public struct OrderJob: Equatable, Sendable {
         return order
     }
 
-    /// The same order once more, to be carried out: after a dry run that pleased.
+    /// The same order as a real run, for use after a successful dry run.
     public var carriedOut: Order {
         var order =
             switch selection {

@@ -2,11 +2,11 @@ import Crypto
 import Numbering
 import Replication
 
-/// The numbers that an order picked for itself, in a register of its own.
+/// The numbers that an order picked, stored in their own record.
 ///
-/// Without it a repeated request would pick, and take, other numbers. The plan only grows: numbers that somebody else
-/// took first are followed by others. Content: a tag, the digest of what was asked for, and the numbers in the order
-/// they were picked, each as the zigzag difference from the one before in base 128.
+/// Without the plan, a retry would pick and allocate different numbers. The plan only grows: numbers that another
+/// caller took first are followed by replacements. The content is a tag, the request digest and the numbers in the
+/// order picked, each as a base-128 zigzag difference from the previous one.
 struct OrderPlan: Equatable {
     var digest: UInt32
     var numbers: [TelephoneNumber]

@@ -2,7 +2,7 @@ import Numbering
 import Paxos
 import Replication
 
-/// Jobs on numbers that somebody has, picked by filters.
+/// Jobs on held numbers that are selected by filters.
 extension Orders {
     /// The numbers of a part, written down once, so that they stay the same whatever happens to them meanwhile and whichever node continues the job.
     ///

@@ -18,9 +18,9 @@ public struct NumberImportRow: Sendable {
 }
 
 extension Orders {
-    /// Takes many numbers, and changes the fields of those that the carrier has already.
+    /// Allocates many numbers, and updates those that the carrier already holds.
     ///
-    /// Rows that say what the records say change nothing, so an import can be repeated.
+    /// Rows that match the existing records change nothing, so an import can be repeated.
     public func importNumbers(_ rows: [NumberImportRow], _ request: RegistryRequest) async -> Answer<ImportReport> {
         let resource = AuthorisationTable.Resource(ocn: request.caller.ocn)
         if let denial = records.denial(of: .importNumbers, caller: request.caller, resource: resource) {
@@ -69,7 +69,8 @@ extension Orders {
                 context: context,
                 facts: numbers.facts(about: row.number, knowing: &facts)
             )
-            // What plan or records.tables forbid needs no round, unless the carrier may have the number already.
+            // A refusal by the numbering plan or reference tables needs no round, unless the carrier may already hold
+            // the number.
             let refusal = numbers.earlyRefusal(allocate)
             if let refusal, records.registers.local(RegisterKeys.key(row.number)) == nil {
                 report.problems.append(.init(line: row.line, reason: .rejected(refusal)))

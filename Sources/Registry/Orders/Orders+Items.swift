@@ -147,7 +147,7 @@ extension Orders {
 }
 
 extension Order {
-    /// What in an order does not go together; `nil` when all does.
+    /// The conflict between the order's options, if any.
     var flaw: FieldError? {
         switch selection {
         case .matching where operation != .allocate:

@@ -3,9 +3,9 @@ import Paxos
 import Replication
 
 extension Orders {
-    /// Takes an order that is carried out in the background, and begins with it.
+    /// Submits an order as a background job and starts it.
     ///
-    /// The same request id for the same order, at any node, shows how far it is.
+    /// Submitting the same order with the same request ID on any node returns its progress.
     public func submit(_ order: Order, _ request: RegistryRequest) async throws(OrderError) -> OrderJob {
         let job = try job(order, request)
         let key = key(ofJob: request.id, request.caller)
@@ -74,9 +74,9 @@ extension Orders {
         )
     }
 
-    /// A job of the caller's carrier; `.rejected(.notFound)` when there is none of this id.
+    /// Returns one of the caller's carrier's jobs, or `.rejected(.notFound)`.
     ///
-    /// A job whose node has not been heard of for a while is gone on with here.
+    /// If the job's node has been silent for a while, this node continues the job.
     public func job(_ id: RequestID, caller: Caller) async -> Answer<OrderJob> {
         let key = key(ofJob: id, caller)
         let version: Version?
@@ -177,8 +177,7 @@ extension Orders {
 
     // MARK: - Going on
 
-    /// Goes on with jobs that nobody works on: those of this node before it was restarted, and those of nodes that
-    /// have not been heard of for a while.
+    /// Resumes abandoned jobs: this node's from before a restart, and those of nodes that have been silent for a while.
     func resumeJobs(every interval: Duration) async {
         while !Task.isCancelled {
             await resumeJobs()

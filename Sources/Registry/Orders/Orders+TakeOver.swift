@@ -26,12 +26,11 @@ public struct TakeOverReport: Sendable {
 }
 
 extension Orders {
-    /// Enters numbers as another system has them, each decided by itself.
+    /// Migrates numbers from another system's inventory. Each number is decided independently.
     ///
-    /// Rows that say what the records say change nothing, so an inventory can be taken over again.
+    /// Rows that match the existing records change nothing, so a migration can be repeated.
     ///
-    /// `source`: what the inventory is called, for the histories.
-    /// `isDryRun`: whether it is only said what would happen.
+    /// `source` names the inventory in the histories. If `isDryRun` is set, nothing is written.
     public func takeOver(
         _ rows: [InventoryRow],
         from source: String?,

@@ -15,10 +15,10 @@ public final class Orders: Sendable {
         self.freeNumbers = freeNumbers
     }
 
-    /// Carries an order out while the caller waits.
+    /// Runs an order synchronously.
     ///
-    /// Each number is decided by itself: some can be had and others not. A repeated request id gives the same result
-    /// again, as every number's record remembers it.
+    /// Each number is decided independently, so some can succeed while others fail. A retry with the same request ID
+    /// returns the same result, because each number's record remembers it.
     public func place(_ order: Order, _ request: RegistryRequest) async throws(OrderError) -> OrderReport {
         if let error = order.flaw { throw .refused(.field(error)) }
         let generation = records.underWay.enter()

@@ -1,9 +1,10 @@
 import Numbering
 import Synchronization
 
-/// Port orders that were read lately, so that a look at each of 20,000 numbers does not read 20,000 numbers each time.
+/// A cache of recently read port orders, so that looking up each of 20,000 numbers does not read the whole order each
+/// time.
 ///
-/// What is closed stays as it is, a minute before its time, so that no number moves late because of this.
+/// An order stops changing a minute before its due date, so the cache never delays a port.
 final class KnownPortOrders: Sendable {
     private struct Entry {
         let order: PortOrderRecord?

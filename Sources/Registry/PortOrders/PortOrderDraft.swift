@@ -50,7 +50,7 @@ public struct PortOrderReport: Sendable {
     var pin: PortOrderPIN?
 }
 
-/// Numbers that somebody wants to order, as a majority has them.
+/// The numbers requested for an order, from a quorum read.
 struct WantedNumbers {
     /// Ascending.
     var numbers: [TelephoneNumber]

@@ -40,8 +40,9 @@ extension PortOrders {
         }
     }
 
-    /// Compares a PIN with that of most of the numbers, which is one slow computation however many there are. A wrong one is
-    /// counted at the first of these, and after five no order with that number is opened for an hour.
+    /// Compares a PIN with the one that most of the numbers share, which takes one slow hash regardless of their count.
+    /// A wrong PIN is counted against the first of those numbers. After five, PIN orders with that number are blocked
+    /// for an hour.
     private func compare(
         _ pin: PINText,
         _ numbers: [TelephoneNumber],

@@ -36,7 +36,7 @@ extension PortOrders {
         }
     }
 
-    /// Whether it is this node's turn: the nodes come one after another, so that they seldom meet.
+    /// Whether it is this node's turn. Nodes start at staggered times, so they rarely collide.
     private func isMine(_ row: [UInt8], _ id: Identifier) -> Bool {
         let voters = records.voters
         guard let place = voters.firstIndex(of: records.node) else { return true }
@@ -48,7 +48,7 @@ extension PortOrders {
 
     /// Takes an order as far as it goes now.
     func advance(_ id: Identifier) async {
-        // Time is written down by looking.
+        // Reading the order also records its time-based transitions.
         guard case .done(let entry, _) = await records.portOrder(id) else { return }
         if entry.record.state == .placing {
             _ = await bind(entry)

@@ -3,7 +3,7 @@ import Numbering
 import Replication
 import Wire
 
-/// Port orders: many numbers that move from one carrier to another at one instant.
+/// Manages port orders, which port many numbers from one carrier to another at the same time.
 public final class PortOrders: Sendable {
     let records: Records
     let ports: Ports
@@ -15,11 +15,11 @@ public final class PortOrders: Sendable {
 
     // MARK: - Placing
 
-    /// Looks at all numbers of a draft, and says all that is in their way. Orders nothing; a wrong PIN counts as it does with
-    /// the order itself.
+    /// Checks all numbers in a draft and reports every reason they are not portable. It places no order, but a wrong
+    /// PIN still counts as an attempt.
     ///
-    /// An order goes to one carrier, as one request does everywhere else: the one that has most of the numbers. Those of
-    /// others are named with their carrier, to be ordered apart.
+    /// An order goes to a single losing carrier, as port requests do elsewhere: the one that holds most of the numbers.
+    /// Other carriers' numbers are reported with their carrier so that they can be ordered separately.
     public func check(_ draft: PortOrderDraft, _ request: RegistryRequest) async -> Answer<PortOrderReport> {
         guard let gaining = draft.ocn ?? request.caller.ocn else { return .rejected(.field(.missingOCN)) }
         _ = await records.ask(for: records.grounds(against: gaining))
@@ -77,7 +77,7 @@ public final class PortOrders: Sendable {
     /// none.
     public func place(_ draft: PortOrderDraft, _ request: RegistryRequest) async -> Answer<PortOrderReport> {
         guard let gaining = draft.ocn ?? request.caller.ocn else { return .rejected(.field(.missingOCN)) }
-        // As for single ports: an OCN's closing waits for what is under way.
+        // As with single ports, an OCN's deactivation waits for commands in progress.
         let generation = records.underWay.enter()
         defer { records.underWay.leave(generation) }
         let numbers = [TelephoneNumber].sortedOnce(draft.numbers ?? [])
@@ -111,7 +111,7 @@ public final class PortOrders: Sendable {
         }
         switch await records.run(key, place.decide) {
         case .done(let entry, let isRepetition):
-            // Others go on with it, should this node or a majority not be there any more.
+            // Other nodes continue the binding if this node fails or loses its quorum.
             report.order = await bind(entry)
             return .done(report, isRepetition: isRepetition)
         case let other: return other.withoutValue() ?? .unknown
@@ -185,7 +185,7 @@ public final class PortOrders: Sendable {
 
     // MARK: - Changing
 
-    /// Does a desk's step, for all numbers of an order or for some.
+    /// Applies a carrier's action to all or some numbers of an order.
     public func change(
         _ id: Identifier,
         _ step: ChangePortOrder.Step,

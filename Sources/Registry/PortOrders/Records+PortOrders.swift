@@ -6,7 +6,8 @@ import Wire
 extension Records {
     // MARK: - For certain
 
-    /// An order as a majority has it now. What time did to it is written down first: only then it counts.
+    /// Returns an order from a quorum read. Time-based transitions are written first, because they count only once
+    /// written.
     func portOrder(_ id: Identifier) async -> Answer<Versioned<PortOrderRecord>> {
         let key = RegisterKeys.key(portOrder: id)
         switch await latest(key, as: PortOrderRecord.self) {
@@ -23,7 +24,7 @@ extension Records {
         }
     }
 
-    /// Runs commands, and those once more in which an order has a say: it is looked at first.
+    /// Runs commands, then reads the port order and reruns any command that depends on one.
     func underOrders<Record, Result>(
         _ commands: [Command<Record>],
         _ refusal: (Result) -> Refusal?,
@@ -60,7 +61,7 @@ extension Records {
         }
     }
 
-    /// Runs a command that may end a number's port: an order that counts on the number lets go of it first.
+    /// Runs a command that can end a number's port, first removing the number from any order that includes it.
     func runEndingPort(
         of number: TelephoneNumber,
         _ decide: @escaping @Sendable (NumberRecord?, UInt64) -> Decision<NumberRecord>,
@@ -96,11 +97,11 @@ extension Records {
         return caller.customer
     }
 
-    /// Writes down what an order did to numbers that were bound to it.
+    /// Writes an order's outcome to the numbers that were bound to it.
     ///
-    /// Nodes that do it at the same time begin at different places, and pass over what others have done meanwhile.
+    /// Nodes that run concurrently start at different positions and skip numbers that are already done.
     ///
-    /// - Returns: whether all of them say so now.
+    /// - Returns: Whether all the numbers are now up to date.
     func settle(_ numbers: [TelephoneNumber], under order: PortOrderRecord) async -> Bool {
         let settle = SettleNumber(context: context(ownRequest), order: order)
         let start = numbers.count * (voters.firstIndex(of: node) ?? 0) / max(voters.count, 1)

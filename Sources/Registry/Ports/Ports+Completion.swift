@@ -3,7 +3,7 @@ import Paxos
 import Replication
 import Wire
 
-/// How ports take effect when their time has come: any node that is alive writes it down.
+/// Completes ports at their due date. Any live node can write the completion.
 extension Ports {
     /// Completes ports that are due, until the task is canceled. Every node runs this loop. For each number the nodes
     /// start at staggered times, so they rarely collide, and a collision still completes the port only once.

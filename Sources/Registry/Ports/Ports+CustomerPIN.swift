@@ -13,14 +13,13 @@ public struct IssuedCustomerPIN: Sendable {
 }
 
 extension Ports {
-    /// Makes one porting PIN for numbers of a customer, in place of earlier ones.
+    /// Generates one porting PIN for a customer's numbers, replacing earlier PINs. If `numbers` is `nil`, it covers all
+    /// of them.
     ///
-    /// All records get the same salted hash: one slow hash for each of 20,000 numbers would take half an hour, and nobody
-    /// learns from it more than that the PINs are the same. It is always a generated PIN, of 60 bits; and wrong ones are
-    /// counted by the carrier that shows them, at whatever numbers (`CountPortAttempt`), so that many numbers give no more
-    /// tries than one. An order finds the numbers by it (`numbers(by:)`).
-    ///
-    /// `numbers`: `nil` for all of the customer's.
+    /// All records get the same salted hash. Hashing separately for 20,000 numbers would take half an hour, and a
+    /// shared hash reveals only that the PINs are equal. The PIN is always generated and has 60 bits. Wrong PINs are
+    /// counted per gaining carrier across all numbers (`CountPortAttempt`), so more numbers do not allow more attempts.
+    /// An order finds the numbers by the PIN (`numbers(by:)`).
     public func setPIN(
         ofCustomer id: CustomerID,
         _ numbers: [TelephoneNumber]?,

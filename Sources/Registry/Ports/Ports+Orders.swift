@@ -3,7 +3,7 @@ import Wire
 
 /// Steps of ports that are part of an order: the order takes them.
 extension Ports {
-    /// Does a desk's step, for all numbers of an order or for some.
+    /// Applies a carrier's action to all or some numbers of an order.
     func changeOrder(
         _ id: Identifier,
         _ step: ChangePortOrder.Step,

@@ -9,28 +9,26 @@ public struct IssuedPIN: Sendable {
     /// made it, which was known to that attempt only.
     public let pin: PINText?
     public let kind: PortingPIN.Kind
-    /// How long a port with it waits as things are, in milliseconds, so that its owner can stop it.
+    /// The current hold period for a port with this PIN, in milliseconds, during which its owner can stop the port.
     public let cooling: Int64
 }
 
 /// The status of a number's porting PIN, for callers that are allowed to request one.
 public struct PINStatus: Sendable {
-    /// `nil` when there is none that opens anything.
+    /// `nil` if there is no valid PIN.
     public let setAt: Timestamp?
     public let expiresAt: Timestamp?
     public let kind: PortingPIN.Kind?
     /// Wrong PINs since the last right one.
     public let failedAttempts: Int
-    /// When PIN porting is open again; `nil` when it is.
+    /// When the PIN lockout ends, or `nil` if there is none.
     public let lockedUntil: Timestamp?
     /// Whether PINs can be chosen here.
     public let mayChoose: Bool
 }
 
 extension Ports {
-    /// Makes a porting PIN, or takes one that its owner chose, in place of an earlier one.
-    ///
-    /// `chosen`: `nil` to have one made.
+    /// Sets the porting PIN to `chosen`, or generates one if that is `nil`. Replaces any earlier PIN.
     public func setPIN(
         of number: TelephoneNumber,
         chosen: PINText?,
@@ -80,8 +78,8 @@ extension Ports {
         return await records.run(RegisterKeys.key(number), clear.decide)
     }
 
-    /// How a number's PIN stands, for its subscriber, its carrier and system administrators; nobody else learns whether
-    /// there is one.
+    /// Returns a number's PIN status to its subscriber, its carrier or a system administrator. No other caller learns
+    /// whether a PIN exists.
     public func pinStatus(of number: TelephoneNumber, caller: Caller) async -> Answer<PINStatus> {
         let answer = await numbers.held(number)
         guard case .done(let entry, _) = answer else { return answer.map { _ in Self.noPIN } }

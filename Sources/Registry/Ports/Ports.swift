@@ -2,7 +2,7 @@ import Numbering
 import Replication
 import Wire
 
-/// Ports: numbers that move to another carrier, by PIN, by the losing carrier's leave, or handed over.
+/// Ports numbers to another carrier by PIN, with the losing carrier's approval, or by direct transfer.
 public final class Ports: Sendable {
     let records: Records
     let numbers: Numbers
@@ -20,12 +20,9 @@ public final class Ports: Sendable {
 
     // MARK: - Asking first
 
-    /// What would keep a number from being ported now; empty when nothing would. Changes nothing, and says nothing about
-    /// a PIN.
+    /// Returns the reasons a number is not portable now, if any. It changes nothing and reveals nothing about a PIN.
     ///
-    /// By the rules of `request`, so that both give the same answer.
-    ///
-    /// `ocn`: The carrier it is to go to; `nil` for a carrier's own, and for nobody in particular otherwise.
+    /// It applies the same rules as `request`. `ocn` is the gaining carrier; `nil` means the caller's carrier, if any.
     public func obstacles(
         toMoving number: TelephoneNumber,
         to ocn: OCN?,
@@ -69,7 +66,7 @@ public final class Ports: Sendable {
         if let denial = records.denial(of: .requestPort, caller: request.caller, resource: resource) {
             return .rejected(denial)
         }
-        // As for allocations: an OCN's closing waits for what is under way.
+        // As with allocations, an OCN's deactivation waits for commands in progress.
         let generation = records.underWay.enter()
         defer { records.underWay.leave(generation) }
         _ = await records.ask(for: records.grounds(against: gaining))
@@ -92,7 +89,7 @@ public final class Ports: Sendable {
         return await counting(gaining, request) { await tryPIN(pin, &port) }
     }
 
-    /// Tries a PIN on behalf of a carrier, whose wrong ones are counted, and takes its time over a wrong one.
+    /// Tries a PIN for a carrier, counting wrong PINs and delaying the response to them.
     func counting<Value>(
         _ gaining: OCN,
         _ request: RegistryRequest,

@@ -1,15 +1,15 @@
 import Numbering
 import Replication
 
-/// How a request to the registry ended.
+/// The result of a request to the registry.
 public enum Answer<Value: Sendable>: Sendable {
-    /// It holds. `isRepetition`: the request took effect before, and nothing was written now.
+    /// The request succeeded. `isRepetition` means that it had taken effect earlier and nothing was written now.
     ///
-    /// A record is large, and an answer passes through many hands.
+    /// The case is indirect because records are large and results are copied often.
     indirect case done(Value, isRepetition: Bool)
     /// A rule or a record forbids it. Nothing was written; for a record, a quorum said so.
     case rejected(Refusal)
-    /// It may take effect, now or later. The same request id, at any node, tells.
+    /// The outcome is unknown: the request may take effect now or later. Retry with the same request ID on any node.
     case unknown
     /// This node could not try. Nothing was written; another node may answer.
     case unavailable(Outcome.Refusal)

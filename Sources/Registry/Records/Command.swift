@@ -26,7 +26,8 @@ struct Command<Record: StoredRecord>: Sendable {
         }
     }
 
-    /// The same at a node whose time is not certain: what time alone has ended since the last version is not for it to write.
+    /// The command for a node with a skewed clock, which must not write expirations that occurred since the last
+    /// version.
     var endingNothing: Command {
         Command(key: key) { [decide] current, version in
             let decision = decide(current, version)

@@ -1,8 +1,8 @@
 import Synchronization
 
-/// Counts the commands that are under way, so that a closing can wait for those that began before it was known here.
+/// Counts commands in progress, so that a deactivation can wait for those that started before this node learned of it.
 ///
-/// A command enters before it looks at the tables, and leaves when its outcome is there.
+/// A command enters before it reads the tables and leaves when it has an outcome.
 final class CommandsUnderWay: Sendable {
     private struct State {
         /// The generation that newly entering commands belong to.
@@ -14,7 +14,7 @@ final class CommandsUnderWay: Sendable {
 
     private let state = Mutex(State())
 
-    /// A command begins. Give what comes back to `leave`.
+    /// Registers a command. Pass the result to `leave`.
     func enter() -> UInt64 {
         state.withLock { state in
             state.counts[state.generation, default: 0] += 1

@@ -2,10 +2,10 @@ import Paxos
 import Replication
 import Synchronization
 
-/// What a majority said lately of records that this node's tables lack, or have in an older version.
+/// A cache of recent quorum reads of records that this node's tables lack or have an older version of.
 ///
-/// Nobody is asked twice within a second, so that repeated requests for what there is not cost little. A record that comes into
-/// being meanwhile is known here as soon as the others tell.
+/// A record is read at most once per second, so repeated requests for a missing record are cheap. A record created in
+/// the meantime becomes known here as soon as it replicates.
 final class MajorityReads: Sendable {
     private struct Reading {
         var moment: ContinuousClock.Instant

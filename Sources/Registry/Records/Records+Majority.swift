@@ -3,7 +3,7 @@ import Paxos
 import Replication
 import Wire
 
-/// Before a carrier is refused by what the tables say, a majority is asked: this node may have missed the latest news.
+/// Confirms refusals based on the reference tables with a quorum read, because this node's copy may be stale.
 extension Records {
     /// What came of asking a majority.
     enum Inquiry {

@@ -4,11 +4,11 @@ import Replication
 import Synchronization
 import Wire
 
-/// The small tables in memory: some hundred area codes, some thousand OCNs, API keys, accounts, open sessions, webhooks and
-/// identity providers.
+/// The small in-memory tables: a few hundred area codes, and a few thousand OCNs, API keys, accounts, open sessions,
+/// webhooks and identity providers.
 ///
-/// Every command needs them, so they are not read from the store each time. They follow what this node knows to be
-/// chosen and may be behind by a moment, like every local read. Blocks are too many for this and are looked up.
+/// Every command needs them, so they are not read from the store each time. They track what this node knows to be
+/// chosen and can be briefly stale, like any local read. There are too many blocks to keep here.
 public final class ReferenceData: Sendable {
     /// First letters of the registers that are kept here.
     static let kinds: Set<Character> = [

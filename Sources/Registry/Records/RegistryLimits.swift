@@ -4,7 +4,7 @@ public struct RegistryLimits: Hashable, Sendable {
     public var commandTimeout: Duration = .seconds(5)
     /// A batch of commands.
     public var batchTimeout: Duration = .seconds(30)
-    /// How long a client waits for a closing before it hears that it is under way.
+    /// How long a client waits for a two-phase deactivation before it is told that it is still in progress.
     public var closingPatience: Duration = .seconds(3)
     /// How long a node tries a step of a closing before it begins again.
     public var closingStep: Duration = .seconds(20)
@@ -43,13 +43,13 @@ public struct RegistryLimits: Hashable, Sendable {
     /// The rate limit on login attempts, and separately on code attempts, per client address. Many users can share an
     /// address.
     public var attemptsPerAddress = RateLimit(burst: 30, perMinute: 30)
-    /// The same for one account or number, from anywhere.
+    /// The corresponding rate limit per account or number, from any address.
     public var attemptsPerHolder = RateLimit(burst: 10, perMinute: 10)
     /// Numbers that one client address may look up in the public directory.
     public var directoryPerAddress = RateLimit(burst: 60, perMinute: 60)
     /// Number records that one client address may read without logging in. Route lookups are not limited.
     public var anonymousLookups = RateLimit(burst: 100, perMinute: 60)
-    /// A wrong password or code is told no sooner than this, so that the time tells nothing about why.
+    /// The minimum delay before reporting a wrong password or code, so that timing does not reveal the reason.
     public var refusalDelay: Duration = .milliseconds(300)
     /// Whether the last use of keys and sessions is written down.
     public var recordsUse = true

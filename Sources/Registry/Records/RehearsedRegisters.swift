@@ -3,7 +3,7 @@ import Paxos
 import Replication
 import Wire
 
-/// Registers that say what a change would make of them, as of what a quorum says now, and write nothing.
+/// Registers for dry runs. They evaluate a change against a quorum read and write nothing.
 struct RehearsedRegisters: Registers {
     private let registers: any Registers
 

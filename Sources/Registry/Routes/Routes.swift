@@ -3,7 +3,7 @@ import Replication
 import Synchronization
 import Wire
 
-/// Where calls go: for switches, which ask before each call. Answered from this node's own copy, without a round.
+/// Answers routing queries from this node's local replica, without a quorum read. Switches query before each call.
 public final class Routes: Sendable {
     /// A number as a switch wants to know it.
     public struct Entry: Hashable, Sendable {

@@ -17,10 +17,10 @@ extension PasswordHash {
 }
 
 extension Secrets {
-    /// The hash of a PIN for many numbers.
+    /// Returns the hash of a PIN that covers many numbers.
     ///
-    /// All of a cluster's have the same salt, which nobody outside of it knows: who shows such a PIN need not say for which numbers,
-    /// and there is no time to try one salt after another. Each is of 60 random bits, and good for days.
+    /// All such PINs in a cluster share a secret salt, because a carrier that submits one need not name the numbers and
+    /// trying each salt would be too slow. Each PIN has 60 random bits and is valid for only days.
     func lookUpHash(of pin: PINText) async -> Answer<[UInt8]> {
         let salt: [UInt8]
         switch await SecretSeal(records: records).bytes(for: "PINs for many numbers") {

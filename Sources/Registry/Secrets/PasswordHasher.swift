@@ -53,10 +53,10 @@ public final class PasswordHasher: Sendable {
         return try await run { PasswordHash(password, salt: salt, cost: cost).stored }
     }
 
-    /// Whether a password has this hash.
+    /// Returns whether a password matches a hash.
     ///
-    /// Without a hash, or with one that can't be read, it takes as long all the same: how long an answer takes must not
-    /// tell whether there is somebody.
+    /// It takes the same time if the hash is missing or unreadable, so that timing does not reveal whether the user
+    /// exists.
     package func matches(_ password: String, _ stored: [UInt8]?) async throws(Overload) -> Bool {
         guard let hash = stored.flatMap({ PasswordHash(stored: $0) }) else {
             _ = try await hash(password)

@@ -12,9 +12,7 @@ import Wire
 struct SecretSeal: Sendable {
     let records: Records
 
-    /// The secret as it can be stored.
-    ///
-    /// `owner`: Whose it is. Sealed for one it can't be opened for another.
+    /// Encrypts a secret for storage. The result can be decrypted only for the same `owner`.
     func seal(_ secret: [UInt8], of owner: String) async -> Answer<[UInt8]> {
         await madeKey().flatMap { key in
             // Fails only for a key of another length.
@@ -49,7 +47,7 @@ struct SecretSeal: Sendable {
         records.registers.local(RegisterKeys.secretSeal).map { SymmetricKey(data: $0.version.content) }
     }
 
-    /// `nil` for what another cluster sealed, and while the key can't be read.
+    /// Decrypts a secret. Returns `nil` if another cluster encrypted it or the key cannot be read.
     func open(_ sealed: [UInt8], of owner: String) async -> [UInt8]? {
         guard let key = await key(), let box = try? ChaChaPoly.SealedBox(combined: sealed),
             let secret = try? ChaChaPoly.open(box, using: key, authenticating: Array(owner.utf8))

@@ -1,9 +1,10 @@
 import Crypto
 import Numbering
 
-/// What somebody shows who has logged in: `e164s_<id>_<secret>`.
+/// The token of a logged-in user: `e164s_<id>_<secret>`.
 ///
-/// The id finds the record, the secret is 256 random bits in base 32. Only the SHA-256 of the whole is stored.
+/// The ID locates the record, and the secret is 256 random bits in base 32. Only the SHA-256 of the whole token is
+/// stored.
 public struct SessionToken: Sendable {
     public let id: Identifier
     /// The complete token. It is a secret: show it only to the user who logged in.

@@ -34,10 +34,10 @@ extension Sessions {
         }
     }
 
-    /// The same for those who can go on with a passkey.
+    /// Starts a login that can continue with a passkey.
     ///
-    /// Every failure is the same `.wrongCredentials`, and takes the same work and time: nobody learns here whether an
-    /// account is there, disabled or locked, nor whether a number has a password.
+    /// Every failure returns `.wrongCredentials` and takes the same work and time, so it does not reveal whether an
+    /// account exists, is disabled or is locked, or whether a number has a password.
     public func beginLogIn(
         _ name: LogInName,
         password: String,

@@ -9,7 +9,7 @@ public struct Authentication: Sendable {
     public let session: Identifier?
 }
 
-/// Who shows a token: people who have logged in, and programs with an API key.
+/// Authenticates logged-in users and API keys.
 public final class Sessions: Sendable {
     let records: Records
     let apiKeys: APIKeys
