@@ -187,7 +187,7 @@ public final class Registry: Sendable {
     /// Call it once, after the store is open. Returns when the node is ready or the task is canceled.
     public func start(firstKey: BootstrapKey? = nil, firstAccount: BootstrapAccount? = nil) async {
         let (tables, registers) = (records.tables, records.registers)
-        // Watching comes first, so that nothing falls between; the tables take the newest version of whatever comes.
+        // Start observing first so that no change is missed. The tables keep the newest version that they receive.
         registers.observe(kinds: ReferenceData.kinds) { [weak closings] key, accepted in
             tables.note(key, accepted.version)
             if tables.isClosing(key) { closings?.note(key) }
@@ -227,8 +227,8 @@ public final class Registry: Sendable {
         }
     }
 
-    /// Sessions before this key are over: keys sort by time, so that those of many years need not be read. A day's room
-    /// for clocks that differ.
+    /// Sessions before this key have expired. Keys sort by time, so old sessions need not be read. Allows a day for
+    /// clock skew.
     private var oldestSession: RegisterKey {
         let time = records.now.adding(milliseconds: -sessions.policy.absolute).adding(days: -1)
         return RegisterKeys.key(session: Identifier(high: time.millisecondsSinceEpoch << 16, low: 0))

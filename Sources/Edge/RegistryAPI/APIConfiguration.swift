@@ -6,7 +6,7 @@ import Replication
 /// Reads a number as people write it. Throws with a sentence as the error's description.
 public typealias PhoneNumberParsing = @Sendable (String) throws -> TelephoneNumber
 
-/// What the API needs to know beyond the registry.
+/// The API's settings and dependencies other than the registry.
 public struct APIConfiguration: Sendable {
     /// Parses every format except the canonical +1 form, which this module parses itself.
     public var parseNumber: PhoneNumberParsing

@@ -20,7 +20,7 @@ public enum RegistryAPI {
     ) {
         let metrics = RequestMetrics(routePatterns(registry: registry, configuration: configuration))
         let table = table(registry: registry, configuration: configuration, metrics: metrics)
-        // The same routes of a registry that writes nothing, for dry runs.
+        // The dry-run versions of the routes, backed by a registry that writes nothing.
         let rehearsal = Self.table(registry: registry.rehearsal(), configuration: configuration, metrics: metrics)
         router.add(middleware: ExchangeMiddleware(metrics: metrics))
         var methods: [String: [HTTPRequest.Method]] = [:]

@@ -34,7 +34,7 @@ extension APIKeys {
         return known.caller
     }
 
-    /// The same for a token that stands alone.
+    /// Authenticates a token that is a whole string.
     public func authenticate(_ token: String) throws(AuthenticationError) -> Caller {
         try authenticate(token[...])
     }

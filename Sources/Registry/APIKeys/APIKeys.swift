@@ -34,7 +34,7 @@ public struct NewAPIKey: Sendable {
     public let token: APIKeyToken?
 }
 
-/// API keys: what programs show to act for a carrier or for the registry.
+/// Manages API keys, which let programs act for a carrier or the registry.
 public final class APIKeys: Sendable {
     let records: Records
     let uses: UseRecorder

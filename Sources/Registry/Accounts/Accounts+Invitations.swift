@@ -101,7 +101,7 @@ extension Accounts {
         }
         let isDelivered = messenger.deliversCodes || !issued.mayBeShown
         guard let stored = issued.code, stored.hash == hash else {
-            // Another attempt of this request made the code, and handed it over.
+            // Another attempt of this request already generated and delivered the code.
             let expires = issued.code?.expiresAt ?? records.now
             return .done(
                 IssuedCode(expiresAt: expires, code: nil, isDelivered: isDelivered),

@@ -1,7 +1,7 @@
 import Numbering
 import Wire
 
-/// Area codes: where they are, and whether numbers are given out there.
+/// Manages area codes: their locations and whether they are open for allocation.
 public final class AreaCodes: Sendable {
     let records: Records
     let closings: Closings

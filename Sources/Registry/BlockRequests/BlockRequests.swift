@@ -3,7 +3,7 @@ import Numbering
 import Replication
 import Wire
 
-/// What a carrier says when it asks for a block.
+/// The details of a carrier's block request.
 public struct BlockRequestDraft: Hashable, Sendable {
     public var areaCode: UInt16
     public var place: String?
@@ -16,13 +16,13 @@ public struct BlockRequestDraft: Hashable, Sendable {
     }
 }
 
-/// Blocks that carriers ask for, and what the registry answers.
+/// Manages carriers' block requests and the registry's responses.
 public final class BlockRequests: Sendable {
     let records: Records
     let blocks: Blocks
     let messenger: any Messenger
 
-    /// Open requests of one carrier.
+    /// The maximum number of open requests per carrier.
     private static let openLimit = 20
 
     init(records: Records, blocks: Blocks, messenger: any Messenger) {
@@ -31,16 +31,14 @@ public final class BlockRequests: Sendable {
         self.messenger = messenger
     }
 
-    /// Asks for a block. System administrators are told.
-    ///
-    /// `ocn`: The carrier; `nil` for the caller's own.
+    /// Requests a block for `ocn`, or the caller's carrier if `nil`, and notifies system administrators.
     public func ask(
         _ draft: BlockRequestDraft,
         for ocn: OCN?,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<BlockRequestRecord>> {
         guard let ocn = ocn ?? request.caller.carrier else { return .rejected(.field(.missingOCN)) }
-        // A repeated request means the same.
+        // A retry maps to the same block request.
         let hash = SHA256.hash(data: Array("block request \(ocn) \(request.id)".utf8))
         let id = BlockRequestID(bits: hash.prefix(8).reduce(0) { $0 << 8 | UInt64($1) })
         if await open(of: ocn).count(where: { $0.record.id != id }) >= Self.openLimit {

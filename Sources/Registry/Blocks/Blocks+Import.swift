@@ -9,9 +9,9 @@ public struct BlockImportRow: Hashable, Sendable {
     public var prefix: BlockPrefix
     public var ocn: OCN
     public var companyType: CompanyType?
-    /// Where the block's calls go; `nil` leaves what is there.
+    /// The block's LRN, or `nil` to keep the current one.
     public var routingNumber: TelephoneNumber?
-    /// `nil` leaves what is there.
+    /// The block's rate center, or `nil` to keep the current one.
     public var rateCentre: RateCentre?
 
     public init(
@@ -59,9 +59,9 @@ extension Blocks {
         return .done(report, isRepetition: false)
     }
 
-    /// Makes sure that no row is refused for a carrier or an area code that only this node does not know yet.
+    /// Ensures that no row is refused only because this node does not know its carrier or area code yet.
     ///
-    /// - Returns: Why that can't be told now; `nil` when it is known.
+    /// - Returns: The reason this cannot be determined now, or `nil` on success.
     private func prepare(
         for rows: [BlockImportRow],
         addsOCNs: Bool,
@@ -91,7 +91,7 @@ extension Blocks {
 
     /// The rows without those that are about the same block as one before them.
     private func distinct(_ rows: [BlockImportRow], _ report: inout ImportReport) -> [BlockImportRow] {
-        // In order, as lists are, none can come twice.
+        // Sorted rows, which is the usual case, cannot contain duplicates.
         guard !zip(rows, rows.dropFirst()).allSatisfy({ $0.prefix < $1.prefix }) else { return rows }
         var firstLines: [BlockPrefix: Int] = [:]
         return rows.filter { row in

@@ -3,7 +3,7 @@ import Paxos
 import Replication
 import Wire
 
-/// A block that changed hands, and the numbers in it that stay with others.
+/// A block that changed holders, with the numbers in it that other carriers keep.
 public struct BlockGrant: Sendable {
     public let block: Versioned<BlockRecord>
     /// The block's numbers that are held by other carriers, in ascending order, from the local replica. For the open
@@ -33,18 +33,18 @@ public struct BlockQuery: Hashable, Sendable {
 
 /// How a block changes hands.
 public enum BlockChange: Hashable, Sendable {
-    /// A carrier gets a block that nobody holds.
+    /// Grants an unheld block to a carrier.
     case grant(OCN)
     /// A carrier gets another carrier's block.
     case transfer(OCN)
-    /// The holder gives it to the open pool. Refused when more than a tenth of its numbers are in use.
+    /// The holder donates the block to the open pool. Refused if more than 10% of its numbers are in use.
     case donate
     /// The registry takes it for the open pool.
     case reclaim
     /// Corrects the holder. The value is the previous holder, or `nil` for the open pool.
     case correct(OCN?)
 
-    /// Who holds the block then.
+    /// The block's holder after the change.
     var holder: OCN? {
         switch self {
         case .grant(let ocn), .transfer(let ocn): ocn
@@ -54,7 +54,7 @@ public enum BlockChange: Hashable, Sendable {
     }
 }
 
-/// Blocks of a thousand or ten thousand numbers, and who holds them.
+/// Manages thousands-blocks and CO codes and their holders.
 public final class Blocks: Sendable {
     let records: Records
     let closings: Closings
@@ -129,7 +129,7 @@ public final class Blocks: Sendable {
         )
     }
 
-    /// The numbers of a block that somebody else than `holder` has.
+    /// Returns the numbers in a block that are held by carriers other than `holder`.
     private func contamination(
         of prefix: BlockPrefix,
         holder: OCN?,

@@ -11,7 +11,7 @@ import Wire
 final class EndedCertificates: Sendable {
     let records: Records
     private let checker: any NumberCertificateChecking
-    /// What was found, by rows of the index: it stays as it is.
+    /// A cache of results by index row. They never change.
     private let known = Mutex<[[UInt8]: RevokedCertificate]>([:])
 
     /// Above this count no list is produced, because an incomplete list is worse than none.
@@ -42,7 +42,7 @@ final class EndedCertificates: Sendable {
             guard list.count <= Self.greatestCount else { return nil }
             last = rows.count == 1_000 ? rows.last : nil
         }
-        // Without those that are over by now.
+        // Drop entries that have expired.
         known.withLock { $0 = found }
         return list
     }

@@ -9,7 +9,7 @@ public struct ChangeCursor: Hashable, Sendable, CustomStringConvertible {
     /// At most `maximumStores`.
     private(set) var positions: [StoreID: UInt64]
 
-    /// More stores than a cluster has in many years: 7 nodes, and their predecessors.
+    /// More stores than a cluster of 7 nodes and their predecessors accumulates in many years.
     static let maximumStores = 32
 
     init(_ positions: [StoreID: UInt64] = [:]) {

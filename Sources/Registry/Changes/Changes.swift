@@ -11,9 +11,9 @@ public final class Changes: Sendable {
         self.records = records
     }
 
-    /// Where to begin to follow the changes.
+    /// Where to start following the change feed.
     public enum Start: Hashable, Sendable {
-        /// Every record that there is, then what changes.
+        /// Starts with every existing record, followed by new changes.
         case beginning
         /// What changes from now on.
         case latest

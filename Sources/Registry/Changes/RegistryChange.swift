@@ -79,7 +79,7 @@ public struct ChangePage: Sendable {
     public var changes: [RegistryChange]
     /// The cursor for resuming on this or another node.
     public var next: ChangeCursor
-    /// Whether more is known already.
+    /// Whether more changes are already available.
     public var hasMore: Bool
     /// Whether the cursor had no position for this node, so the feed restarts and delivers every record again.
     public var isRestarted: Bool

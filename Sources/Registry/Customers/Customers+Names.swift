@@ -1,7 +1,7 @@
 import Numbering
 import Wire
 
-/// What a carrier calls one of its customers.
+/// A customer name qualified by its carrier.
 struct CarriersCustomer: Hashable {
     var name: CustomerName
     var ocn: OCN?

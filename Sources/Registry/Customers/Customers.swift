@@ -24,7 +24,7 @@ public final class Customers: Sendable {
         _ request: RegistryRequest
     ) async -> Answer<Versioned<CustomerRecord>> {
         guard let ocn = ocn ?? request.caller.carrier else { return .rejected(.field(.missingOCN)) }
-        // A repeated request means the same customer.
+        // A retry maps to the same customer.
         let hash = SHA256.hash(data: Array("customer \(ocn) \(request.id)".utf8))
         let id = CustomerID(ocn: ocn, bits: hash.prefix(8).reduce(0) { $0 << 8 | UInt64($1) })
         return await put(id, draft, mustExist: false, request)
@@ -157,7 +157,7 @@ public final class Customers: Sendable {
         }
     }
 
-    /// A customer's name and reference as this node knows them, for its carrier; `nil` for everybody else.
+    /// Returns a customer's name and reference from the local replica, or `nil` unless the caller is its carrier.
     public func known(_ id: CustomerID, caller: Caller) -> CustomerRecord? {
         denial(of: caller, id) == nil ? local(id)?.record : nil
     }

@@ -1,6 +1,6 @@
 import Numbering
 
-/// Which free numbers to find.
+/// A search for available numbers.
 public struct AvailableQuery: Hashable, Sendable {
     /// Where to look; `.everywhere` is every open geographic area code, ascending.
     public enum Place: Hashable, Sendable {

@@ -43,10 +43,10 @@ struct AvailableSearch {
         costLeft = max(records.limits.searchSteps, limit * Self.costPerResult)
     }
 
-    /// Whether the search may still go on.
+    /// Whether the search can continue.
     private var isOpen: Bool { next == nil }
 
-    // MARK: - Where to look
+    // MARK: - Search scope
 
     mutating func run() async {
         if case .block(let block) = query.place {
@@ -146,7 +146,7 @@ struct AvailableSearch {
         }
     }
 
-    // MARK: - What is free
+    // MARK: - Availability
 
     private mutating func search(
         _ search: NumberSearch,

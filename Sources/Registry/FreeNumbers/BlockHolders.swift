@@ -51,7 +51,7 @@ final class BlockHolders: Sendable {
         func thousandsHeld(by ocn: OCN?) -> Int {
             let wanted = ocn.map(\.packed)
             var count = 0
-            // A code's ten thousands-blocks mostly have one holder.
+            // A code's ten thousands-blocks usually have the same holder.
             var last: (entry: UInt32, counts: Bool) = (0, false)
             for exchange in 200..<1_000 {
                 let whole = holders[exchange * 11]

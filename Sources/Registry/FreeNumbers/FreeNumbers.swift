@@ -20,9 +20,7 @@ public final class FreeNumbers: Sendable {
         records.tables.areaCodes.contains { $0.record.isSearched && $0.record.isIn(place) }
     }
 
-    /// Finds numbers under +1 that can be taken now, as far as this node knows.
-    ///
-    /// `caller`: `nil` for the public, which finds the open pool.
+    /// Finds available +1 numbers in the local replica. `caller` is `nil` for the public, which searches the open pool.
     public func find(
         _ query: AvailableQuery,
         caller: Caller?

@@ -10,7 +10,7 @@ package struct NumberStanding {
         standing = try? RecordCodec.decodeStanding(content)
     }
 
-    /// What can't be read is not available.
+    /// An unreadable record counts as unavailable.
     package func isAvailable(at now: Timestamp) -> Bool {
         switch standing?.state {
         case .available: true

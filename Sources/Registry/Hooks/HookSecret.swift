@@ -1,6 +1,6 @@
 import Foundation
 
-/// What signs the events of a webhook: `whsec_` and 32 random bytes in base 64.
+/// A webhook's signing secret: `whsec_` followed by 32 random bytes in base 64.
 ///
 /// Source: Standard Webhooks, "Signature scheme".
 public struct HookSecret: Hashable, Sendable {

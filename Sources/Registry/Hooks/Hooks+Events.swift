@@ -14,7 +14,7 @@ public struct NumberVersion: Sendable {
 /// Versions of numbers in the order in which this node learned of them.
 public struct NumberVersionPage: Sendable {
     public var versions: [NumberVersion]
-    /// Where to go on.
+    /// The position of the next page.
     public var next: UInt64
 }
 
@@ -25,7 +25,7 @@ extension Hooks {
     /// All active webhooks.
     public var active: [HookRecord] { records.tables.hooks.map(\.record).filter { $0.state == .active } }
 
-    /// How far the feed of this node goes.
+    /// The last position in this node's feed.
     public var head: UInt64 { records.status.settledThrough }
 
     /// Returns number versions decided since a time, starting after a position in this node's feed.

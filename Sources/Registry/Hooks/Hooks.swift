@@ -133,7 +133,7 @@ public final class Hooks: Sendable {
         return .field(FieldError(field: "url", value: draft.address.text, rule: rule))
     }
 
-    // MARK: - Looking
+    // MARK: - Reading
 
     /// Lists the webhooks that the caller manages, sorted by ID.
     public func list(visibleTo caller: Caller) -> Answer<[Versioned<HookRecord>]> {

@@ -108,7 +108,7 @@ public final class IdentityProviders: Sendable {
         records.denial(of: operation, caller: caller, resource: .init(ocn: ocn))
     }
 
-    // MARK: - Looking
+    // MARK: - Reading
 
     /// Returns a carrier's identity provider, or just its email domains, if the caller manages it.
     public func show(_ ocn: OCN, visibleTo caller: Caller) -> Answer<Versioned<IdentityProviderRecord>> {

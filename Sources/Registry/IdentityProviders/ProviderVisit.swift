@@ -29,10 +29,10 @@ public struct ProviderVisit: Sendable {
         return slot == 0 ? [slot] : [slot, slot - 1]
     }
 
-    /// Names the carrier, too, whose provider it is that answers.
+    /// Returns the `state` value, which also identifies the carrier whose provider responds.
     func state(_ ocn: OCN, _ slot: UInt64) -> String { "\(ocn)." + value("state", ocn, slot) }
 
-    /// The carrier that a state names; `nil` for what is none.
+    /// Returns the carrier that a state identifies, or `nil` if the state is malformed.
     static func ocn(ofState state: String) -> OCN? { OCN(state.prefix { $0 != "." }) }
 
     /// 43 characters, as RFC 7636 wants them for a verifier.

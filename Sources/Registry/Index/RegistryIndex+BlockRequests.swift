@@ -16,7 +16,7 @@ extension RegistryIndex {
 
     static let openBlockRequests = Array("eo".utf8)
 
-    /// Of a carrier, or of everybody.
+    /// Returns the row prefix for one carrier's block requests, or for all.
     static func blockRequests(of ocn: OCN?) -> [UInt8] { Array((ocn.map { "ew\($0)" } ?? "ea").utf8) }
 
     /// The request of a row of any of these kinds.

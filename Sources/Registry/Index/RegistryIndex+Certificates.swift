@@ -12,10 +12,10 @@ extension RegistryIndex {
     private static let pastCertificate = UInt8(ascii: "y")
     private static let fingerprintLength = 32
 
-    /// What the rows of all certificates begin with that numbers had.
+    /// The row prefix for numbers' former certificates.
     static let pastCertificates = [pastCertificate]
 
-    /// What comes before the rows of those that end at that time or later.
+    /// Returns the lower bound for rows of certificates that expire at or after a time.
     static func pastCertificates(endingSince time: Timestamp) -> [UInt8] {
         [pastCertificate] + text(of: time.millisecondsSinceEpoch)
     }
@@ -27,7 +27,7 @@ extension RegistryIndex {
         return [self.certificate] + time + certificate.fingerprint + number.digits.utf8
     }
 
-    /// What becomes of the row of a certificate when its version has had its time; `nil` for a row of something else.
+    /// Returns the row that replaces a certificate's row when its version is superseded, or `nil` for other rows.
     static func pastCertificate(_ row: [UInt8]) -> [UInt8]? {
         row.first == certificate ? pastCertificates + row.dropFirst() : nil
     }

@@ -9,7 +9,7 @@ extension RegistryIndex {
     /// Letter, OCN and code of rows of numbers by customer.
     static let customerHead = 13
 
-    /// Of a customer's numbers that start with `digits`.
+    /// Returns the row prefix for a customer's numbers that start with `digits`.
     static func numbers(of customer: CustomerID, digits: String) -> [UInt8] {
         Array("f\(customer.ocn)\(customer.code)\(digits)".utf8)
     }
@@ -27,10 +27,10 @@ extension RegistryIndex {
         return customers(of: record.id.ocn) + Array("\(text)\n\(record.id.code)".utf8)
     }
 
-    /// What the rows of a carrier's customers by name begin with.
+    /// Returns the row prefix for a carrier's customers by name.
     static func customers(of ocn: OCN) -> [UInt8] { Array("en\(ocn)".utf8) }
 
-    /// What the rows of those with a reference begin with.
+    /// Returns the row prefix for a carrier's customers with a reference.
     static func customers(of ocn: OCN, by reference: String) -> [UInt8] { Array("er\(ocn)\(reference)\n".utf8) }
 
     /// The customer of a row of either kind.

@@ -3,8 +3,8 @@ import Numbering
 /// The rows of notices that are to be sent: the queue of messages about numbers, written in the batch of the change that
 /// causes them, and derived from it.
 ///
-///     "m" time digits "." version     a version that people are to be told about
-///     "em" time id "." version        the same of a port order
+///     "m" time digits "." version     a version that requires notifications
+///     "em" time id "." version        the same for a port order
 ///
 /// They stay, so that nothing that happens to the number later takes a message back; who sends looks at the last three
 /// days, and those of more than four days ago are forgotten (`Registry.forgetNotices`).
@@ -18,10 +18,10 @@ extension RegistryIndex {
         return notices(since: record.provenance.time) + Array("\(record.number.digits).\(version)".utf8)
     }
 
-    /// What the rows of all notices begin with.
+    /// The row prefix for all notices.
     static let notices = [notice]
 
-    /// What comes before all rows of notices at that time and later.
+    /// Returns the lower bound for notice rows at or after a time.
     static func notices(since time: Timestamp) -> [UInt8] { [notice] + text(of: time.millisecondsSinceEpoch) }
 
     /// Whether a row is a notice's.
@@ -29,13 +29,13 @@ extension RegistryIndex {
 
     // MARK: - Port orders
 
-    /// What the rows of all notices of port orders begin with.
+    /// The row prefix for all port order notices.
     static let orderNotices = Array("em".utf8)
 
-    /// What comes before all rows of notices of port orders at that time and later.
+    /// Returns the lower bound for port order notice rows at or after a time.
     static func orderNotices(since time: Timestamp) -> [UInt8] { orderNotices + text(of: time.millisecondsSinceEpoch) }
 
-    /// The row of a version of a port order. What there is to tell, it and the version before say together.
+    /// Returns the row for a port order version. Its notices are derived from that version and the previous one.
     static func noticeRow(of order: PortOrderRecord, version: UInt64) -> [UInt8] {
         orderNotices(since: order.provenance.time) + Array("\(order.id.base32).\(version)".utf8)
     }

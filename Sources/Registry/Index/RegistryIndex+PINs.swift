@@ -10,7 +10,7 @@ extension RegistryIndex {
         return start + record.number.digits.utf8
     }
 
-    /// What the rows of all numbers with a PIN begin with; `nil` for a PIN of a single one.
+    /// Returns the row prefix for the numbers that share a PIN, or `nil` for a single number's PIN.
     static func numbers(byPIN hash: [UInt8]) -> [UInt8]? {
         PasswordHash.lookUpKey(of: hash).map { Array("ep".utf8) + $0 }
     }

@@ -28,16 +28,16 @@ extension RegistryIndex {
         return rows
     }
 
-    /// What the rows of a carrier's orders, or of everybody's, begin with.
+    /// Returns the row prefix for one carrier's port orders, or for all.
     static func portOrders(_ side: PortsQuery.Side, isEnded: Bool, of ocn: OCN?) -> [UInt8] {
         let letters = [side == .gaining ? UInt8(ascii: "g") : UInt8(ascii: "l"), UInt8(ascii: isEnded ? "e" : "o")]
         return [order] + letters + (ocn.map { Array($0.description.utf8) } ?? [])
     }
 
-    /// What the rows of orders begin with for which there is something to do.
+    /// The row prefix for port orders with scheduled work.
     static let duePortOrders = [due]
 
-    /// What comes behind all rows of orders for which there is something to do up to an instant.
+    /// Returns the upper bound for rows of port orders with work due by a time.
     static func duePortOrders(through time: Timestamp) -> [UInt8] {
         [due] + text(of: time.millisecondsSinceEpoch) + [UInt8(ascii: "~")]
     }

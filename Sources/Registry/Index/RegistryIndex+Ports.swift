@@ -28,16 +28,16 @@ extension RegistryIndex {
         return rows
     }
 
-    /// What the rows of a carrier's ports, or of everybody's, begin with.
+    /// Returns the row prefix for one carrier's ports, or for all.
     static func ports(_ side: PortsQuery.Side, isEnded: Bool, of ocn: OCN?) -> [UInt8] {
         let kind = side == .gaining ? UInt8(ascii: "g") : UInt8(ascii: "l")
         return [kind, isEnded ? ended : open] + (ocn.map { Array($0.description.utf8) } ?? [])
     }
 
-    /// What the rows of ports begin with that time alone changes.
+    /// The row prefix for ports with a pending time-based transition.
     static let timedPorts = [timed]
 
-    /// What comes behind all rows of ports that time alone changes up to an instant.
+    /// Returns the upper bound for rows of ports with a transition due by a time.
     static func timedPorts(through time: Timestamp) -> [UInt8] {
         [timed] + text(of: time.millisecondsSinceEpoch) + [UInt8(ascii: "~")]
     }

@@ -38,7 +38,7 @@ public enum RegistryIndex {
     private static let block = UInt8(ascii: "b")
     private static let unfinishedJob = UInt8(ascii: "j")
     private static let stop = UInt8(ascii: ".")
-    /// No reference has one within.
+    /// The separator after a reference, which never contains a newline.
     private static let lineEnd = UInt8(ascii: "\n")
 
     /// The rows of one version. Depends on its arguments only.
@@ -73,7 +73,7 @@ public enum RegistryIndex {
     @Sendable
     public static func keepsHistory(of key: RegisterKey) -> Bool { !MessageMarks.isKey(key) }
 
-    /// `nil` for a record that can't be read: it is not found, and said to be damaged where it is asked for by number.
+    /// Returns `nil` for an unreadable record. It is not indexed, and a lookup by number reports it as damaged.
     private static func listing(_ content: [UInt8]) -> NumberListing? {
         do throws(WireError) { return try RecordCodec.decodeListing(content) } catch { return nil }
     }
@@ -120,10 +120,10 @@ public enum RegistryIndex {
 
     // MARK: - Row prefixes
 
-    /// Of an OCN's numbers that start with `digits`.
+    /// The prefix for an OCN's numbers that start with `digits`.
     static func holdings(of ocn: OCN, digits: String) -> [UInt8] { row(holding, ocn, digits) }
 
-    /// Of an OCN's numbers in a state other than assigned.
+    /// The prefix for an OCN's numbers in a state other than assigned.
     static func holdings(of ocn: OCN, in state: NumberState, digits: String) -> [UInt8] {
         var row = row(self.state, ocn, "")
         row.append(letter(state))
@@ -131,15 +131,15 @@ public enum RegistryIndex {
         return row
     }
 
-    /// Of anybody's numbers in a state other than assigned.
+    /// The prefix for all carriers' numbers in a state other than assigned.
     static func numbers(in state: NumberState, digits: String) -> [UInt8] {
         [anyonesState, letter(state)] + digits.utf8
     }
 
-    /// Of an OCN's numbers whose words begin with `word`.
+    /// The prefix for an OCN's numbers with a word that starts with `word`.
     static func words(of ocn: OCN, beginningWith word: [UInt8]) -> [UInt8] { row(self.word, ocn, "") + word }
 
-    /// Of an OCN's number with a word; the row itself where all digits are given.
+    /// The prefix for an OCN's numbers with a word. With all digits, it is the complete row.
     static func words(of ocn: OCN, _ word: [UInt8], digits: String) -> [UInt8] {
         var row = row(self.word, ocn, "")
         row.reserveCapacity(row.count + word.count + 1 + digits.utf8.count)
@@ -149,26 +149,26 @@ public enum RegistryIndex {
         return row
     }
 
-    /// Of an OCN's numbers with a reference that start with `digits`.
+    /// The prefix for an OCN's numbers that have a reference and start with `digits`.
     static func numbers(of ocn: OCN, by reference: String, digits: String) -> [UInt8] {
         row(self.reference, ocn, reference) + [lineEnd] + digits.utf8
     }
 
-    /// Of numbers that once were an OCN's and start with `digits`.
+    /// The prefix for an OCN's former numbers that start with `digits`.
     static func pastHoldings(of ocn: OCN, digits: String) -> [UInt8] { row(past, ocn, digits) }
 
-    /// Of all numbers that once were an OCN's, or anybody's.
+    /// The prefix for one OCN's former numbers, or for all carriers'.
     static func pastHoldings(of ocn: OCN?) -> [UInt8] { ocn.map { row(past, $0, "") } ?? [past] }
 
-    /// The OCN of a row of numbers that once were somebody's.
+    /// Returns the OCN in a former-holder row.
     static func pastHolder(of row: [UInt8]) -> OCN? {
         row.first == past && row.count > 5 ? OCN(String(decoding: row[1..<5], as: UTF8.self)) : nil
     }
 
-    /// Of an OCN's blocks that start with `prefix`.
+    /// The prefix for an OCN's blocks that start with `prefix`.
     static func blocks(of ocn: OCN, prefix: String) -> [UInt8] { row(block, ocn, prefix) }
 
-    /// Of jobs that are not done.
+    /// The prefix for unfinished jobs.
     static var unfinishedJobs: [UInt8] { [unfinishedJob] }
 
     /// The register of the job that a row is about.
@@ -186,7 +186,7 @@ public enum RegistryIndex {
         return row
     }
 
-    /// What the rows of blocks that change hands begin with.
+    /// The prefix for blocks that are being transferred.
     static let changingBlocks = [UInt8(ascii: "c")]
 
     /// The block that a row of changing blocks is about.
@@ -196,7 +196,7 @@ public enum RegistryIndex {
 
     // MARK: - Reading rows
 
-    /// What a row that names a number says.
+    /// A parsed index row that refers to a number.
     struct NumberRow {
         let number: TelephoneNumber
         /// The number's, as they stand in the row.

@@ -21,13 +21,13 @@ enum SearchWords {
 
     /// The words of a text, in their order. Letters and digits of any script; everything else is between words.
     static func words(in text: String) -> [[UInt8]] {
-        // Every allocation with a caller name comes by here, and nearly all of them are ASCII.
+        // This runs for every allocation with a caller name, and nearly all names are ASCII.
         if text.utf8.allSatisfy({ $0 < 0x80 }) { return asciiWords(in: text) }
         return text.split { !$0.isLetter && !$0.isNumber }.map { word in
             var bytes = Array(word.uppercased().utf8)
             guard bytes.count > maximumLength else { return bytes }
             bytes.removeLast(bytes.count - maximumLength)
-            // Not in the middle of a character.
+            // Do not truncate in the middle of a character.
             while let last = bytes.last, last & 0xC0 == 0x80 { bytes.removeLast() }
             if let last = bytes.last, last >= 0xC0 { bytes.removeLast() }
             return bytes

@@ -4,14 +4,14 @@ import Replication
 
 /// Writes what the cluster has decided into a file on this node. The node implements it; tests have none.
 public protocol ClusterBackup: Sendable {
-    /// Begins a backup, unless one is under way.
+    /// Starts a backup, unless one is in progress.
     func start()
 
     /// The backup that was asked for last; `nil` before the first one.
     var report: BackupReport? { get }
 }
 
-/// Nowhere to write to.
+/// An implementation for a node with no backup destination.
 public struct NoBackup: ClusterBackup {
     public init() {}
 
@@ -20,7 +20,7 @@ public struct NoBackup: ClusterBackup {
     public var report: BackupReport? { nil }
 }
 
-/// How far a backup has come.
+/// The progress of a backup.
 public struct BackupReport: Sendable {
     public enum State: String, Sendable {
         case running
@@ -29,7 +29,7 @@ public struct BackupReport: Sendable {
     }
 
     public var state = State.running
-    /// On the node's own file system; nothing is there unless it is done.
+    /// The path on the node's file system. The file exists only once the backup is complete.
     public let file: String
     /// Registers written.
     public var registers: UInt64 = 0

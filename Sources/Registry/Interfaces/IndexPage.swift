@@ -4,7 +4,7 @@ public struct IndexPage: Sendable {
     public var rows: [[UInt8]]
     /// How many rows were looked at.
     public var examined: Int
-    /// The last row that was looked at; `nil` when fewer were there than might be looked at.
+    /// The last row examined, or `nil` if the rows ran out before the limit.
     public var last: [UInt8]?
 
     public init(rows: [[UInt8]], examined: Int, last: [UInt8]?) {

@@ -17,7 +17,7 @@ public protocol LocalView {
 
 /// An iterator over a snapshot of the index rows.
 public protocol IndexRows: AnyObject {
-    /// The row here; `nil` behind the last one.
+    /// The current row, or `nil` after the last one.
     var row: [UInt8]? { get }
 
     /// Goes on to the next row.

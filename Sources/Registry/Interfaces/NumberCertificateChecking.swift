@@ -7,10 +7,10 @@ public protocol NumberCertificateChecking: Sendable {
     /// - Throws: a `FieldError` of the field `certificate`, whose rule names its source. The text is not in it.
     func check(_ text: String, for number: TelephoneNumber, at now: Timestamp) throws(FieldError) -> CheckedCertificate
 
-    /// The same for a certificate with authority over all numbers of a carrier.
+    /// Checks a certificate that covers all of a carrier's numbers.
     func check(_ text: String, for carrier: OCN, at now: Timestamp) throws(FieldError) -> NumberCertificate
 
-    /// What a revocation list says of a certificate that was taken before; `nil` for one that can't be read.
+    /// Returns the revocation list entry for a previously accepted certificate, or `nil` if it is unreadable.
     func revoked(
         _ certificate: NumberCertificate,
         since time: Timestamp,

@@ -2,7 +2,7 @@ public import Numbering
 
 /// Looks up places. The node provides the implementation.
 public protocol PlaceDirectory: Sendable {
-    /// The place of a postal code in a form of the field `location_zip`, without asking anybody: microseconds.
+    /// Looks up a postal code in `location_zip` format locally, which takes microseconds.
     func place(postalCode: String) -> Place?
 
     /// Like `place`, but falls back to a network lookup that takes a few seconds at most.

@@ -89,7 +89,7 @@ public struct MessageMark: Hashable, Sendable {
 /// A message as administrators see it: no content, no code, no address.
 public struct MessageState: Sendable {
     public let id: String
-    /// As `port-completed`.
+    /// The event name, such as `port-completed`.
     public let event: String
     /// `mail`, `sms` or `voice`.
     public let channel: String

@@ -2,7 +2,7 @@ import Numbering
 
 /// The status of a channel's provider on one node, as administrators see it.
 public struct MessageServiceState: Sendable {
-    /// As `Twilio`.
+    /// The provider name, such as `Twilio`.
     public let name: String
     /// `mail`, `sms` or `voice`.
     public let channel: String
@@ -12,7 +12,7 @@ public struct MessageServiceState: Sendable {
     public let refusedCount: Int
     public let failedCount: Int
     public let lastSentAt: Timestamp?
-    /// Why nothing goes out, and since when; `nil` when it works, or was not needed yet.
+    /// The reason sending fails and when it began, or `nil` if the provider works or has not been used.
     public let problem: String?
     public let problemSince: Timestamp?
 

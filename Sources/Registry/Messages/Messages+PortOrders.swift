@@ -30,7 +30,7 @@ extension Messages {
         while true {
             let rows = await records.registers.scanIndex(prefix: RegistryIndex.orderNotices, after: last, limit: 256)
             for row in rows where !seen.contains(row) {
-                // The first version is one that nobody was asked about yet.
+                // The first version precedes the request to the losing carrier.
                 guard let (id, number) = RegistryIndex.orderNoticeCause(row), number > 1 else { continue }
                 let key = RegisterKeys.key(portOrder: id)
                 guard let order: PortOrderRecord = await version(number, key, isPatient: isPatient),

@@ -97,7 +97,7 @@ public final class Messages: Sendable {
     public func keep(_ mark: MessageMark) async -> Bool {
         guard let key = MessageMarks.key(of: mark.id) else { return false }
         let change = Change(remembered: nil) { base in
-            // What can't be read holds nothing that anybody could go by.
+            // Unreadable content has no usable marks.
             var marks = base.flatMap { MessageMarks(content: $0.content) } ?? MessageMarks()
             if let present = marks[mark.id], present.isDone || present == mark { return nil }
             marks.keep(mark)
@@ -111,7 +111,7 @@ public final class Messages: Sendable {
         }
     }
 
-    /// How far a message has come, as far as this node knows.
+    /// Returns a message's delivery progress from the local replica.
     public func mark(_ id: String) -> MessageMark? {
         guard let key = MessageMarks.key(of: id), let accepted = records.registers.local(key) else { return nil }
         return MessageMarks(content: accepted.version.content)?[id]
@@ -148,7 +148,7 @@ public final class Messages: Sendable {
         self.deliveries.withLock { $0 = deliveries }
     }
 
-    /// The other nodes that this one hears.
+    /// The peers that this node can reach.
     public var reachableNodes: [UInt16] { records.registers.status.reachablePeers.map(\.rawValue) }
 
     /// This node.

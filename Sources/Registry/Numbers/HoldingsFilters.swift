@@ -53,7 +53,7 @@ struct HoldingsFilters {
 
 /// The numbers whose rows in the index begin in one of several ways, ascending.
 private struct NumberRows {
-    /// More words that begin alike are not looked at side by side.
+    /// The maximum number of words with a common prefix that are scanned together.
     private static let mostWords = 8
     /// What it costs to begin a walk, in rows.
     private static let beginning = 20

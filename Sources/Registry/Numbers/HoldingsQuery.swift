@@ -10,7 +10,7 @@ public struct HoldingsQuery: Hashable, Sendable {
     public var state: NumberState?
     public var type: LineType?
     public var text: SearchText?
-    /// The carrier's own id, letter by letter. For the numbers' carrier alone.
+    /// The carrier's own ID, matched exactly. Only the numbers' carrier can use this filter.
     public var reference: String?
     /// The carrier's customer that has them. For the numbers' carrier and that customer alone.
     public var customer: CustomerName?
@@ -36,7 +36,7 @@ public struct HoldingsQuery: Hashable, Sendable {
         return digits.hasPrefix(area) ? digits : nil
     }
 
-    /// Whether a row of the index, which says only part of it, leaves the filters a chance.
+    /// Whether an index row, which has only part of the record, could match the filters.
     func admits(_ row: RegistryIndex.NumberRow) -> Bool {
         if let state, let letter = row.state, letter != RegistryIndex.letter(state) { return false }
         if let type, let letter = row.type, letter != RegistryIndex.letter(type) { return false }

@@ -16,7 +16,7 @@ struct HoldingsSearch: Sendable {
         var candidates: [Candidate] = []
         /// What finding them cost, in rows.
         var rows = 0
-        /// Where to go on; `nil` at the end of the list.
+        /// The cursor for the next batch, or `nil` at the end of the list.
         var end: HoldingsCursor?
     }
 
@@ -54,7 +54,7 @@ struct HoldingsSearch: Sendable {
         var filters = HoldingsFilters(query, source, word: [], in: view, cost: &batch.rows)
         var last: RegistryIndex.NumberRow?
         while let row = walk.row {
-            // One row is looked at whatever the filters cost, so that each batch leads on.
+            // Always examine one row regardless of cost, so that every batch makes progress.
             guard last == nil || batch.rows < rows, batch.candidates.count < limit else {
                 batch.end = last.map(HoldingsCursor.init) ?? cursor
                 return batch
@@ -96,7 +96,7 @@ struct HoldingsSearch: Sendable {
         rows: Int
     ) -> Batch {
         let last = cursor.map { RegisterKeys.key($0.number) }
-        // Few registers have the digits that somebody looks for.
+        // Few records contain the requested digits.
         let limit = query.text?.digits.isEmpty == false && query.asOf == nil ? max(1, min(rows, 2_500)) : limit
         let found = view.scan(prefix: RegisterKeys.numberPrefix(digits), after: last, limit: limit)
         var batch = Batch(rows: found.count)

@@ -1,7 +1,7 @@
 import Numbering
 import Replication
 
-/// Where candidates for a list of numbers come from: the narrowest rows that hold all of them.
+/// The source of candidates for a list of numbers: the narrowest set of rows that contains them all.
 enum HoldingsSource {
     /// All registers of numbers that start with these digits.
     case registers(digits: String)

@@ -39,7 +39,7 @@ extension Numbers {
         )
     }
 
-    /// Whether a caller who may read a number's history may see one of its versions.
+    /// Whether a caller with access to a number's history can see this version.
     static func isOpen(_ record: NumberRecord, to caller: Caller, present: NumberRecord?) -> Bool {
         switch caller.role {
         case .subscriber: record.gusi == present?.gusi

@@ -31,7 +31,7 @@ extension Numbers {
         var last = query.after
         var isFirstBatch = true
         while true {
-            // One more shows whether the list ends here. When records were left out, more of them will be.
+            // One extra result shows whether the list ends here. If records were filtered out, expect more to be.
             let wanted = max(limit - page.items.count + 1, isFirstBatch ? 0 : 64)
             isFirstBatch = false
             let batch = await records.registers.reading { [last, rows = budget.rows] view in
@@ -80,7 +80,8 @@ extension Numbers {
         return nil
     }
 
-    /// The same for a customer, who sees its own numbers, and nothing of them that is the carrier's alone.
+    /// Returns the reason a customer cannot list these numbers. Customers see only their own, without carrier-only
+    /// fields.
     private func refusalOfOwnListing(_ query: inout HoldingsQuery, _ caller: Caller) -> Refusal? {
         if let denial = records.denial(of: .listOwnNumbers, caller: caller, resource: .init(customer: caller.customer))
         {

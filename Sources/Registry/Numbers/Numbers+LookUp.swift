@@ -43,7 +43,7 @@ extension Numbers {
                 finding.state = record.effectiveState(at: now)
                 finding.ocn = record.ocn
                 finding.type = record.type
-                // Of a number of one's own the question is whether others could get it.
+                // For the caller's own number, check whether other carriers could port it.
                 let gaining = own == record.ocn ? nil : own
                 let gainingRecord = gaining.flatMap { records.tables.ocn($0)?.record }
                 finding.obstacles = record.obstaclesToPorting(to: gaining, gainingRecord, at: now)

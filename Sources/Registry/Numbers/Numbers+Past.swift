@@ -82,7 +82,7 @@ extension Numbers {
         return standing.map { .done($0, isRepetition: false) } ?? .rejected(.notAssigned)
     }
 
-    /// The lowest version with one of these numbers that somebody has.
+    /// Returns the lowest version in the range that any node has.
     private func firstVersion(of key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> Version? {
         var first = numbers.lowerBound
         var count: UInt64 = 1

@@ -7,7 +7,7 @@ extension Numbers {
         return changes.locating(await places.find(postalCode: code))
     }
 
-    /// The same, from what this node knows alone: for many numbers at once.
+    /// Fills in the place from local data only, for bulk operations.
     func locatedHere(_ changes: NumberChanges) -> NumberChanges {
         changes.locating(changes.postalCodeToLocate.flatMap { places.place(postalCode: $0) })
     }

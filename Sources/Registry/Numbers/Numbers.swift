@@ -223,7 +223,7 @@ public final class Numbers: Sendable {
         return .ocnUnknown(ocn)
     }
 
-    /// The same for any command, by what it says without its record.
+    /// Returns the early refusal of any command, based on what it determines without its record.
     func earlyRefusal(_ refusal: Refusal?, of command: Command<NumberRecord>) -> Refusal? {
         guard let refusal else { return nil }
         let known = records.local(command.key, as: NumberRecord.self)

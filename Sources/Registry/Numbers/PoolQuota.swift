@@ -24,7 +24,7 @@ actor PoolQuota {
         self.limit = limit
     }
 
-    /// Takes numbers out of a carrier's quota: as many as there are, or none and why.
+    /// Deducts numbers from a carrier's quota: as many as remain, or none with the reason.
     func take(_ count: Int, for ocn: OCN) async -> Answer<Int> {
         guard let limit, count > 0 else { return .done(count, isRepetition: false) }
         var taken = 0
@@ -73,9 +73,10 @@ actor PoolQuota {
 }
 
 extension Numbers {
-    /// The carrier whose quota of the open pool an allocation counts for; `nil` when for none's.
+    /// Returns the carrier whose open pool quota an allocation counts against, if any.
     ///
-    /// What the registry itself gives out is not counted, nor a number that the carrier has reserved, which was counted then.
+    /// Allocations by the registry are not counted. Neither is a number that the carrier reserved, which was counted
+    /// then.
     func quotaHolder(_ number: TelephoneNumber, _ ocn: OCN, _ facts: CodeFacts, _ caller: Caller) -> OCN? {
         guard quota.limit != nil, facts.blockHolder == nil, caller.role != .systemAdministrator else { return nil }
         let record = records.local(RegisterKeys.key(number), as: NumberRecord.self)?.record

@@ -10,7 +10,7 @@ public struct SearchText: Hashable, Sendable {
     public let text: String
     /// Digits that stand together somewhere in the number; empty where words are looked for.
     let digits: [UInt8]
-    /// The same for jumping from one number under +1 that has them to the next; `nil` without digits.
+    /// The digits as a run, for skipping to the next +1 number that contains them; `nil` without digits.
     let run: DigitRun?
     /// In capital letters.
     let words: [[UInt8]]
@@ -26,7 +26,7 @@ public struct SearchText: Hashable, Sendable {
         guard !digits.isEmpty || !words.isEmpty else { return nil }
     }
 
-    /// Whether the digits stand in a number's.
+    /// Whether a number contains the digits.
     func admits(_ number: TelephoneNumber) -> Bool {
         guard !digits.isEmpty else { return true }
         let all = Array(number.digits.utf8)

@@ -4,7 +4,7 @@ import Numbering
 extension HoldingsQuery {
     var filters: [(name: String, value: String)] {
         let all: [(name: String, value: String?)] = [
-            // There is always one, so that a job on everything is told from one on nothing.
+            // Always include one filter, so that a job on all numbers can be distinguished from a job on none.
             ("all", "numbers"), ("ocn", ocn?.description), ("area", areaCode?.description),
             ("block", block?.description), ("state", state?.rawValue), ("type", type?.rawValue), ("text", text?.text),
             ("reference", reference), ("customer", customer?.text),

@@ -1,6 +1,6 @@
 import Numbering
 
-/// What became of a chunk of rows.
+/// The result of importing a chunk of rows.
 public struct ImportReport: Sendable {
     /// Rows that changed something.
     public var changed = 0
@@ -23,7 +23,7 @@ public struct ImportReport: Sendable {
     }
 
     public enum Reason: Sendable {
-        /// No row of this kind: says what is wrong with it.
+        /// The row is malformed. The value describes the problem.
         case malformed(String)
         /// The chunk has another row for the same thing; this is the line of the first, which counts.
         case duplicate(of: Int)

@@ -1,4 +1,4 @@
-/// Lines of a name and values, apart by spaces; what is not plain in a value is written as `%41`.
+/// A text format with one name and its space-separated values per line. Special characters are percent-encoded.
 struct JobLines {
     private(set) var text = ""
     private var lines: [(name: String, values: [String])] = []

@@ -54,7 +54,7 @@ struct JobRunner {
 
     // MARK: - Parts
 
-    /// The job after its next part; `nil` when this node can't go on.
+    /// Returns the job after its next part, or `nil` if this node cannot continue.
     private func advanced(_ job: OrderJob) async -> OrderJob? {
         var next = job
         next.node = records.node
@@ -144,7 +144,7 @@ struct JobRunner {
         }
     }
 
-    /// The numbers of a part; `nil` when they are not to be had here and now.
+    /// Returns the numbers of a part, or `nil` if this node cannot get them now.
     private func givenNumbers(of job: OrderJob, part: Int, count: Int) async -> [TelephoneNumber]? {
         guard case .holdings = job.selection else { return job.numbers(from: job.position, count: count) }
         return try? await orders.writtenPart(part, of: job)

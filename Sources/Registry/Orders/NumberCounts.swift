@@ -30,7 +30,7 @@ public struct NumberCounts: Sendable {
         counts[group, default: 0] += 1
     }
 
-    /// Counts a number as it stands; an available one is nobody's.
+    /// Counts a number in its current state. An available number belongs to no carrier.
     mutating func add(_ record: NumberRecord, at now: Timestamp) {
         let state = record.effectiveState(at: now)
         if state != .available { add(Group(ocn: record.ocn, state: state)) }

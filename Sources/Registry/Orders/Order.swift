@@ -45,7 +45,7 @@ public struct Order: Sendable {
     public var changes: NumberChanges
     /// What is locked or unlocked; `nil` for the lock of the caller's role.
     public var locks: NumberLocks?
-    /// Say what would happen, and write nothing.
+    /// Whether to report what would happen without writing anything.
     public var isDryRun: Bool
     /// Whether the order must succeed completely. If a preliminary check finds an unavailable number, nothing is
     /// allocated. If another caller takes a number after the check, the allocated numbers are released.
@@ -83,7 +83,7 @@ public struct OrderReport: Sendable {
     /// In the order of the numbers; each number once.
     public var results: [Result]
 
-    /// What became of one number.
+    /// The result for one number.
     public struct Result: Sendable {
         public var number: TelephoneNumber
         public var outcome: Outcome

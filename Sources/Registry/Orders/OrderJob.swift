@@ -5,9 +5,9 @@ import Numbering
 /// If two nodes repeat the same work, it takes effect once, because each number's record remembers the request. The job
 /// therefore stores only its progress, not each number's result.
 public struct OrderJob: Equatable, Sendable {
-    /// How far an order is.
+    /// An order's progress.
     public enum Step: String, CaseIterable, Sendable {
-        /// The numbers that match are written down, so that every node works on the same ones.
+        /// The matching numbers are being stored, so that every node works on the same ones.
         case listing
         /// Checks that all numbers are available, before an all-or-nothing order and in a dry run.
         case checking
@@ -38,7 +38,7 @@ public struct OrderJob: Equatable, Sendable {
         case holdings(HoldingsQuery)
     }
 
-    /// How many numbers ended how.
+    /// The number of results of each kind.
     public struct Counts: Equatable, Sendable {
         public var possible = 0
         public var done = 0
@@ -72,7 +72,7 @@ public struct OrderJob: Equatable, Sendable {
     public let isAllOrNothing: Bool
     public let createdAt: Timestamp
 
-    // MARK: How far it is
+    // MARK: Progress
 
     public internal(set) var step: Step
     /// Numbers wanted; less once there are no more. While they are still listed, the most that there can be.
@@ -81,7 +81,7 @@ public struct OrderJob: Equatable, Sendable {
     public internal(set) var position = 0
     public internal(set) var counts = Counts()
     public internal(set) var isCancelled = false
-    /// The node that works on it, and when it last said so.
+    /// The node that is running the job, and its last heartbeat.
     public internal(set) var node: UInt16
     public internal(set) var updatedAt: Timestamp
 
@@ -165,7 +165,7 @@ public struct OrderJob: Equatable, Sendable {
         return order
     }
 
-    /// Whether it is the same job at the same place, whether or not somebody has asked to stop it.
+    /// Whether this is the same job at the same position, ignoring any cancellation request.
     func isAt(_ other: OrderJob) -> Bool {
         var own = self
         own.isCancelled = other.isCancelled

@@ -4,9 +4,10 @@ import Replication
 
 /// Jobs on held numbers that are selected by filters.
 extension Orders {
-    /// The numbers of a part, written down once, so that they stay the same whatever happens to them meanwhile and whichever node continues the job.
+    /// Returns the numbers of a part. They are stored once, so they stay the same even if the numbers change or another
+    /// node continues the job.
     ///
-    /// - Throws: when too few nodes can be reached.
+    /// - Throws: An error if too few nodes are reachable.
     func listedPart(
         _ part: Int,
         of job: OrderJob,
@@ -37,9 +38,9 @@ extension Orders {
         }
     }
 
-    /// The numbers of a part as a quorum knows them; `nil` when nobody has written them down yet.
+    /// Returns the numbers of a part from a quorum read, or `nil` if they have not been stored yet.
     ///
-    /// - Throws: when too few nodes can be reached.
+    /// - Throws: An error if too few nodes are reachable.
     func writtenPart(_ part: Int, of job: OrderJob) async throws(OrderError) -> [TelephoneNumber]? {
         let key = OrderPlan.key(job.request, part: part + 1)
         switch await records.registers.read(key, timeout: records.limits.commandTimeout) {

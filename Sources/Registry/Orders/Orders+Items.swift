@@ -9,7 +9,7 @@ extension Orders {
         var number: TelephoneNumber
         var command: Command<NumberRecord>
         var refusal: Refusal?
-        /// The carrier whose quota of the open pool it counts for; `nil` when for none's.
+        /// The carrier whose open pool quota the item counts against, if any.
         var countedFor: OCN?
         /// Whether the quota could not be checked, so the command must not run.
         var isUnavailable = false
@@ -57,7 +57,7 @@ extension Orders {
         for (ocn, count) in counts { await numbers.quota.giveBack(count, for: ocn) }
     }
 
-    /// Asks a majority for what this node's tables would have against an order.
+    /// Refreshes by quorum read any local reference data that would refuse an order.
     func inform(about order: Order, _ numbers: [TelephoneNumber], _ request: RegistryRequest) async {
         let others = order.changes.alternativeProvider.map { [$0] } ?? []
         let claims = order.operation == .allocate ? numbers : []
@@ -151,7 +151,11 @@ extension Order {
     var flaw: FieldError? {
         switch selection {
         case .matching where operation != .allocate:
-            return FieldError(field: "matching", value: "", rule: "selects available numbers and is only for allocate; use where")
+            return FieldError(
+                field: "matching",
+                value: "",
+                rule: "selects available numbers and is only for allocate; use where"
+            )
         case .holdings where operation == .allocate:
             return FieldError(field: "where", value: "", rule: "selects numbers that are already held; use matching")
         case .matching, .holdings, .numbers, .range, .block: break

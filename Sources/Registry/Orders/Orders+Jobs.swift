@@ -49,7 +49,9 @@ extension Orders {
         }
         guard total <= records.limits.jobSize else { throw .tooLarge(count: total, limit: records.limits.jobSize) }
         if case .range(let first) = selection, first.advanced(by: total - 1) == nil {
-            throw .refused(.field(FieldError(field: "range", value: "\(first)", rule: "must not extend past the last number")))
+            throw .refused(
+                .field(FieldError(field: "range", value: "\(first)", rule: "must not extend past the last number"))
+            )
         }
         switch order.operation {
         case .allocate: _ = try holder(order, request)
@@ -132,9 +134,7 @@ extension Orders {
         return OrderJob.key(id, owner: caller.principal)
     }
 
-    /// What became of some of a job's numbers, as the records say now.
-    ///
-    /// `first`: The place among the numbers, from 0.
+    /// Returns the results for some of a job's numbers, based on their current records. `first` is a zero-based offset.
     public func results(of job: OrderJob, from first: Int, limit: Int) async -> [OrderReport.Result] {
         let isUndone = job.step == .undoing || job.step == .undone
         var looked = job.position
@@ -175,7 +175,7 @@ extension Orders {
         return .init(number: item.number, outcome: outcome)
     }
 
-    // MARK: - Going on
+    // MARK: - Resuming
 
     /// Resumes abandoned jobs: this node's from before a restart, and those of nodes that have been silent for a while.
     func resumeJobs(every interval: Duration) async {
@@ -202,7 +202,7 @@ extension Orders {
         }
     }
 
-    /// Works on a job unless it is done, or another node is at it.
+    /// Runs a job unless it is finished or another node is running it.
     private func tend(_ key: RegisterKey, _ job: OrderJob) {
         guard !job.step.isEnd else { return }
         let isOwn = job.node == records.registers.node.rawValue

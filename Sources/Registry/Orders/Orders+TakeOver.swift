@@ -6,7 +6,7 @@ import Wire
 public struct InventoryRow: Sendable {
     public var line: Int
     public var number: TelephoneNumber
-    /// `nil` when the inventory does not say whose the number is.
+    /// `nil` if the inventory does not name the number's carrier.
     public var ocn: OCN?
     public var entry: InventoryEntry
 
@@ -18,10 +18,10 @@ public struct InventoryRow: Sendable {
     }
 }
 
-/// What became of a part of an inventory.
+/// The result of migrating part of an inventory.
 public struct TakeOverReport: Sendable {
     public var rows = ImportReport()
-    /// How the numbers of the rows that were decided stand in the registry now; in a dry run, how they would.
+    /// The current states of the decided rows' numbers, or their projected states in a dry run.
     public var standing = NumberCounts()
 }
 
@@ -110,7 +110,8 @@ extension Orders {
                 gusi: records.identifiers.gusi()
             )
             let key = RegisterKeys.key(row.number)
-            // What plan or tables forbid needs no round, unless the number may be here already.
+            // A refusal by the numbering plan or reference tables needs no round, unless the number may already exist
+            // here.
             if let refusal = takeOver.refusalWithoutRecord, records.registers.local(key) == nil {
                 report.problems.append(.init(line: row.line, reason: .rejected(refusal)))
                 continue

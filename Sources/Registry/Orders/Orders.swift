@@ -39,7 +39,9 @@ public final class Orders: Sendable {
             let numbers = (range.lowerBound.value...range.upperBound.value).compactMap { TelephoneNumber(value: $0) }
             return try await carryOut(order, numbers, request)
         case .holdings:
-            throw .refused(.field(FieldError(field: "job", value: "", rule: "must be true when selecting numbers by filter")))
+            throw .refused(
+                .field(FieldError(field: "job", value: "", rule: "must be true when selecting numbers by filter"))
+            )
         case .matching(let query, let count):
             try check(count)
             return try await orderMatching(order, query, count: count, request)
@@ -178,7 +180,7 @@ public final class Orders: Sendable {
         var results: [TelephoneNumber: OrderReport.Outcome] = [:]
         var plan = OrderPlan(digest: digest.value, numbers: [])
         for round in 0..<Self.pickingRounds {
-            // Numbers whose outcome is unknown may be had, so they are not replaced.
+            // Numbers with an unknown outcome may have been allocated, so they are not replaced.
             let missing = count - results.values.count { !$0.isRejected }
             let isFirst = round == 0
             guard missing > 0 || isFirst else { break }
@@ -268,7 +270,7 @@ extension OrderReport.Outcome {
 }
 
 extension OrderReport.Result {
-    /// What is said of a number when not all could be had.
+    /// The result to report for a number when the order could not be filled completely.
     fileprivate var skipped: OrderReport.Result {
         outcome.isDone ? .init(number: number, outcome: .skipped) : self
     }

@@ -5,7 +5,7 @@ import Synchronization
 final class RunningJobs: Sendable {
     private let keys = Mutex<Set<RegisterKey>>([])
 
-    /// Jobs at a time; others wait until somebody looks at them again.
+    /// The maximum number of concurrent jobs. Others wait until they are checked again.
     private static let limit = 4
 
     /// Begins to work on a job, unless this node does already or has enough to do.

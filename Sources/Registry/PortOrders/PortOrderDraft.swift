@@ -12,7 +12,7 @@ public struct PortOrderDraft: Sendable {
     public var reference: String?
     public var details: PortDetails
     public var remarks: String?
-    /// Whether numbers that can't be ported are left out; otherwise one of them keeps the order from being placed.
+    /// Whether to leave out numbers that are not portable. Otherwise any such number prevents the order.
     public var leavesOut: Bool
 
     public init(
@@ -36,13 +36,13 @@ public struct PortOrderDraft: Sendable {
     }
 }
 
-/// What came of a draft.
+/// The result of checking or placing a draft.
 public struct PortOrderReport: Sendable {
     /// The order; `nil` when none was placed.
     public var order: Versioned<PortOrderRecord>?
     /// All numbers that were asked for, or that the PIN stands for, ascending.
     public var numbers: [TelephoneNumber]
-    /// All that keeps numbers from being ported. Others are not here.
+    /// The reasons that numbers are not portable. Portable numbers have no entry.
     public var obstacles: [TelephoneNumber: [Refusal]]
     /// The carrier that the order goes to; `nil` when no number has one.
     public var losing: OCN?
@@ -54,7 +54,7 @@ public struct PortOrderReport: Sendable {
 struct WantedNumbers {
     /// Ascending.
     var numbers: [TelephoneNumber]
-    /// `nil` for one that nobody ever took.
+    /// The numbers' records, with `nil` for a number that was never allocated.
     var records: [NumberRecord?]
     /// The hash of the PIN that was shown and is right; `nil` when none was shown.
     var pinHash: [UInt8]?

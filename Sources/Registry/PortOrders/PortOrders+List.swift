@@ -18,7 +18,7 @@ public struct PortOrdersQuery: Hashable, Sendable {
     }
 }
 
-/// Where a list of port orders goes on: the last row that was looked at.
+/// A position in a list of port orders: the last row examined.
 public struct PortOrdersCursor: Hashable, Sendable, CustomStringConvertible {
     let row: [UInt8]
 

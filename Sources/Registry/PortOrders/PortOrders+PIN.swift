@@ -17,7 +17,7 @@ extension PortOrders {
         }
     }
 
-    /// All numbers that a PIN stands for. Nobody learns anything of them without it.
+    /// Returns all numbers that a PIN covers. Nothing about them is revealed without the PIN.
     private func numbers(by pin: PINText, _ gaining: OCN) async -> Answer<WantedNumbers> {
         let hash: [UInt8]
         switch await ports.secrets.lookUpHash(of: pin) {
@@ -68,7 +68,7 @@ extension PortOrders {
             } catch {
                 return .unavailable(.overloaded)
             }
-            // A request that came with a wrong PIN stays one: nobody tries many PINs as one request.
+            // A request that had a wrong PIN keeps that result, so a client cannot try many PINs as one request.
             let wasWrong =
                 first?.requests.entry(for: request.id, of: Requester(request.caller))?.operation == .refusePIN
             if isRight, !wasWrong, let right = first.flatMap(hash) {

@@ -57,9 +57,9 @@ extension PortOrders {
         }
     }
 
-    /// Binds the numbers of an order that was placed, and asks the losing carrier.
+    /// Binds a placed order's numbers and sends the request to the losing carrier.
     ///
-    /// - Returns: the order as it is then; still being placed when this node could not end it.
+    /// - Returns: The resulting order, which is still being placed if this node could not finish.
     func bind(_ entry: Versioned<PortOrderRecord>) async -> Versioned<PortOrderRecord> {
         let order = entry.record
         guard order.state == .placing else { return entry }
@@ -87,7 +87,7 @@ extension PortOrders {
         return next
     }
 
-    /// Writes down in the numbers what the order did to them.
+    /// Writes the order's outcome to its numbers.
     private func tidy(_ entry: Versioned<PortOrderRecord>) async {
         let order = entry.record
         var numbers = order.removals.flatMap(\.numbers)

@@ -152,7 +152,7 @@ public final class PortOrders: Sendable {
             policy: ports.policy,
             calendar: calendar(of: numbers)
         )
-        // What it is worth shows when it was tried.
+        // The PIN's validity is known only after it has been tried.
         if draft.pin != nil { place.pin = PortOrderPIN(hash: nil, coolsUntil: .epoch) }
         place.isWholePIN = draft.pin != nil && draft.numbers == nil
         return place
@@ -162,7 +162,7 @@ public final class PortOrders: Sendable {
         PortOrderReport(order: entry, numbers: entry.record.numbers, obstacles: [:], losing: entry.record.losing)
     }
 
-    /// Numbers as a majority has them.
+    /// Returns the numbers from a quorum read.
     func latest(_ numbers: [TelephoneNumber]) async -> Answer<[NumberRecord?]> {
         var found: [NumberRecord?] = []
         found.reserveCapacity(numbers.count)
@@ -212,7 +212,7 @@ public final class PortOrders: Sendable {
         }
     }
 
-    /// Whose clocks an order goes by, for showing its times.
+    /// Returns the time zone for displaying an order's times.
     public func zone(of order: PortOrderRecord) -> CivilZone { records.zone(of: order) }
 
     /// Business days where an order's numbers are.

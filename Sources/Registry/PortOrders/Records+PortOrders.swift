@@ -4,7 +4,7 @@ import Wire
 
 /// What port orders say about numbers that are bound to them.
 extension Records {
-    // MARK: - For certain
+    // MARK: - Quorum reads
 
     /// Returns an order from a quorum read. Time-based transitions are written first, because they count only once
     /// written.
@@ -126,7 +126,7 @@ extension Records {
     /// Numbers of an order that are changed side by side.
     static let portOrderPart = 500
 
-    // MARK: - As this node knows it
+    // MARK: - Local reads
 
     /// A number as of now, as far as this node knows. For switches: no round, and an order is read once a second at most.
     func localNumber(_ key: RegisterKey, at now: Timestamp) -> NumberRecord? {

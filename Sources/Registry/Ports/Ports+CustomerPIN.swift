@@ -5,8 +5,8 @@ import Wire
 /// One porting PIN for many numbers.
 public struct IssuedCustomerPIN: Sendable {
     public let expiresAt: Timestamp
-    /// Shown this once; `nil` when an earlier attempt of the request made another one for some of the numbers, which was
-    /// known to that attempt only.
+    /// The PIN, shown only once. `nil` if an earlier attempt of the request generated a different PIN for some of the
+    /// numbers, because only that attempt knew it.
     public let pin: PINText?
     /// What became of each number.
     public let results: [OrderReport.Result]

@@ -29,7 +29,7 @@ public struct PortsQuery: Hashable, Sendable {
     }
 }
 
-/// Where a list of ports goes on: the last row that was looked at.
+/// A position in a list of ports: the last row examined.
 public struct PortsCursor: Hashable, Sendable, CustomStringConvertible {
     let row: [UInt8]
 

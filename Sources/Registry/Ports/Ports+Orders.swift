@@ -32,7 +32,7 @@ extension Ports {
         }
     }
 
-    /// What somebody does to the port of one number, as a step of the order that it is part of.
+    /// Applies an action on one number's port as an action on the order that contains it.
     func move(
         of number: TelephoneNumber,
         _ step: MovePort.Step,

@@ -5,8 +5,8 @@ import Wire
 /// A porting PIN that was just got or set.
 public struct IssuedPIN: Sendable {
     public let expiresAt: Timestamp
-    /// A generated PIN, shown this once; `nil` for one that its owner chose, and when an earlier attempt of the request
-    /// made it, which was known to that attempt only.
+    /// A generated PIN, shown only once. `nil` if the owner chose the PIN or an earlier attempt of the request
+    /// generated it.
     public let pin: PINText?
     public let kind: PortingPIN.Kind
     /// The current hold period for a port with this PIN, in milliseconds, during which its owner can stop the port.
@@ -120,7 +120,7 @@ extension Ports {
 }
 
 extension PINText {
-    /// Why nobody can choose this PIN; `nil` when one can.
+    /// Returns the reason this PIN cannot be chosen, if any.
     fileprivate func refusalAsChoice(for number: TelephoneNumber) -> FieldError? {
         guard kind == .chosen else {
             let length = PINText.chosenLength

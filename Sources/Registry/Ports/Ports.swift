@@ -18,7 +18,7 @@ public final class Ports: Sendable {
         self.policy = policy
     }
 
-    // MARK: - Asking first
+    // MARK: - Portability checks
 
     /// Returns the reasons a number is not portable now, if any. It changes nothing and reveals nothing about a PIN.
     ///
@@ -43,7 +43,7 @@ public final class Ports: Sendable {
         }
     }
 
-    // MARK: - Moving
+    // MARK: - Porting
 
     /// Requests a port of a number to another carrier.
     ///
@@ -112,7 +112,8 @@ public final class Ports: Sendable {
         return answer
     }
 
-    /// Compares a PIN and proposes; again when the PIN was replaced in between, of which nothing was told or counted.
+    /// Compares a PIN and proposes the port. If the PIN was replaced in between, it retries without counting an
+    /// attempt.
     private func tryPIN(_ pin: PINText, _ port: inout RequestPort) async -> Answer<Versioned<NumberRecord>> {
         let key = RegisterKeys.key(port.number)
         for _ in 0..<3 {
@@ -186,7 +187,7 @@ public final class Ports: Sendable {
         details: PortDetails? = nil,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<NumberRecord>> {
-        // As for requests: what opens a port again must not slip past a closing.
+        // As with requests, reopening a port must not bypass a deactivation.
         let generation = records.underWay.enter()
         defer { records.underWay.leave(generation) }
         if let order = records.localNumber(RegisterKeys.key(number), at: records.now)?.boundOrder {
@@ -213,8 +214,8 @@ public final class Ports: Sendable {
         return await move(of: number, step, in: order, request)
     }
 
-    /// Why a step of a number's port would be refused as the record stands here; `nil` when it would be taken. By the same
-    /// rules as `movePort`, and changes nothing: for offering what can be done.
+    /// Returns the reason a port action would be refused according to the local record, if any. It applies the same
+    /// rules as `movePort` but changes nothing, so interfaces can use it to offer only valid actions.
     public func refusal(
         ofPortStep step: MovePort.Step,
         for entry: Versioned<NumberRecord>,

@@ -11,12 +11,12 @@ public enum Answer<Value: Sendable>: Sendable {
     case rejected(Refusal)
     /// The outcome is unknown: the request may take effect now or later. Retry with the same request ID on any node.
     case unknown
-    /// This node could not try. Nothing was written; another node may answer.
+    /// This node could not attempt the request. Nothing was written, and another node may succeed.
     case unavailable(Outcome.Refusal)
     /// The register holds something that this node can't read, as after an update of other nodes. Nothing was written.
     case unreadable
 
-    /// The same answer about something else.
+    /// Transforms the result's value.
     public func map<Other>(_ transform: (Value) -> Other) -> Answer<Other> {
         switch self {
         case .done(let value, let isRepetition): .done(transform(value), isRepetition: isRepetition)
@@ -27,7 +27,7 @@ public enum Answer<Value: Sendable>: Sendable {
         }
     }
 
-    /// What follows from a value, and may end otherwise.
+    /// Chains a step that can itself fail.
     func flatMap<Other>(_ next: (Value) async -> Answer<Other>) async -> Answer<Other> {
         if case .done(let value, _) = self { return await next(value) }
         return withoutValue() ?? .unreadable

@@ -100,7 +100,7 @@ extension AccountRecord: AuditedRecord {
             ("disabled", isDisabled ? "yes" : "no"),
             ("wrongPasswords", "\(passwordAttempts.failures)"),
             ("lockedUntil", passwordAttempts.lockedUntil?.description),
-            // All sessions of before are over when it rises.
+            // Incrementing it ends all earlier sessions.
             ("sessionGeneration", "\(sessionGeneration)"), ("identityProvider", providerName?.issuer),
         ]
     }

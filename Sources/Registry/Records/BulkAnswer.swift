@@ -4,7 +4,7 @@ import Numbering
 enum BulkAnswer<Record: StoredRecord>: Sendable {
     /// It made this version.
     case written(version: UInt64)
-    /// It made none now, or nobody knows.
+    /// The command wrote no version now, or its outcome is unknown.
     indirect case other(Answer<Versioned<Record>>)
 
     var refusal: Refusal? {

@@ -40,7 +40,8 @@ struct Command<Record: StoredRecord>: Sendable {
         }
     }
 
-    /// The same where a port order may have a say: no command needs to know of it. `order`: `nil` when nobody looked yet.
+    /// The command with the port order that may affect it, so that commands need not know about orders. `order` is
+    /// `nil` if it has not been read yet.
     func under(_ order: PortOrderRecord?, at now: Timestamp) -> Command {
         Command(key: key) { [decide] current, version in
             Record.decide(current, version, at: now, under: order, by: decide)

@@ -44,7 +44,7 @@ final class CommandsUnderWay: Sendable {
         }
     }
 
-    /// Those who wait for generations of which nobody is left, nor of an earlier one.
+    /// Removes and returns the waiters whose generation and all earlier ones have drained.
     private static func takeReady(_ state: inout State) -> [CheckedContinuation<Void, Never>] {
         guard !state.waiting.isEmpty else { return [] }
         let oldest = state.counts.keys.min() ?? .max

@@ -42,7 +42,7 @@ public struct TableChange: Hashable, Sendable {
     public let new: String?
 }
 
-/// Why a history does not prove itself.
+/// The reason a history fails verification.
 public enum HistoryFlaw: Hashable, Sendable {
     /// No node that could be asked has this version.
     case missing(version: UInt64)

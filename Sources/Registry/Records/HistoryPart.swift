@@ -8,9 +8,9 @@ struct HistoryPart<Record: StoredRecord> {
     /// A version and what it holds; `nil` when this node can't read it.
     typealias Entry = (version: Version, record: Record?)
 
-    /// Ascending; what nobody has is missing.
+    /// The entries in ascending order, omitting versions that no node has.
     let entries: [Entry]
-    /// The version before the part; `nil` at the beginning, and when nobody has it.
+    /// The version before the part; `nil` at the start of the history or if no node has it.
     let base: Entry?
     /// The numbers that were asked for and exist.
     let numbers: ClosedRange<UInt64>

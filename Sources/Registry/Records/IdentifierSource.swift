@@ -5,7 +5,7 @@ public struct IdentifierSource: Sendable {
     /// 64 unpredictable bits.
     private let random: @Sendable () -> UInt64
 
-    /// - Parameter random: 64 bits that nobody can guess; tests hand in a seeded generator.
+    /// - Parameter random: Returns 64 unpredictable bits. Tests pass a seeded generator.
     public init(random: @escaping @Sendable () -> UInt64) {
         self.random = random
     }
@@ -26,7 +26,7 @@ public struct IdentifierSource: Sendable {
         )
     }
 
-    /// A holder's GUSI: 128 random bits, which tell nothing about anybody.
+    /// Returns a holder's GUSI: 128 random bits that reveal nothing about the holder.
     public func gusi() -> Identifier {
         Identifier(high: random(), low: random())
     }

@@ -9,7 +9,7 @@ import Synchronization
 final class MajorityReads: Sendable {
     private struct Reading {
         var moment: ContinuousClock.Instant
-        /// `nil` for a register that nobody ever touched.
+        /// `nil` for a record that was never written.
         var version: Version?
     }
 

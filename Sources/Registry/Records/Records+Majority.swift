@@ -5,7 +5,7 @@ import Wire
 
 /// Confirms refusals based on the reference tables with a quorum read, because this node's copy may be stale.
 extension Records {
-    /// What came of asking a majority.
+    /// The result of a quorum read.
     enum Inquiry {
         /// It had something newer, which the tables have now.
         case news
@@ -37,13 +37,13 @@ extension Records {
         return answer
     }
 
-    /// An OCN's record, of a majority when this node has none.
+    /// Returns an OCN's record, using a quorum read if this node has none.
     public func ocn(_ ocn: OCN) async -> Versioned<OCNRecord>? {
         if tables.ocn(ocn) == nil { _ = await ask(for: [RegisterKeys.key(ocn)]) }
         return tables.ocn(ocn)
     }
 
-    /// An area code's record, of a majority when this node has none.
+    /// Returns an area code's record, using a quorum read if this node has none.
     public func areaCode(_ areaCode: AreaCode) async -> Versioned<AreaCodeRecord>? {
         if tables.areaCode(areaCode) == nil { _ = await ask(for: [RegisterKeys.key(areaCode)]) }
         return tables.areaCode(areaCode)
@@ -54,7 +54,7 @@ extension Records {
         tables.ocn(ocn)?.record.isActive ?? false || !ocn.isAllocatable ? [] : [RegisterKeys.key(ocn)]
     }
 
-    /// Asks a majority for records of the tables and for blocks, and takes over what is newer than here.
+    /// Fetches table records and blocks by quorum read, and applies any that are newer than the local copies.
     func ask(for keys: Set<RegisterKey>) async -> Inquiry {
         let now = ContinuousClock.now
         var open = keys.filter { !majority.isFresh($0, at: now) }.sorted()[...]

@@ -59,7 +59,7 @@ extension Records {
         }
     }
 
-    /// Commands as this node may run them now: while its time is not certain, none ends anything by it.
+    /// Returns the commands as this node can run them now. While its clock is skewed, none processes an expiration.
     private func timely<Record>(_ commands: [Command<Record>]) -> [Command<Record>] {
         isTimeCertain ? commands : commands.map(\.endingNothing)
     }
@@ -74,7 +74,7 @@ extension Records {
         return await registers.propose(changes, timeout: limits.batchTimeout)
     }
 
-    /// What a command would answer, as of what a quorum says now. Nothing is written.
+    /// Returns the result that a command would have, based on a quorum read. Nothing is written.
     func rehearse<Record>(_ commands: [Command<Record>]) async -> [Answer<Record?>] {
         await underOrders(timely(commands), { $0.refusal }) { commands in
             let changes = commands.map { (key: $0.key, change: Change.identity) }

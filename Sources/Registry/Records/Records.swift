@@ -15,11 +15,11 @@ public final class Records: Sendable {
     let registers: any Registers
     /// Port orders that numbers of late depend on.
     let portOrders = KnownPortOrders()
-    /// What closings wait for.
+    /// The commands in progress, which deactivations wait for.
     let underWay = CommandsUnderWay()
     let majority = MajorityReads()
     private let clock: @Sendable () -> Timestamp
-    /// Whether nothing is written, so that `tables` must not hear of it.
+    /// Whether this is a dry run, which must not update `tables`.
     let isRehearsal: Bool
 
     /// `clock`: The time by which the node decides.
@@ -38,7 +38,7 @@ public final class Records: Sendable {
         isRehearsal = false
     }
 
-    /// Records that say what each command would make of them now, and write nothing. They share the tables.
+    /// Creates a dry-run instance that shares the tables and writes nothing.
     init(rehearsing records: Records) {
         registers = RehearsedRegisters(records.registers)
         tables = records.tables
@@ -54,7 +54,7 @@ public final class Records: Sendable {
     /// The time by which the node decides.
     public var now: Timestamp { clock() }
 
-    /// Whether the node may end what is due by it.
+    /// Whether this node's clock can be trusted to process expirations.
     var isTimeCertain: Bool { registers.isTimeCertain }
 
     /// The node's view of the cluster.
@@ -81,7 +81,7 @@ public final class Records: Sendable {
         )
     }
 
-    /// A request that the node makes for somebody, under an id of its own.
+    /// Returns a request that the node makes for a caller, with a node-generated ID.
     func ownRequest(of caller: Caller) -> RegistryRequest {
         RegistryRequest(id: identifiers.requestID(), caller: caller)
     }
@@ -93,9 +93,8 @@ public final class Records: Sendable {
 
     // MARK: - Rights
 
-    /// The refusal when the table of rights does not permit something; `nil` when it does.
-    ///
-    /// `caller`: `nil` for the public, which may look at whatever is public.
+    /// Returns the refusal if the authorization table denies an operation. `caller` is `nil` for the public, which can
+    /// read public data.
     func denial(
         of operation: Numbering.Operation,
         caller: Caller?,
@@ -127,9 +126,9 @@ public final class Records: Sendable {
         denial(of: .readHistory, caller: caller, resource: resource) == nil
     }
 
-    // MARK: - Taking over
+    // MARK: - Updating the tables
 
-    /// Takes a record that was chosen over into the tables, where it is kept there.
+    /// Copies a chosen record into the tables if they hold its kind.
     func take<Record: StoredRecord>(_ entry: Versioned<Record>) {
         if !isRehearsal { entry.record.enter(tables, version: entry.version) }
     }

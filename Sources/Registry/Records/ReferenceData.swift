@@ -23,7 +23,7 @@ public final class ReferenceData: Sendable {
         var areaCodes: [AreaCode: Versioned<AreaCodeRecord>] = [:]
         /// The same under country code 1, by number, for the hot path.
         var nanp: [UInt16: Versioned<AreaCodeRecord>] = [:]
-        /// The digits that open area codes begin with, country code included; `nil` until somebody asks.
+        /// The prefixes of open area codes, including the country code. Computed on first use.
         var openAreas: OpenAreas?
         var ocns: [OCN: Versioned<OCNRecord>] = [:]
         /// By fingerprint.
@@ -120,12 +120,12 @@ public final class ReferenceData: Sendable {
         }
     }
 
-    /// The certificate by which a carrier can sign calls the longest, over or not; `nil` for a carrier that uses none.
+    /// Returns the carrier's certificate with the latest expiration, even if expired, or `nil` if it has none.
     public func lastCertificate(of ocn: OCN) -> NumberCertificate? {
         certificates(of: ocn).first { $0.record.removedAt == nil }?.record.certificate
     }
 
-    /// Everybody's, the removed ones included, in no order.
+    /// All carriers' certificates, including removed ones, in no particular order.
     var certificates: [Versioned<CarrierCertificate>] {
         tables.withLock { $0.certificates.values.flatMap(\.values) }
     }
@@ -174,14 +174,14 @@ public final class ReferenceData: Sendable {
         tables.withLock { $0.identityProviders[ocn] }
     }
 
-    /// Whether some carrier has a provider with a mail domain.
+    /// Whether any carrier has a provider with an email domain.
     var hasIdentityProviders: Bool {
         tables.withLock { tables in
             tables.identityProviders.values.contains { $0.record.issuer != nil && !$0.record.mailDomains.isEmpty }
         }
     }
 
-    /// All of them by OCN, those of carriers that have only a mail domain included.
+    /// All identity provider records by OCN, including those with only an email domain.
     var identityProviders: [Versioned<IdentityProviderRecord>] {
         let all = tables.withLock { Array($0.identityProviders.values) }
         return all.sorted { $0.record.ocn < $1.record.ocn }
@@ -219,7 +219,7 @@ public final class ReferenceData: Sendable {
         tables.withLock { $0.isLoaded = true }
     }
 
-    /// Takes a chosen version over, unless a newer one is here already. What can't be read changes nothing.
+    /// Applies a chosen version unless a newer one is present. Unreadable versions are ignored.
     func note(_ key: RegisterKey, _ version: Version) {
         switch RegisterKeys.kind(of: key) {
         case .areaCode: note(AreaCodeRecord(content: version.content), version.number)

@@ -16,9 +16,9 @@ public struct RegistryLimits: Hashable, Sendable {
     public var orderSize = 10_000
     /// Numbers of an order that is carried out as a job.
     public var jobSize = 1_000_000
-    /// When nothing was heard of a job for so many milliseconds, another node goes on with it.
+    /// The time without a heartbeat after which another node takes over a job, in milliseconds.
     public var jobSilence: Int64 = 30_000
-    /// How long a node leaves a port that is due to each node that comes before it, in milliseconds.
+    /// How long a node waits for each node ahead of it to complete a due port, in milliseconds.
     public var portPatience: Int64 = 1_500
     /// Rows of one chunk of an import.
     public var importRows = 20_000
@@ -33,11 +33,11 @@ public struct RegistryLimits: Hashable, Sendable {
     public var examinedRecords = 500
     /// Rows of the index that one page of holdings looks at.
     public var examinedRows = 10_000
-    /// The same for a page of earlier holdings, where each is looked up in a history.
+    /// The limit for a page of past holdings, where each number needs a history lookup.
     public var examinedHistories = 500
     /// Rows of one page of a report.
     public var reportRows = 100
-    /// Numbers of a granted block that are named because somebody else has them.
+    /// The maximum number of other carriers' numbers listed for a granted block.
     public var contaminatedNumbers = 1_000
 
     /// The rate limit on login attempts, and separately on code attempts, per client address. Many users can share an

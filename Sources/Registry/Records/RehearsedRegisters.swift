@@ -43,7 +43,7 @@ struct RehearsedRegisters: Registers {
     /// Nothing is ever fenced off.
     func fence(through round: UInt64, timeout: Duration) async -> Bool { false }
 
-    /// Nobody hears of what is not written.
+    /// A dry run writes nothing, so there is nothing to observe.
     func observe(kinds: Set<Character>, _ handler: @escaping @Sendable (RegisterKey, Accepted) -> Void) {}
 
     /// A dry run removes no index rows.

@@ -12,7 +12,7 @@ protocol StoredRecord: RegistryRecord {
     /// Puts the record into the tables, if it is of a kind that is kept there.
     func enter(_ tables: ReferenceData, version: UInt64)
 
-    /// Whether time alone has changed something about it until then.
+    /// Whether a time-based transition has occurred by `time`.
     func isOvertaken(by time: Timestamp) -> Bool
 
     /// What a command decides about it, where a port order may have a say in what becomes of it.

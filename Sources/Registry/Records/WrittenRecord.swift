@@ -1,6 +1,6 @@
 import Synchronization
 
-/// The record that a command wanted to write last: when just that was chosen, nobody has to read it out of the bytes again.
+/// The record that a command last tried to write. If that value is chosen, it does not need to be decoded again.
 final class WrittenRecord<Record: StoredRecord>: Sendable {
     private let last = Mutex<(record: Record, content: [UInt8])?>(nil)
 

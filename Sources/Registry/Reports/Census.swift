@@ -96,7 +96,7 @@ struct Census {
 
     // MARK: - Capacity
 
-    /// Numbers of the thousands-blocks of an area code that somebody, or one carrier, holds.
+    /// Returns the capacity of an area code's thousands-blocks that are held by one carrier, or by any.
     mutating func capacity(areaCode: UInt16, ocn: OCN?) async -> Int {
         if let ocn {
             // Most carriers are in few area codes: the others' blocks need not be loaded.

@@ -11,7 +11,7 @@ public struct Disconnection: Hashable, Sendable {
     /// The carrier that had it.
     public let ocn: OCN?
     public let time: Timestamp
-    /// Whether somebody has it again.
+    /// Whether the number has been reassigned.
     public let isReassigned: Bool
 }
 
@@ -109,9 +109,9 @@ extension Reports {
     ) async -> Disconnection? {
         let key = RegisterKeys.key(number)
         let present = records.local(key, as: NumberRecord.self)?.record
-        // A number that rests comes with the first rows; here it would come again.
+        // Aging numbers were listed in the first phase, so skip them here.
         if isPast, present?.state == .aging { return nil }
-        // It may have been several carriers': it comes once, with the carrier that gave it back last.
+        // A number can have had several carriers. List it once, with the carrier that released it last.
         guard let last = await records.lastDisconnection(of: key), query.ocn.map({ $0 == last.ocn }) ?? true else {
             return nil
         }

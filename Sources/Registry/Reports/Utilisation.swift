@@ -17,7 +17,7 @@ public struct Utilisation: Hashable, Sendable {
     /// Numbers counted above that are in no block in question: ported in, or taken from the open pool.
     public internal(set) var outsideBlocks = 0
 
-    /// Assigned numbers in a hundred of the blocks' numbers, 0 without blocks.
+    /// Assigned numbers as a percentage of the blocks' numbers, or 0 without blocks.
     ///
     /// Source: 47 CFR 52.15(g)(3)(ii).
     public var percent: Double {

@@ -8,7 +8,7 @@ public final class Routes: Sendable {
     /// A number as a switch wants to know it.
     public struct Entry: Hashable, Sendable {
         public let route: NumberRoute
-        /// The ways to reach it besides; none where nobody has the number.
+        /// The number's other reachability entries; empty if it is unassigned.
         public let reachability: [ReachabilityEntry]
         public let type: LineType?
     }
@@ -43,10 +43,10 @@ public final class Routes: Sendable {
         records.denial(of: .showNumber, caller: caller, resource: .init(number: number))
     }
 
-    /// Where calls to a number go. Some microseconds.
+    /// Returns a number's route. Takes a few microseconds.
     public func route(of number: TelephoneNumber) -> NumberRoute { entry(of: number).route }
 
-    /// The same, with the ways to reach the number.
+    /// Returns a number's route and reachability entries.
     public func entry(of number: TelephoneNumber) -> Entry {
         let now = records.now
         // A port that is due counts, whether or not a node has written it down.

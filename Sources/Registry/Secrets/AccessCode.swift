@@ -10,8 +10,8 @@ public struct AccessCode: Hashable, Sendable {
         digits = Base32.encode(identifiers.bytes(5)).uppercased()
     }
 
-    /// Reads what somebody typed: small letters, spaces, a missing hyphen, O for 0 and I or L for 1 do no harm.
-    /// `nil` for what can be no code.
+    /// Parses user input, accepting lowercase letters, spaces, a missing hyphen, O for 0, and I or L for 1. Returns
+    /// `nil` if it cannot be a code.
     public init?(_ text: some StringProtocol) {
         guard text.utf8.count <= 32, let digits = CrockfordBase32.normalised(text), digits.utf8.count == 8 else {
             return nil
@@ -19,7 +19,7 @@ public struct AccessCode: Hashable, Sendable {
         self.digits = digits
     }
 
-    /// The code for its recipient's eyes. A secret: into no log, error or record.
+    /// The code as shown to its recipient. It is a secret and must not appear in a log, error or record.
     public var text: String { digits.prefix(4) + "-" + digits.suffix(4) }
 
     /// What is hashed.

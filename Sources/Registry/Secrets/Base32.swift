@@ -1,4 +1,4 @@
-/// Crockford's base 32 in small letters, without padding: five bits a character, the last ones filled with zeros.
+/// Crockford's base 32 in lowercase, without padding: five bits per character, with the last one zero-filled.
 enum Base32 {
     static func encode(_ bytes: some Sequence<UInt8>) -> String {
         let alphabet = Array("0123456789abcdefghjkmnpqrstvwxyz".utf8)

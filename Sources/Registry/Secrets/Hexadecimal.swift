@@ -1,4 +1,4 @@
-/// Bytes as small hexadecimal digits, two a byte.
+/// Encodes bytes as lowercase hexadecimal, two digits per byte.
 package enum Hexadecimal {
     package static func encode(_ bytes: some Collection<UInt8>) -> String {
         let digits = Array("0123456789abcdef".utf8)

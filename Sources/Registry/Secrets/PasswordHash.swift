@@ -23,7 +23,7 @@ public struct ScryptCost: Hashable, Sendable {
     /// The bytes of memory that a computation needs.
     public var memory: Int { 128 * blockSize * parallelism << logRounds }
 
-    /// Whether a node is willing to compute it: a record from elsewhere must not take the node's memory.
+    /// Whether the cost is within this node's limits, so that a replicated record cannot exhaust its memory.
     var isBearable: Bool {
         (1...20).contains(logRounds) && (1...32).contains(blockSize) && (1...16).contains(parallelism)
             && memory <= 256 << 20
@@ -80,7 +80,7 @@ struct PasswordHash: Equatable {
     private static func derive(_ password: String, salt: [UInt8], cost: ScryptCost) -> [UInt8] {
         // The same letters typed on another keyboard may come as other code points. Source: NIST SP 800-63B, 5.1.1.2.
         var bytes = Array(password.precomposedStringWithCanonicalMapping.utf8)
-        // The library can't take nothing; no password may have a zero byte, so this stands for the empty one.
+        // The library rejects empty input. Passwords cannot contain a zero byte, so one represents the empty password.
         if bytes.isEmpty { bytes = [0] }
         do {
             return try KDF.Scrypt.deriveKey(

@@ -44,9 +44,7 @@ public final class PasswordHasher: Sendable {
     /// How many computations were begun.
     public var computationCount: Int { state.withLock { $0.begun } }
 
-    /// A new hash of a password.
-    ///
-    /// `salt`: `nil` for one that nobody had before.
+    /// Hashes a password. If `salt` is `nil`, a random salt is generated.
     package func hash(_ password: String, salt: [UInt8]? = nil) async throws(Overload) -> [UInt8] {
         let salt = salt ?? identifiers.bytes(PasswordHash.saltLength)
         let cost = cost

@@ -3,7 +3,7 @@ import Numbering
 /// What a new password must be. Long rather than contrived. Source: NIST SP 800-63B, section 5.1.1.2.
 enum PasswordRule {
     static let length = 10...200
-    /// What is looked at of a password that somebody shows; a longer one is wrong.
+    /// The maximum length of a submitted password, in bytes. A longer one is treated as wrong.
     static let maximumBytes = 1_024
 
     /// Why a password can't be set; `nil` when it can. Never shows the password.
@@ -25,7 +25,7 @@ enum PasswordRule {
     }
 }
 
-/// What somebody logs in with beside the password.
+/// The name that a user logs in with.
 public enum LogInName: Hashable, Sendable {
     case account(MailAddress)
     case number(TelephoneNumber)

@@ -53,7 +53,7 @@ final class RateLimiter: Sendable {
         }
     }
 
-    /// Forgets the half that was asked longest ago, so that room is made seldom.
+    /// Evicts the least recently used half of the buckets, so that eviction is rare.
     private static func makeRoom(in buckets: inout [String: Bucket]) {
         let times = buckets.values.map(\.time).sorted()
         let middle = times[times.count / 2]

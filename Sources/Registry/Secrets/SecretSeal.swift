@@ -23,7 +23,7 @@ struct SecretSeal: Sendable {
         }
     }
 
-    /// 32 bytes that all nodes can make, and nobody else: the same for the same purpose.
+    /// Derives a deterministic 32-byte value for a purpose. Only the cluster's nodes can compute it.
     func bytes(for purpose: String) async -> Answer<[UInt8]> {
         await madeKey().map { Array(HMAC<SHA256>.authenticationCode(for: Array(purpose.utf8), using: $0)) }
     }

@@ -17,24 +17,24 @@ final class Secrets: Sendable {
         self.hasher = hasher
     }
 
-    /// When a request of this kind may come again; `nil` when it may pass.
+    /// Returns when a request of this kind can be retried, or `nil` if it is allowed now.
     func refuseOften(_ kind: LimitedKind, _ name: LogInName, _ origin: RequestOrigin) -> Timestamp? {
         refuseOften(kind, from: origin) ?? refuseOften("\(kind.rawValue) of \(name.text)")
     }
 
-    /// The same where nobody has said a name.
+    /// Applies only the per-address limit, for requests without a login name.
     func refuseOften(_ kind: LimitedKind, from origin: RequestOrigin) -> Timestamp? {
         origin.address.flatMap { address in
             rateLimiter.refuse("\(kind.rawValue) from \(address)", records.limits.attemptsPerAddress, at: records.now)
         }
     }
 
-    /// The same for anything else that one holder may ask for so often.
+    /// Applies the per-holder limit to any other key.
     func refuseOften(_ key: String) -> Timestamp? {
         rateLimiter.refuse(key, records.limits.attemptsPerHolder, at: records.now)
     }
 
-    /// Waits until a refusal may be told, so that its time tells nothing but itself.
+    /// Delays a refusal so that its timing reveals nothing.
     func pause(since start: ContinuousClock.Instant) async {
         try? await Task.sleep(until: start + records.limits.refusalDelay)
     }

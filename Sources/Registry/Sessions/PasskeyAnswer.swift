@@ -13,7 +13,7 @@ public struct PasskeyAnswer: Sendable {
     public var clientData: [UInt8]
     /// What the device says of itself.
     public var deviceData: [UInt8]
-    /// Over both; empty when a passkey was made, which nobody vouches for.
+    /// The signature over both. Empty for a registration, which has no attestation.
     public var signature: [UInt8]
 
     public init(id: [UInt8], clientData: [UInt8], deviceData: [UInt8], signature: [UInt8]) {
@@ -35,7 +35,8 @@ public struct PasskeyAnswer: Sendable {
         static let hasNewKey: UInt8 = 1 << 6
     }
 
-    /// Whether it was asked by a page of the domain or of a host below, with this challenge, and the device is meant for it.
+    /// Whether the response is for this challenge, came from a page on the domain or a subdomain, and was made for that
+    /// domain.
     func isGood(for purpose: Purpose, domain: String, challenge: (String) -> Bool, isVerified: Bool) -> Bool {
         guard let data = try? JSONValue(parsing: clientData), data["type"]?.string == purpose.rawValue,
             data["crossOrigin"]?.bool != true, let shown = data["challenge"]?.string, challenge(shown),
@@ -80,8 +81,8 @@ public struct PasskeyAnswer: Sendable {
     }
 }
 
-/// What a device is asked to sign: it follows from a secret of the visitor's, so that every node knows it, and from the time,
-/// so that an old answer opens nothing.
+/// The challenge that a device signs. It is derived from the visitor's secret, so that every node can compute it, and
+/// from the time, so that an old response is rejected.
 public enum PasskeyChallenge {
     private static let lifetime: UInt64 = 300_000
 
@@ -90,7 +91,7 @@ public enum PasskeyChallenge {
         make(secret, slot: now.millisecondsSinceEpoch / lifetime)
     }
 
-    /// Five to ten minutes long.
+    /// Whether a challenge is valid. Challenges last five to ten minutes.
     static func isRight(_ shown: String, _ secret: String, at now: Timestamp) -> Bool {
         let slot = now.millisecondsSinceEpoch / lifetime
         return shown == make(secret, slot: slot) || slot > 0 && shown == make(secret, slot: slot - 1)

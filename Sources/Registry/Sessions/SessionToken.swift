@@ -32,7 +32,8 @@ public struct SessionToken: Sendable {
         text.utf8.starts(with: prefix.utf8)
     }
 
-    /// What a token opens. That of a step towards a session opens nothing else, at no node: it is stored under another hash.
+    /// What a token can be used for. A token for an intermediate login step is stored under a different hash, so no
+    /// node accepts it for anything else.
     enum Purpose {
         case session
         /// The password was right, and a passkey has to follow.

@@ -4,7 +4,7 @@ import Wire
 
 /// What a browser brings back from an identity provider.
 public struct ProviderReturn: Sendable {
-    /// `nil` when the provider has logged nobody in.
+    /// `nil` if the provider did not authenticate the user.
     public var code: String?
     public var state: String
     /// The provider's word for what went wrong.
@@ -20,14 +20,14 @@ public struct ProviderReturn: Sendable {
     }
 }
 
-/// Why nobody is logged in, though a browser came back from an identity provider.
+/// The reason a login failed after the browser returned from an identity provider.
 public enum ProviderRefusal: Error, Hashable, Sendable {
-    /// The answer is none to this visitor's request of the last minutes.
+    /// The response does not match a recent request from this browser.
     case outOfDate
     case problem(ProviderProblem)
     /// The carrier has no usable account with this email address.
     case noAccount(MailAddress, OCN)
-    /// The account was somebody else's before.
+    /// The account is bound to a different provider user.
     case otherPerson(MailAddress)
 }
 
@@ -53,7 +53,7 @@ extension Sessions {
         }
     }
 
-    /// Opens a session for whom the provider has logged in.
+    /// Opens a session for the user that the provider authenticated.
     public func logIn(
         by answer: ProviderReturn,
         _ visit: ProviderVisit,
@@ -103,7 +103,7 @@ extension Sessions {
         }
     }
 
-    /// For accounts of the provider's carrier alone: neither another carrier's nor the registry's are its business.
+    /// Opens a session only for an account of the provider's own carrier, never another carrier's or the registry's.
     private func open(
         _ identity: ProvidedIdentity,
         _ provider: IdentityProviderRecord,

@@ -98,7 +98,7 @@ extension Sessions {
             comparedHash: current?.password,
             isCorrect: isCorrect
         )
-        // For somebody who is not there as well: the register's answer takes its time.
+        // Run this even for an unknown user, so that the response takes the same time.
         switch await records.run(key, attempt.decide) as Answer<Versioned<Record>> {
         case .done(let entry, _):
             let holder = describe(entry.record)
@@ -124,8 +124,8 @@ extension Sessions {
         }
     }
 
-    /// `method`: How the holder got in; `nil` when an older node let them in.
-    /// `purpose`: What the token opens; a step towards a session lasts for minutes.
+    /// Opens a session. `method` is how the holder authenticated, or `nil` if an older node handled the login.
+    /// `purpose` is what the token can be used for; a token for an intermediate step lasts only minutes.
     func openSession(
         of record: some LogInRecord,
         _ holder: LogInHolder,

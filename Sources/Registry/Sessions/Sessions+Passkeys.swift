@@ -22,9 +22,9 @@ extension Sessions {
         }
     }
 
-    /// Opens the session of somebody whose password was right. The device need not make sure of the person again.
+    /// Completes a login with a passkey after a correct password. User verification is not required again.
     ///
-    /// `text`: The token of `LogInStep.passkeyNeeded`, from which the challenge was made, too.
+    /// `text` is the token from `LogInStep.passkeyNeeded`, which the challenge was also derived from.
     public func finishLogIn(
         _ text: String,
         with answer: PasskeyAnswer,
@@ -39,7 +39,8 @@ extension Sessions {
         return opened
     }
 
-    /// The passkeys of somebody whose password was right; `nil` when that was too long ago. None: the first one is made now.
+    /// Returns the user's passkeys after a correct password, or `nil` if that step has expired. If the list is empty,
+    /// the user enrolls the first passkey now.
     public func passkeys(afterPassword text: String) async -> [Passkey]? {
         guard let (_, mail) = await step(text, .passkey),
             case .done(let account?, _) = await records.latest(RegisterKeys.key(mail), as: AccountRecord.self)
@@ -47,7 +48,7 @@ extension Sessions {
         return account.record.passkeys
     }
 
-    /// Adds the first passkey of somebody whose password was right, and opens the session.
+    /// Enrolls a user's first passkey after a correct password, and opens the session.
     public func finishLogIn(
         _ text: String,
         adding passkey: NewPasskey,

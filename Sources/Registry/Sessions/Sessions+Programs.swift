@@ -25,7 +25,9 @@ extension Sessions {
         }
         guard challenge.utf8.count == 43 else {
             return .rejected(
-                .field(FieldError(field: "challenge", value: challenge, rule: "must be a base64url-encoded SHA-256 hash"))
+                .field(
+                    FieldError(field: "challenge", value: challenge, rule: "must be a base64url-encoded SHA-256 hash")
+                )
             )
         }
         let answer = await records.latest(RegisterKeys.key(mail), as: AccountRecord.self)

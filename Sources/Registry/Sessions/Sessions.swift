@@ -2,7 +2,7 @@ import Numbering
 import Replication
 import Wire
 
-/// Who shows a token.
+/// The result of authenticating a token.
 public struct Authentication: Sendable {
     public let caller: Caller
     /// The session; `nil` for an API key.
@@ -76,7 +76,7 @@ public final class Sessions: Sendable {
         return found
     }
 
-    /// Who acts in a session; `nil` when its holder has ended it from elsewhere.
+    /// Returns a session's caller, or `nil` if its holder has ended the session elsewhere.
     private func holder(of session: SessionRecord, at now: Timestamp) async -> Caller? {
         switch session.holder {
         case .account(let mail):

@@ -3,7 +3,7 @@ import Replication
 import Synchronization
 import Wire
 
-/// Remembers which uses of keys and sessions are being written down, so that a thousand requests write one of them.
+/// Tracks which key and session uses are being recorded, so that many concurrent requests cause only one write.
 final class UseRecorder: Sendable {
     /// After a try that failed, the next one is not before so many milliseconds.
     static let pause: Int64 = 60_000
@@ -16,21 +16,19 @@ final class UseRecorder: Sendable {
         self.records = records
     }
 
-    /// Writes down that an API key was used, beside the request that it was used for, if that is due.
+    /// Records an API key's use in the background, if an update is due.
     func note(_ key: Versioned<APIKeyRecord>, by caller: Caller, at now: Timestamp) {
         let register = RegisterKeys.key(madeAPIKey: key.record.id)
         let interval = RecordUse.apiKeyInterval
         guard isDue(register, after: key.record.lastUsedAt, interval, at: now) else { return }
         let use = RecordUse(context: records.context(records.ownRequest(of: caller)), interval: interval)
-        // Ends with its round; nobody waits for it.
+        // The task ends with its consensus round and is not awaited.
         Task { [records] in
             let _: Answer<Versioned<APIKeyRecord>> = await records.run(register, use.decide)
         }
     }
 
-    /// The same for a session.
-    ///
-    /// `interval`: in milliseconds; a use within it after the last one is not written down.
+    /// Records a session's use, unless the last one was recorded within `interval` milliseconds.
     func note(_ session: Versioned<SessionRecord>, by caller: Caller, at now: Timestamp, every interval: Int64) {
         let register = RegisterKeys.key(session: session.record.id)
         guard isDue(register, after: session.record.lastUsedAt, interval, at: now) else { return }

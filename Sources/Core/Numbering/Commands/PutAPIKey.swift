@@ -129,7 +129,11 @@ public struct PutAPIKey: Sendable {
             return field("role", role.rawValue, "cannot be granted by this caller")
         }
         guard (ocn == nil) == role.isForAllCarriers, ocn?.isAllocatable ?? true else {
-            return field("ocn", ocn?.description ?? "", "must identify a carrier; omit it for administrators and auditors")
+            return field(
+                "ocn",
+                ocn?.description ?? "",
+                "must identify a carrier; omit it for administrators and auditors"
+            )
         }
         guard (4...32).contains(id.utf8.count), id.utf8.allSatisfy({ FieldText.isSmall($0) || FieldText.isDigit($0) })
         else {

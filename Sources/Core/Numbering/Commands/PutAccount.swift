@@ -112,10 +112,18 @@ public struct PutAccount: Sendable {
             return field("role", role.rawValue, "cannot be granted by this caller")
         }
         guard (ocn == nil) == role.isForAllCarriers else {
-            return field("ocn", ocn?.description ?? "", "must identify a carrier; omit it for administrators and auditors")
+            return field(
+                "ocn",
+                ocn?.description ?? "",
+                "must identify a carrier; omit it for administrators and auditors"
+            )
         }
         guard customer?.ocn == (role == .customer ? ocn : nil) else {
-            return field("customer", customer?.description ?? "", "must belong to the carrier and is only for the customer role")
+            return field(
+                "customer",
+                customer?.description ?? "",
+                "must belong to the carrier and is only for the customer role"
+            )
         }
         // An inactive OCN keeps its numbers, so it still needs accounts to manage them.
         if let ocn, ocnRecord?.ocn != ocn || !ocn.isAllocatable {

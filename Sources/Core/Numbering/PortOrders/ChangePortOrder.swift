@@ -194,7 +194,11 @@ public struct ChangePortOrder: Sendable {
     ) throws(Refusal) {
         guard numbers == nil else {
             throw .field(
-                FieldError(field: "numbers", value: "", rule: "must be omitted; all numbers in an order share one due date")
+                FieldError(
+                    field: "numbers",
+                    value: "",
+                    rule: "must be omitted; all numbers in an order share one due date"
+                )
             )
         }
         if let refusal = PortOrderRecord.refusal(ofTime: dueAt, at: time) {
@@ -205,7 +209,8 @@ public struct ChangePortOrder: Sendable {
         }
         let last = calendar.end(ofBusinessDays: policy.otherDays, after: order.placedAt)
         if party == .losing, dueAt < order.dueAt || dueAt > max(last, order.dueAt) {
-            let rule = "must be \(order.dueAt) to \(max(last, order.dueAt)); ask the other carrier for a different due date"
+            let rule =
+                "must be \(order.dueAt) to \(max(last, order.dueAt)); ask the other carrier for a different due date"
             throw .field(FieldError(field: "dueAt", value: dueAt.description, rule: rule))
         }
         let isEarlier = dueAt < order.dueAt

@@ -44,7 +44,9 @@ struct SnapshotController: Sendable {
     private func latest(_ call: APIRequest) async throws(Problem) -> Response {
         let caller = try call.identifiedCaller()
         let format: SnapshotFormat = try call.query(["format"]).choice("format") ?? .ndjson
-        guard callRoutes.isReady else { throw Problem(.notReady, "This node has not caught up. Retry on another node.") }
+        guard callRoutes.isReady else {
+            throw Problem(.notReady, "This node has not caught up. Retry on another node.")
+        }
         // Get the cursor before reading any record, so that concurrent changes are repeated rather than missed.
         let start = try await changes.list(from: .latest, limit: 1, caller: caller).get()
         let body = ResponseBody { output in

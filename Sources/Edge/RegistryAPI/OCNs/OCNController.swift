@@ -143,7 +143,9 @@ struct OCNController: Sendable {
         if var areas = try body.object("routingNumbers") {
             for member in areas.takeRest() {
                 let name = "routingNumbers." + member.name
-                guard let areaCode = AreaCode(member.name) else { throw .field(name, "must be an area code, such as 212") }
+                guard let areaCode = AreaCode(member.name) else {
+                    throw .field(name, "must be an area code, such as 212")
+                }
                 draft.areaRouting[areaCode] = try BodyObject.routingNumber(member.value, name)
             }
         }

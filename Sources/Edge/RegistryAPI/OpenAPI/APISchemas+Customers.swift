@@ -40,7 +40,7 @@ extension APISchemas {
                 "pin": {"type": ["string", "null"], "description": "Shown only once."},
                 "kind": \(choice(PortingPIN.Kind.self)), "expires_at": \(time),
                 "counts": {"type": "object", "additionalProperties": \(count)},
-                "without": {"type": "array", "description": "The numbers that did not get the PIN, each with the reason.",
+                "without": {"type": "array", "description": "Numbers that did not get the PIN, with reasons.",
                     "items": {"type": "object", "required": ["number", "outcome"]}}}}
             """
         ),

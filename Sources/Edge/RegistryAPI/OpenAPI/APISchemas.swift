@@ -54,7 +54,7 @@ enum APISchemas {
         #"{"type": "string", "enum": [\#(names(type))]}"#
     }
 
-    /// The same, or null.
+    /// One of a type's values, or null.
     static func optionalChoice<Choice>(_ type: Choice.Type) -> String
     where Choice: RawRepresentable<String> & CaseIterable {
         #"{"type": ["string", "null"], "enum": [\#(names(type)), null]}"#
