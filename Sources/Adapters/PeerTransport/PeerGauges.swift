@@ -3,7 +3,7 @@ import Paxos
 import Replication
 import Synchronization
 
-/// Counts what passes between this node and one peer. Shared by the link, the sessions and whoever asks.
+/// Counts what passes between this node and one peer. Shared by the link, the sessions and status queries.
 final class PeerGauges: Sendable {
     private struct Values {
         var address: PeerAddress

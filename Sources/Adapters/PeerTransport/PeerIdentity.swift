@@ -12,7 +12,7 @@ public struct PeerIdentity: Hashable, Sendable, CustomStringConvertible {
 
     /// For a trusted cluster id: `isValidClusterID` holds.
     public init(clusterID: String, node: NodeID) {
-        precondition(PeerIdentity.isValidClusterID(clusterID), "a cluster id is 1 to 64 letters, digits and hyphens")
+        precondition(PeerIdentity.isValidClusterID(clusterID), "a cluster ID is 1 to 64 letters, digits and hyphens")
         self.clusterID = clusterID
         self.node = node
     }

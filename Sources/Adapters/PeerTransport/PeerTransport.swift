@@ -170,7 +170,7 @@ public final class PeerTransport: Service {
 
     // MARK: - Life
 
-    /// Listens, without dialling anybody yet. `run` does this too.
+    /// Starts listening without connecting to any peer yet. `run` does this too.
     ///
     /// - Returns: The port, which the system chose if the configuration says 0.
     @discardableResult

@@ -3,7 +3,7 @@ public struct PeerTransportError: Error, Hashable, Sendable, CustomStringConvert
     public enum Code: String, Hashable, Sendable {
         /// A PEM file can't be read or understood, or key and certificate don't belong together.
         case unusableCredentials
-        /// The certificate speaks for another node or another cluster.
+        /// The certificate belongs to another node or another cluster.
         case wrongIdentity
         /// The address to listen at is taken or not ours.
         case cannotListen

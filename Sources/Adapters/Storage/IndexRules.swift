@@ -4,7 +4,7 @@ public import Replication
 /// Which index rows a version has, as opaque keys in byte order.
 ///
 /// An index row is a hint: it appears with the acceptance, before the version is chosen, and goes when its successor is
-/// chosen; one of a version that never was chosen may stay. Whoever follows it looks at the record again.
+/// chosen; one of a version that never was chosen may stay. Readers must check the record itself.
 public struct IndexRules: Sendable {
     /// Depends on its arguments only: it must give the same rows when they are to be removed.
     public let rows: @Sendable (RegisterKey, Version) -> [[UInt8]]

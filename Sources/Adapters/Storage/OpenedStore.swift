@@ -11,7 +11,7 @@ struct OpenedStore {
     let lastPosition: UInt64
     let commitSequence: UInt64
     let witness: TailWitness
-    /// What the witness beside the database saw of it, if the database lacks something of that now.
+    /// What the witness file next to the database saw of it, if the database lacks something of that now.
     let lost: StoreWitness?
 
     /// Cheap checks come first: nothing is opened, and so nothing changed, before the store is known to be ours.
@@ -82,7 +82,7 @@ struct OpenedStore {
         case let error as DatabaseError where error.isLockConflict: .inUse(layout.path)
         case let error as DatabaseError where error.isSystemRefusal: .unopenable(layout.path, cause: error.text)
         case let error as DatabaseError: .corrupted(layout.path, cause: error.text)
-        case let error as MalformedRow: .corrupted(layout.path, cause: "a \(error.what) row makes no sense")
+        case let error as MalformedRow: .corrupted(layout.path, cause: "a \(error.what) row is malformed")
         default: .corrupted(layout.path, cause: "\(error)")
         }
     }

@@ -14,7 +14,7 @@ public final class Store: StoreReader, Sendable {
     let overlay = ChosenOverlay()
     let tail: FeedTail
     let applied: AppliedPositions
-    /// What this store once held and lacks now, as the witness beside the database knows; `nil` if it lacks nothing. Then
+    /// What this store once held and lacks now, as the witness file next to the database knows; `nil` if it lacks nothing. Then
     /// the log lost its end, and the node may not vote (safety rule 15).
     public let lost: StoreWitness?
     private let queue: StorageQueue
@@ -155,7 +155,7 @@ public final class Store: StoreReader, Sendable {
         } catch let error as DatabaseError {
             onFatal(.readFailed(path, cause: error.text))
         } catch let error as MalformedRow {
-            onFatal(.readFailed(path, cause: "a \(error.what) row makes no sense"))
+            onFatal(.readFailed(path, cause: "a \(error.what) row is malformed"))
         } catch {
             onFatal(.readFailed(path, cause: "\(error)"))
         }

@@ -1,15 +1,15 @@
 import Paxos
 
-/// The refusals, each with the way out.
+/// Errors that stop a store from opening or running. Each says how to recover.
 extension StoreError {
     static func missing(_ path: String, what: String) -> StoreError {
         StoreError(
             .missing,
             """
-            \(path): this node has no store: \(what). A node never starts on an empty directory by itself, because \
-            votes that it gave before would be forgotten. If the disk is not mounted or the path is wrong, correct \
-            that. A node that never ran needs its directory formatted first. If the data is lost, this node can't come \
-            back under its old identity: replace it with a new one.
+            \(path): this node has no store: \(what). A node never starts on an empty directory, because \
+            it would forget its earlier votes. If the disk is not mounted or the path is wrong, correct \
+            that. A new node needs its directory formatted first. If the data is lost, this node can't rejoin \
+            under its old identity: replace it with a new one.
             """
         )
     }
@@ -18,8 +18,8 @@ extension StoreError {
         StoreError(
             .notEmpty,
             """
-            \(path): the directory is not empty (it holds "\(found)"), so it was not formatted. Name a new or empty \
-            directory. If a store in it is really to be given up, move it away yourself.
+            \(path): the directory is not empty (it contains "\(found)"), so it was not formatted. Use a new or \
+            empty directory. To discard a store in this one, move it away first.
             """
         )
     }
@@ -28,9 +28,9 @@ extension StoreError {
         StoreError(
             .notAStore,
             """
-            \(path): this is not a whole store: the file "identity" is missing or unreadable. Either formatting was \
-            interrupted, then remove the directory and format it again; or the path is wrong; or files were lost, then \
-            this node can't come back under its old identity: replace it with a new one.
+            \(path): the store is incomplete: the file "identity" is missing or unreadable. Check the path. If \
+            formatting was interrupted, remove the directory and format it again. If files were lost, \
+            this node can't rejoin under its old identity: replace it with a new one.
             """
         )
     }
@@ -45,7 +45,7 @@ extension StoreError {
             """
             \(path): the store belongs to cluster \(found.clusterID), node \(found.node.rawValue); this node is \
             configured as cluster \(expected.clusterID), node \(expected.node.rawValue). Correct the configuration or \
-            the path. A store can't be given to another node or cluster.
+            the path. A store can't be reused by another node or cluster.
             """
         )
     }
@@ -55,7 +55,7 @@ extension StoreError {
             .wrongIdentity,
             """
             \(path): the file "identity" (\(file)) and the database beside it (\(database)) belong to different \
-            stores. Somebody put together parts of two. Bring back the directory as it was; if that is impossible, \
+            stores. Files from two stores were mixed. Put the original files back. If that is impossible, \
             replace this node with a new one.
             """
         )
@@ -65,7 +65,7 @@ extension StoreError {
         StoreError(
             .newerFormat,
             """
-            \(path): the store has format \(found), this program knows formats up to \(StoreIdentity.currentFormat). \
+            \(path): the store has format \(found), but this version supports up to \(StoreIdentity.currentFormat). \
             It was written by a later version. Start that version.
             """
         )
@@ -75,8 +75,8 @@ extension StoreError {
         StoreError(
             .inUse,
             """
-            \(path): another process has this store open. One store serves one node. Stop the other process first, or \
-            give this node its own directory. There is no lock file to remove: the lock ends with its process.
+            \(path): another process has this store open. Stop the other process first, or \
+            give this node its own directory. There is no lock file to remove: the lock is released on exit.
             """
         )
     }
@@ -86,8 +86,8 @@ extension StoreError {
         return StoreError(
             .noRoom,
             """
-            \(path): \(cause): \(free >> 20) MB are free, and opening the store takes \(needed >> 20 + 1) MB. Make room and \
-            start again. Nothing is lost.
+            \(path): \(cause): \(free >> 20) MB are free, and opening the store needs \(needed >> 20 + 1) MB. \
+            Free up space and start again. Nothing is lost.
             """,
             cause: cause
         )
@@ -108,8 +108,8 @@ extension StoreError {
         StoreError(
             .failedBefore,
             """
-            \(path): a write to this store failed earlier (\(reason)). What the disk holds may be less than what was \
-            acknowledged, even if it reads well now, so the store stays closed. Check the disk, keep the directory for \
+            \(path): a write to this store failed earlier (\(reason)). Acknowledged writes may be missing, \
+            even if the disk is readable now, so the store stays closed. Check the disk, keep the directory for \
             inspection, and replace this node with a new one.
             """
         )
@@ -119,8 +119,8 @@ extension StoreError {
         StoreError(
             .system,
             """
-            \(path): the store can't be opened: \(cause). Correct that, for example the owner of the files, the limit of \
-            open files or a full disk, and start again.
+            \(path): the store can't be opened: \(cause). Fix the cause, such as file ownership, the open file \
+            limit or a full disk, and start again.
             """
         )
     }
@@ -130,7 +130,7 @@ extension StoreError {
             .corrupted,
             """
             \(path): reading the store failed: \(cause). The node stops, because it can't tell what it voted for. \
-            Check the disk; if the damage stays, replace this node with a new one.
+            Check the disk; if the error persists, replace this node with a new one.
             """
         )
     }
@@ -143,8 +143,8 @@ extension StoreError {
         return StoreError(
             .system,
             """
-            \(path): writing the store failed: \(cause). The node stops and does not try again, because a second try \
-            may succeed without the data on the disk. \(marker) Check the disk, and replace this node with a new one.
+            \(path): writing the store failed: \(cause). The node stops without retrying, because a retry could \
+            report success without saving the data. \(marker) Check the disk, and replace this node with a new one.
             """,
             cause: cause
         )
@@ -154,8 +154,8 @@ extension StoreError {
         StoreError(
             .overflow,
             """
-            \(path): more than \(limit) writes wait for the disk, although the node should have refused new work long \
-            before. The node stops; nothing that was acknowledged is lost. Check the speed of the disk and start again.
+            \(path): more than \(limit) writes are waiting for the disk, far beyond the point where the node rejects \
+            new work. The node stops; nothing that was acknowledged is lost. Check the speed of the disk and start again.
             """
         )
     }

@@ -19,7 +19,7 @@ public struct StoreIdentity: Hashable, Sendable, CustomStringConvertible {
         store: StoreID,
         formatVersion: UInt32 = StoreIdentity.currentFormat
     ) {
-        precondition(StoreIdentity.isValid(clusterID), "a cluster's id is 1 to 64 letters, digits and hyphens")
+        precondition(StoreIdentity.isValid(clusterID), "a cluster ID is 1 to 64 letters, digits and hyphens")
         self.clusterID = clusterID
         self.node = node
         self.store = store

@@ -9,9 +9,9 @@ public struct StoreOptions: Hashable, Sendable {
     public var writeBuffersBytes: Int
     /// From this many queued writes on the node should refuse new work; see `Store.hasRoom`.
     public var queueLimit: Int
-    /// How many acceptances may be known to be chosen without a row that says so; after a crash they are settled anew.
+    /// How many acceptances may be known to be chosen without a row that says so; after a crash they are settled again.
     public var markLimit: Int
-    /// How many of the feed's newest positions are kept in memory too: what a full load brings between two pulls of a neighbour.
+    /// How many of the feed's newest positions are kept in memory too: what a full load brings between two pulls of a peer.
     public var feedTail: Int
     /// Free space below which the disk counts as nearly full, in bytes.
     public var diskReserveBytes: UInt64
@@ -28,7 +28,7 @@ public struct StoreOptions: Hashable, Sendable {
         diskReserveBytes: UInt64 = 256 << 20,
         openFileLimit: Int? = nil
     ) {
-        precondition(queueLimit > 0, "a queue without room stops the node")
+        precondition(queueLimit > 0, "the queue limit must be positive")
         self.blockCacheBytes = blockCacheBytes
         self.writeBufferBytes = writeBufferBytes
         self.writeBuffersBytes = writeBuffersBytes

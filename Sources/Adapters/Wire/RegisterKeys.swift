@@ -21,11 +21,11 @@ public enum RegisterKind: Character, CaseIterable, Sendable {
 /// The keys of registers: the one place that knows how a record's own key becomes a register's, and back.
 ///
 ///     n12125550123        number: its digits
-///     b1212555-1          block: a thousands-block, or b1212555, a whole code
+///     b1212555-1          block: a thousands-block, or b1212555, an entire CO code
 ///     a1-212              area code: country code, a hyphen (codes differ in length), area code
 ///     o9104               OCN
 ///     kab12cdef           API key: its public id
-///     ujane@a.example     account: its mail address
+///     ujane@a.example     account: its email address
 ///     s01j9z6k3tq8w...    session: its id in base 32, 26 small letters and digits, so that they sort by time
 ///     wab12cdef           webhook: its id
 ///     w-seal              what seals the secrets of webhooks and identity providers; in no backup

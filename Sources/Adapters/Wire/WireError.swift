@@ -21,7 +21,7 @@ public enum WireError: Error, Hashable, Sendable, CustomStringConvertible {
 
     public var description: String {
         switch self {
-        case .malformed: "not protobuf, or cut short"
+        case .malformed: "not protobuf, or truncated"
         case .missing(let field): "\(field) is missing"
         case .invalid(let field): "\(field) is invalid"
         case .tooLarge(let field, let count, let limit): "\(field) has \(count), \(limit) are permitted"

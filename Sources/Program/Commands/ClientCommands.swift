@@ -1,6 +1,6 @@
 import ArgumentParser
 
-/// The commands that ask a cluster over HTTP, in the groups that `e164 help` shows them in.
+/// The commands that call a cluster's HTTP API, grouped as in `e164 help`.
 package enum ClientCommands {
     package static let groups: [CommandGroup] = [
         CommandGroup(
@@ -10,7 +10,7 @@ package enum ClientCommands {
                 BlockCommand.self,
             ]
         ),
-        CommandGroup(name: "Look back", subcommands: [ReportCommand.self, ChangesCommand.self]),
+        CommandGroup(name: "History and reports", subcommands: [ReportCommand.self, ChangesCommand.self]),
         CommandGroup(
             name: "Administration",
             subcommands: [
@@ -19,7 +19,7 @@ package enum ClientCommands {
             ]
         ),
         CommandGroup(
-            name: "Who you are",
+            name: "Authentication",
             subcommands: [LoginCommand.self, LogoutCommand.self, WhoAmICommand.self]
         ),
     ]

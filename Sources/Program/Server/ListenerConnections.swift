@@ -47,7 +47,7 @@ struct ListenerConnections: Sendable {
         }
         return [
             ("e164_connections_open", "gauge", "Open connections.", open),
-            ("e164_connections_limit", "gauge", "The most connections that a listener keeps.", limits),
+            ("e164_connections_limit", "gauge", "Maximum number of connections per listener.", limits),
             ("e164_connections_dropped_total", "counter", "Connections that timed out or were evicted.", closed),
             ("e164_http_streams_open", "gauge", "Streams and downloads in progress.", streaming),
             ("e164_http_refused_total", "counter", "Requests that were refused because of a limit.", refused),

@@ -5,25 +5,25 @@ import RegistryAPI
 import RegistryWeb
 
 extension NodeConfiguration {
-    /// Reads and checks a file, with what only the console and the mail provider know.
+    /// Reads and checks a file, with what only the console and the email provider know.
     ///
     /// - Throws: `ConfigurationError` naming the file and what is wrong with it.
     package static func loadForServer(_ path: String) throws -> NodeConfiguration {
         try load(path) { configuration throws(ConfigurationError) in
             if let tiles = configuration.tiles, tiles.origin == nil {
-                throw ConfigurationError("'web.tiles.url' must be a URL, as https://tiles.example/{z}/{x}/{y}.png")
+                throw ConfigurationError("'web.tiles.url' must be a URL such as https://tiles.example/{z}/{x}/{y}.png")
             }
             guard TrustedProxies(configuration.api.proxies ?? []) != nil else {
-                throw ConfigurationError("'api.proxies' must be IP addresses or networks, as [\"10.0.0.0/8\"]")
+                throw ConfigurationError("'api.proxies' must be IP addresses or networks, such as [\"10.0.0.0/8\"]")
             }
             guard AddressNetworks(configuration.webhooks?.privateNetworks ?? []) != nil else {
                 throw ConfigurationError(
-                    "'webhooks.privateNetworks' must be IP addresses or networks, as [\"10.1.0.0/16\"]"
+                    "'webhooks.privateNetworks' must be IP addresses or networks, such as [\"10.1.0.0/16\"]"
                 )
             }
             guard AddressNetworks(configuration.logIn?.privateNetworks ?? []) != nil else {
                 throw ConfigurationError(
-                    "'logIn.privateNetworks' must be IP addresses or networks, as [\"10.1.0.0/16\"]"
+                    "'logIn.privateNetworks' must be IP addresses or networks, such as [\"10.1.0.0/16\"]"
                 )
             }
             if let text = configuration.logFormat, LogFormat(rawValue: text) == nil {

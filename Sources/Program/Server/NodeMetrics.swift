@@ -18,7 +18,7 @@ struct NodeMetrics: Sendable {
     var text: String {
         get async {
             var text = """
-                # HELP e164_build_info The program that runs.
+                # HELP e164_build_info The running version of e164.
                 # TYPE e164_build_info gauge
                 e164_build_info{version="\(NodeService.version)"} 1
 
@@ -30,22 +30,22 @@ struct NodeMetrics: Sendable {
                 }) ?? (nil, nil, nil, nil)
             let gauges: [(name: String, help: String, value: UInt64?)] = [
                 (
-                    "e164_history_missing_entries", "Registers with versions that this node missed and now asks for.",
+                    "e164_history_missing_entries", "Records with missed versions that this node is fetching from peers.",
                     UInt64(replica.missingHistories)
                 ),
-                ("e164_disk_free_bytes", "Room on the store's disk.", free),
-                ("e164_store_size_bytes", "The store's files.", stored),
-                ("process_resident_memory_bytes", "Memory of the process.", resident),
+                ("e164_disk_free_bytes", "Free space on the store's disk.", free),
+                ("e164_store_size_bytes", "Total size of the store's files.", stored),
+                ("process_resident_memory_bytes", "Resident memory of the process.", resident),
                 (
                     "e164_backup_last_timestamp_seconds",
-                    "When the last whole backup of the schedule began; 0 for never.",
+                    "Start time of the last completed scheduled backup, or 0 if there is none.",
                     backups.map { _ in UInt64(lastBackup?.timeIntervalSince1970 ?? 0) }
                 ),
                 (
-                    "e164_backup_interval_seconds", "How often the schedule wants one.",
+                    "e164_backup_interval_seconds", "Configured interval between scheduled backups.",
                     backups.map { UInt64($0.settings.everyHours) * 3_600 }
                 ),
-                ("e164_messages_failed", "Messages of the last days that did not reach anybody.", await failedMessages),
+                ("e164_messages_failed", "Recent messages that could not be delivered.", await failedMessages),
             ]
             for case (let name, let help, let value?) in gauges {
                 text += "# HELP \(name) \(help)\n# TYPE \(name) gauge\n\(name) \(value)\n"
@@ -59,7 +59,7 @@ struct NodeMetrics: Sendable {
         get async {
             guard let services = await post?.services, !services.isEmpty else { return "" }
             var text = """
-                # HELP e164_message_service_failing Whether the last message could not be handed to its provider.
+                # HELP e164_message_service_failing Whether the last attempt to reach the provider failed.
                 # TYPE e164_message_service_failing gauge
 
                 """
@@ -67,7 +67,7 @@ struct NodeMetrics: Sendable {
                 text += "e164_message_service_failing{\(service.labels)} \(service.problem == nil ? 0 : 1)\n"
             }
             text += """
-                # HELP e164_message_deliveries_total What providers answered since the node's start.
+                # HELP e164_message_deliveries_total Delivery attempts since the node started, by outcome.
                 # TYPE e164_message_deliveries_total counter
 
                 """

@@ -15,7 +15,7 @@ extension NodeService {
     func openPost(_ replica: ReplicaDriver) throws -> MessageDispatcher? {
         var outbox: DevelopmentOutbox?
         if configuration.development?.outbox ?? false {
-            logger.warning("messages are kept in memory and not sent: for trials only")
+            logger.warning("messages are kept in memory and not sent: do not use this in production")
             outbox = DevelopmentOutbox { WallClock.now }
         }
         return try MessageDispatcher(configuration, outbox: outbox, logger: logger) { number in

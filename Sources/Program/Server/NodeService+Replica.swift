@@ -12,7 +12,7 @@ extension NodeService {
     /// What can cut this node off, where the configuration allows that.
     func openGate() -> ExperimentGate? {
         guard configuration.development?.experiment ?? false else { return nil }
-        logger.warning("nodes can be cut off by the experiment page: for trials only")
+        logger.warning("the experiment page can disconnect nodes: do not use it in production")
         return ExperimentGate(node: configuration.nodeID)
     }
 
@@ -38,13 +38,13 @@ extension NodeService {
                     try outlet.connect(node, to: membership)
                 } catch {
                     logger.critical(
-                        "the chosen membership has an address that can't be read",
+                        "the new membership contains an invalid address",
                         metadata: ["reason": "\(error)"]
                     )
                 }
             },
             onViolation: { violation in
-                logger.critical("a safety rule was broken, the node stops", metadata: ["violation": "\(violation)"])
+                logger.critical("a safety rule was broken: stopping the node", metadata: ["violation": "\(violation)"])
                 exit(70)
             }
         )
@@ -62,7 +62,7 @@ extension NodeService {
         // its work. A large import on a loaded machine makes answers wait for more than a second.
         replica.timing.attempt = 3_000_000
         replica.timing.silence = 3_000_000
-        // Under a full load a neighbour's feed has to be read while its rows are still in the table of recent ballots
+        // Under a full load a peer's feed has to be read while its rows are still in the table of recent ballots
         // (some 12 MB); a look into the store for each of them takes a tenth of the replica's time.
         replica.timing.pullInterval = 250_000
         replica.limits.recent = 1 << 18

@@ -22,7 +22,7 @@ extension NodeService {
             throw ConfigurationError(
                 """
                 the data directory holds the store \(store.identity.store), but the configuration says \
-                \(try configuration.ownStore()): it belongs to another configuration of this node
+                \(try configuration.ownStore()): the store belongs to a different configuration of this node
                 """
             )
         }
@@ -37,14 +37,14 @@ extension NodeService {
         if let lost = store.lost {
             logger.critical(
                 """
-                the database lacks writes that were on this disk before: the end of its log is damaged. The node stays in \
-                quarantine: it learns and shows what the others decide, and takes no part in decisions. Replace it with \
+                the database has lost writes because the end of its log is damaged. The node stays in \
+                quarantine: it still replicates and serves data, but does not vote. Replace it with \
                 a new node and an empty data directory, and check the disk.
                 """,
                 metadata: ["feed.position": "\(recovered.feedSequence)", "feed.seen": "\(lost.feedSequence)"]
             )
         } else if recovered.isQuarantined {
-            logger.critical("this store was found to have forgotten votes: the node stays in quarantine; replace it")
+            logger.critical("this store has forgotten votes: the node stays in quarantine and must be replaced")
         }
         return (store, recovered)
     }

@@ -22,7 +22,7 @@ public struct LoggedError: Error {}
 public struct NodeService {
     /// The latest release, and behind a plus sign the commit that the program is made of since.
     ///
-    /// `scripts/build` links that in, so that a new commit compiles nothing anew. A plain `swift build` leaves it out.
+    /// `scripts/build` links that in, so that a new commit recompiles nothing. A plain `swift build` leaves it out.
     public static let version: String = {
         let release = "0.1.0"
         guard let build = dlsym(nil, "e164_build") else { return release }
@@ -50,7 +50,7 @@ public struct NodeService {
         logger[metadataKey: "node.id"] = "\(configuration.nodeID)"
         ThreadPolicy.preferThroughput()
         if !ThreadPolicy.mayRaisePriorities {
-            logger.info("the disk's threads get no priority: this user may not raise it (LimitNICE= of systemd)")
+            logger.info("disk threads run at normal priority: this user may not raise it (see LimitNICE= in systemd)")
         }
         for warning in StartupWarnings.current() { logger.warning("\(warning)") }
         do {

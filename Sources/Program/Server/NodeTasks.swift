@@ -49,7 +49,7 @@ struct RegistryTasks: Service {
     }
 }
 
-/// Compares the registers with the neighbours' as long as the node runs.
+/// Compares the registers with the peers' as long as the node runs.
 struct AuditTask: Service {
     let audit: RegisterAudit
 

@@ -25,10 +25,10 @@ extension PlaceFinder: PlaceDirectory {
         }
         let url = geocoder.url ?? GoogleGeocoder.standardURL
         guard NodeConfiguration.keepsSecrets(url) else {
-            throw ConfigurationError("'geocoder.url' must begin with https://: the key goes with every request")
+            throw ConfigurationError("'geocoder.url' must begin with https://: the key is sent with every request")
         }
         self.init(geocoder: GoogleGeocoder(client: .shared, baseURL: url, key: key)) { error in
-            logger.warning("a postal code stays without a place", metadata: ["error": "\(error)"])
+            logger.warning("a postal code could not be geocoded", metadata: ["error": "\(error)"])
         }
     }
 }

@@ -15,7 +15,7 @@ public struct CertificateSummary: Hashable, Sendable {
     /// Reads the first certificate of a PEM text.
     public static func inspect(pem: String) throws -> CertificateSummary {
         guard let document = try PEMDocument.parseMultiple(pemString: pem).first else {
-            throw PeerTransportError(.unusableCredentials, "no certificate in the text")
+            throw PeerTransportError(.unusableCredentials, "no PEM certificate found")
         }
         return CertificateSummary(try Certificate(pemDocument: document))
     }

@@ -4,7 +4,7 @@ public import Paxos
 import SwiftASN1
 import X509
 
-/// The cluster's own certificate authority: whoever it certifies may speak as that node.
+/// The cluster's own certificate authority: any holder of a certificate from it can act as that node.
 ///
 /// Its key signs node certificates and is needed for nothing else, so it can be kept off the nodes.
 public struct ClusterAuthority: Sendable {
@@ -34,7 +34,7 @@ public struct ClusterAuthority: Sendable {
     ///
     /// `PeerIdentity.isValidClusterID` holds for the cluster id.
     public static func create(clusterID: String, now: Date) throws -> ClusterAuthority {
-        precondition(PeerIdentity.isValidClusterID(clusterID), "a cluster id is 1 to 64 letters, digits and hyphens")
+        precondition(PeerIdentity.isValidClusterID(clusterID), "a cluster ID is 1 to 64 letters, digits and hyphens")
         return try make(clusterID: clusterID, privateKey: P256.Signing.PrivateKey(), earlier: [], now: now)
     }
 
@@ -51,7 +51,7 @@ public struct ClusterAuthority: Sendable {
     public static func successor(of certificatePEM: String, now: Date) throws -> ClusterAuthority {
         let earlier = try certificates(in: certificatePEM)
         guard let clusterID = earlier.first.flatMap({ ClusterAuthority.clusterID(of: $0) }) else {
-            throw PeerTransportError(.unusableCredentials, "the certificate is not a cluster's authority")
+            throw PeerTransportError(.unusableCredentials, "the certificate is not a cluster CA")
         }
         return try make(clusterID: clusterID, privateKey: P256.Signing.PrivateKey(), earlier: earlier, now: now)
     }
@@ -98,10 +98,10 @@ public struct ClusterAuthority: Sendable {
         let privateKey = try P256.Signing.PrivateKey(pemRepresentation: privateKeyPEM)
         let publicKey = Certificate.PublicKey(privateKey.publicKey)
         guard let certificate = certificates.first(where: { $0.publicKey == publicKey }) else {
-            throw PeerTransportError(.unusableCredentials, "the authority's key does not belong to its certificate")
+            throw PeerTransportError(.unusableCredentials, "the CA's key does not match its certificate")
         }
         guard let clusterID = ClusterAuthority.clusterID(of: certificate) else {
-            throw PeerTransportError(.unusableCredentials, "the certificate is not a cluster's authority")
+            throw PeerTransportError(.unusableCredentials, "the certificate is not a cluster CA")
         }
         self.init(
             clusterID: clusterID,
@@ -159,7 +159,7 @@ public struct ClusterAuthority: Sendable {
             let names = try old.extensions.subjectAlternativeNames
         else { throw PeerTransportError(.wrongIdentity, "this is not a node's certificate") }
         guard identity.clusterID == clusterID else {
-            throw PeerTransportError(.wrongIdentity, "this certificate is of another cluster, \(identity.clusterID)")
+            throw PeerTransportError(.wrongIdentity, "this certificate belongs to another cluster, \(identity.clusterID)")
         }
         return try certify(old.publicKey, of: identity.node, names: Array(names), now: now, validity: validity)
             .serializeAsPEM().pemString + "\n"

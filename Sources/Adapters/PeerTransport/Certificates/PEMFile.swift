@@ -7,7 +7,7 @@ public enum PEMFile {
     /// With line ends that the TLS library knows, and without a byte order mark, behind which the TLS library overlooks the first certificate.
     public static func read(_ path: String) throws -> [UInt8] {
         guard let data = FileManager.default.contents(atPath: path) else {
-            throw PeerTransportError(.unusableCredentials, "\(path) can't be read: is it there, and may you read it?")
+            throw PeerTransportError(.unusableCredentials, "\(path) can't be read: check that it exists and is readable")
         }
         let bytes = Array(data.starts(with: byteOrderMark) ? data.dropFirst(byteOrderMark.count) : data)
         // Lines that end as on old Macs are one line to the library.

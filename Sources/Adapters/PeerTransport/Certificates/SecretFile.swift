@@ -12,8 +12,8 @@ public enum SecretFile {
         try create(text, at: path, mode: 0o644)
     }
 
-    /// Puts a new file into the place of another, with the same rights and owner as far as the caller may: whoever reads
-    /// meanwhile gets all of the one or all of the other.
+    /// Atomically replaces a file, keeping its permissions and owner where the caller is allowed to. A concurrent
+    /// reader sees either the complete old file or the complete new one.
     public static func replace(_ path: String, by text: String) throws {
         var old = stat()
         guard stat(path, &old) == 0 else { throw failure(path) }
@@ -29,7 +29,7 @@ public enum SecretFile {
     private static func create(_ text: String, at path: String, mode: mode_t) throws {
         let file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, mode)
         guard file >= 0 else {
-            throw errno == EEXIST ? PeerTransportError(.fileExists, "\(path) is there already") : failure(path)
+            throw errno == EEXIST ? PeerTransportError(.fileExists, "\(path) already exists") : failure(path)
         }
         defer { close(file) }
         do {

@@ -21,7 +21,7 @@ enum HandshakeFailure {
         let isOurs = authorities.contains { authority in
             shown.issuer == authority.subject && authority.publicKey.isValidSignature(shown.signature, for: shown)
         }
-        if !isOurs { return "the certificate of \(who) is not from this cluster's authority" }
+        if !isOurs { return "the certificate of \(who) was not issued by this cluster's CA" }
         if shown.notValidAfter < now { return "the certificate of \(who) has expired" }
         if shown.notValidBefore > now { return "the certificate of \(who) is not valid yet" }
         return "\(error)"

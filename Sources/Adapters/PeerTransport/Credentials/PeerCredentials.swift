@@ -44,7 +44,7 @@ struct PeerCredentials: Sendable {
         }
         guard summary.identity == identity else {
             let found = summary.identity?.uri ?? "no node"
-            throw PeerTransportError(.wrongIdentity, "\(files.certificate) speaks for \(found), not for \(identity)")
+            throw PeerTransportError(.wrongIdentity, "\(files.certificate) belongs to \(found), not to \(identity)")
         }
     }
 

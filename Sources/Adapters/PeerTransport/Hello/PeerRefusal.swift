@@ -17,7 +17,7 @@ package enum PeerRefusal: Error, Hashable, Sendable {
     case notAPeer
     /// The hello is meant for another node: an address is wrong. HTTP 421.
     case wrongAddressee
-    /// The certificate speaks for somebody else, or for no node at all. HTTP 403.
+    /// The certificate belongs to somebody else, or for no node at all. HTTP 403.
     case wrongCertificate(identity: PeerIdentity?)
     /// Another store speaks for the node than before (rule 12): a lost or copied disk. HTTP 409.
     case foreignStore
@@ -59,7 +59,7 @@ package enum PeerRefusal: Error, Hashable, Sendable {
         case .wrongEpoch(let current): "This node is in epoch \(current)."
         case .notAPeer: "The sender is not a peer of this node."
         case .wrongAddressee: "The hello is meant for another node."
-        case .wrongCertificate(let identity?): "The certificate speaks for \(identity)."
+        case .wrongCertificate(let identity?): "The certificate belongs to \(identity)."
         case .wrongCertificate(nil): "The certificate names no node."
         case .foreignStore: "Another store has spoken for this node before."
         case .stopping: "This node is shutting down."

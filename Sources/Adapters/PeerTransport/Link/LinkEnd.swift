@@ -1,8 +1,8 @@
 /// Why a connection to a peer ended, or why there was none.
 enum LinkEnd: Hashable, Sendable {
-    /// No connection, or one that broke; in the words of whoever noticed.
+    /// No connection, or one that broke; with the reason from the layer that detected it.
     case failed(String)
-    /// TLS worked, but the other side is not the node that was dialled.
+    /// TLS worked, but the other side is not the node that was dialed.
     case wrongPeer(identity: PeerIdentity?)
     /// The peer answered the hello with this problem.
     case refused(String)
@@ -14,7 +14,7 @@ enum LinkEnd: Hashable, Sendable {
     var reason: String {
         switch self {
         case .failed(let reason): reason
-        case .wrongPeer(let identity?): "the certificate at this address speaks for \(identity)"
+        case .wrongPeer(let identity?): "the certificate at this address belongs to \(identity)"
         case .wrongPeer(nil): "the certificate at this address names no node"
         case .refused(let problem): "refused: \(problem)"
         case .endedByPeer(let reason): "ended by the peer: \(reason)"

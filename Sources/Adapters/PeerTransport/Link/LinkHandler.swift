@@ -32,7 +32,7 @@ final class LinkHandler: ChannelInboundHandler {
     private let credentials: PeerCredentials
     private let limits: PeerLimits
     private var phase = Phase.handshaking
-    /// A connection that never came about is reported by whoever tried to connect.
+    /// A connection that never came about is reported by the caller that tried to connect.
     private var wasActive = false
     private var context: ChannelHandlerContext?
     /// Frames go out below the HTTP encoder: they are chunks already.
@@ -92,7 +92,7 @@ final class LinkHandler: ChannelInboundHandler {
     func channelActive(context: ChannelHandlerContext) {
         wasActive = true
         deadline = context.eventLoop.assumeIsolated().scheduleTask(in: limits.hello) {
-            self.end(.failed("no answer to the hello within \(self.limits.hello.seconds) s"))
+            self.end(.failed("no response to the hello within \(self.limits.hello.seconds) s"))
         }
         context.fireChannelActive()
     }
@@ -153,7 +153,7 @@ final class LinkHandler: ChannelInboundHandler {
         switch phase {
         case .refused(let status): end(.refused(problem?.description ?? "HTTP status \(status.code)"))
         case .streaming: end(.endedByPeer(problem?.detail ?? "no reason given"))
-        case .handshaking, .greeting, .ended: end(.failed("an answer without a head"))
+        case .handshaking, .greeting, .ended: end(.failed("a response without a header"))
         }
     }
 

@@ -4,7 +4,7 @@ import Synchronization
 
 /// Messages that wait for one peer, in order, up to a limit.
 ///
-/// Whoever appends to an empty one wakes the writer; the writer then takes everything, again and again, until it
+/// Appending to an empty outbox wakes the writer; the writer then takes everything, again and again, until it
 /// finds nothing. So a busy peer costs no wake-ups at all, and a quiet one no delay.
 package final class Outbox: Sendable {
     /// What an append calls for.

@@ -119,7 +119,7 @@ final class SessionHandler: ChannelInboundHandler {
             heardAt = .now()
             read(&piece, session, context)
         case (.streaming(let session), .end):
-            let reason = reader.isBetweenFrames ? "the peer said goodbye" : "the stream ended within a frame"
+            let reason = reader.isBetweenFrames ? "the peer ended the stream" : "the stream ended within a frame"
             end(session, reason, isOrderly: reader.isBetweenFrames, context)
         case (.waiting, _), (.streaming, .head), (.ended, _):
             break

@@ -41,7 +41,7 @@ final class SessionLog: Sendable {
         logger.warning("peer connection failed", metadata: metadata(nil, address, ["reason": "\(reason)"]))
     }
 
-    /// Orderly is when the peer said goodbye, or its newer session took over.
+    /// Orderly is when the peer ended the stream, or its newer session took over.
     func ended(_ session: SessionTable.Session, reason: String, isOrderly: Bool) {
         let metadata = metadata(session.node, nil, ["reason": "\(reason)"])
         if NIODeadline.now() - session.since >= goodSession { limiters.withLock { $0[session.node] = nil } }

@@ -2,7 +2,7 @@ import Synchronization
 
 /// The way to the database while it is open.
 ///
-/// Whoever reads takes a reference of its own, so closing never pulls the database from under a reader: the last one
+/// Each reader holds its own reference, so the database is never closed during a read: the last one
 /// closes it.
 final class Database: Sendable {
     private let current: Mutex<OpenDatabase?>

@@ -46,7 +46,7 @@ struct DatabaseOptions: ~Copyable {
         rocksdb_options_set_memtable_whole_key_filtering(register, 1)
         rocksdb_options_set_memtable_prefix_bloom_size_ratio(register, 1.0 / 16)
         guard let feed = rocksdb_options_create_copy(general) else { throw DatabaseError("out of memory") }
-        // Its rows take some ten bytes on disk, and one that is deleted far back has a merge write all of that level anew.
+        // Its rows take some ten bytes on disk, and one that is deleted far back has a merge rewrite that whole level.
         rocksdb_options_set_max_bytes_for_level_base(feed, 8 << 20)
         self.feed = feed
         self.general = general
@@ -95,13 +95,13 @@ struct DatabaseOptions: ~Copyable {
         // Levels sized from the last one: about 1.1 times the data on disk instead of up to twice.
         rocksdb_options_set_level_compaction_dynamic_level_bytes(options, 1)
         // The first level is as large as what level 0 gathers, and its files are small. New rows lie all over the keys, so each
-        // merge writes that level anew: at RocksDB's 256 MB that is the whole index of ten million records.
+        // merge rewrites that level: at RocksDB's 256 MB that is the whole index of ten million records.
         rocksdb_options_set_max_bytes_for_level_base(options, 32 << 20)
         rocksdb_options_set_target_file_size_base(options, 8 << 20)
         // Further down they are larger, because each open file takes a descriptor.
         rocksdb_options_set_target_file_size_multiplier(options, 2)
         // LZ4 costs little and halves records. At every level, for only then does a file that overlaps no other go down a level
-        // as it is, instead of being written anew: those of the feed, and of imports and copies in the order of their numbers.
+        // as it is, instead of being rewritten: those of the feed, and of imports and copies in the order of their numbers.
         rocksdb_options_set_compression(options, Int32(rocksdb_lz4_compression))
         // The system writes files out as they grow, so that the sync at the end of one does not hold up the log's.
         rocksdb_options_set_bytes_per_sync(options, 1 << 20)
@@ -155,11 +155,11 @@ struct DatabaseOptions: ~Copyable {
 
     /// RocksDB never resumes by itself after an error (safety rule 22).
     private static let noResume = "max_bgerror_resume_count=0"
-    /// A merge takes no further files along beyond 200 MB, 25 of the first level. Else one can write most of a store anew,
+    /// A merge takes no further files along beyond 200 MB, 25 of the first level. Else one can rewrite most of a store,
     /// holds up all others for minutes, and needs more room than `CompactionPause` keeps for it.
     private static let boundedMerges = "ignore_max_compaction_bytes_for_input=false"
     /// A file ends where the keys' first letter changes. One with a block and a carrier would span all numbers between them, and
-    /// none of their files could pass it without being written anew.
+    /// none of their files could pass it without being rewritten.
     private static let filesOfOneKind = "sst_partitioner_factory={id=SstPartitionerFixedPrefixFactory;length=1}"
 
     private static func copy(_ options: OpaquePointer, with settings: [String]) throws(DatabaseError) -> OpaquePointer {

@@ -64,7 +64,7 @@ final class OpenDatabase: @unchecked Sendable {
                 message
             )
         }
-        guard let database else { throw DatabaseError("RocksDB gave neither a database nor an error") }
+        guard let database else { throw DatabaseError("RocksDB returned neither a database nor an error") }
         return (database, handles.compactMap { $0 })
     }
 

@@ -1,8 +1,8 @@
 /// Walks index rows that begin alike, in byte order, as they were when the walk began. Hints: see `IndexRules`.
 public final class IndexWalk {
-    /// What it costs to find a row anew, in rows, as where it stands must be read from the disk.
+    /// What it costs to seek to a row, measured in rows, when the seek has to read from disk.
     private static let jump = 200
-    /// How many rows are looked at before one is found anew: as many as take that time in memory.
+    /// How many rows to step through before seeking: as many as take the same time in memory.
     private static let steps = 10
 
     private let store: Store
@@ -11,7 +11,7 @@ public final class IndexWalk {
     private let end: [UInt8]?
     /// Whether the walk was sent behind its last row.
     private var isOver = false
-    /// How many rows are looked at before the next one is found anew: few after a long way, which is seldom the last.
+    /// How many rows to step through before the next seek. Fewer after a long gap, because more tend to follow.
     private var patience = IndexWalk.steps
 
     init(_ store: Store, prefix: [UInt8], from first: [UInt8]) {

@@ -2,9 +2,9 @@ public import Replication
 
 /// Many registers in one look, as pages of a feed and of a search name them.
 extension Store {
-    /// From so many neighbours on, walking their rows costs less than finding each.
+    /// With at least this many adjacent registers, iterating costs less than looking up each one.
     private static let shortestWalk = 16
-    /// How far apart two registers of a range may be to count as neighbours.
+    /// How far apart two registers of a range may be to count as adjacent.
     private static let widestGap = 16
 
     public func registers(_ keys: [RegisterKey]) -> [StoredRegister?] {

@@ -50,7 +50,7 @@ extension Store {
 
     func chosenVersion(_ key: RegisterKey, _ database: OpenDatabase) throws -> ChosenVersion? {
         // Between two reads a batch may have moved the register on; then look again. Each time it has been accepted
-        // anew, so this ends.
+        // again, so this ends.
         var missing: UInt64?
         while true {
             let settledThrough = applied.settledThrough
@@ -64,7 +64,7 @@ extension Store {
             case .version(let version): return version
             case .movedOn(let position):
                 // The same register row twice, and no feed row for it: they are written together. (One that was settled
-                // meanwhile is not seen twice: the position is taken anew.)
+                // meanwhile is not seen twice: the position is taken again.)
                 if position == missing { throw MalformedRow(what: "feed") }
                 missing = position
             }
@@ -82,9 +82,9 @@ extension Store {
     enum Standing {
         case chosen
         case pending
-        /// Its feed row is gone: the register has been accepted anew.
+        /// Its feed row is gone: the register has been accepted again.
         case movedOn
-        /// Chosen or accepted anew, since the settled position was taken.
+        /// Chosen or accepted again, since the settled position was taken.
         case settledMeanwhile
     }
 

@@ -2,7 +2,7 @@ public import Paxos
 public import Replication
 
 extension Store {
-    /// What this store holds of a stretch of registers, chosen or not, for a comparison with a neighbour's.
+    /// What this store holds of a stretch of registers, chosen or not, for a comparison with a peer's.
     ///
     /// - Parameters:
     ///   - after: Registers above this key; `nil`: from the first one.

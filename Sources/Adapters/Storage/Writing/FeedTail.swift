@@ -2,9 +2,9 @@ import Paxos
 import Replication
 import Synchronization
 
-/// The newest rows of the feed, as they are on disk: every neighbour asks for each of them a moment after it was written.
+/// The newest rows of the feed, as they are on disk: every peer asks for each of them a moment after it was written.
 ///
-/// It hears of a batch before `AppliedPositions` does, so that it is as new as the database for whoever took those first.
+/// It hears of a batch before `AppliedPositions` does, so that it is as new as the database for a reader that read those first.
 final class FeedTail: Sendable {
     private struct State {
         /// The position that the ring began with.
@@ -21,7 +21,7 @@ final class FeedTail: Sendable {
 
     /// - Parameter limit: How many positions are kept.
     init(limit: Int) {
-        precondition(limit > 0, "a ring has a place")
+        precondition(limit > 0, "a ring needs at least one slot")
         self.limit = limit
     }
 

@@ -119,7 +119,7 @@ final class StorageQueue: Sendable {
             drain()
             if writesMarks { writeMarks(beyond: 0) }
         }
-        // It may hold whoever holds the store.
+        // It may retain the store's owner.
         state.withLock { $0.onDurable = nil }
     }
 
@@ -148,7 +148,7 @@ final class StorageQueue: Sendable {
         // After the answers have left: nobody waits for it.
         guard let synced else { return }
         if !witness.note(feedSequence: synced.feedSequence, roundBound: synced.roundBound) {
-            fail(.write("the witness beside the database can't be written"))
+            fail(.write("the witness file next to the database can't be written"))
         }
     }
 
@@ -176,7 +176,7 @@ final class StorageQueue: Sendable {
     }
 
     /// Has the feed rows say what only the overlay knows, when that is too much: an older acceptance stays open, so that the
-    /// settled position stands still. That bounds the overlay, and what a restart has to settle anew.
+    /// settled position stands still. That bounds the overlay, and what a restart has to settle again.
     private func writeMarks(beyond limit: Int) {
         guard overlay.count > limit else { return }
         let positions = overlay.positions(through: applied.lastPosition)
@@ -191,7 +191,7 @@ final class StorageQueue: Sendable {
             }
             try database.write(batch, synced: false)
         } catch {
-            fail(.write((error as? DatabaseError)?.text ?? "a feed row makes no sense"))
+            fail(.write((error as? DatabaseError)?.text ?? "a feed row is malformed"))
         }
         overlay.remove(positions)
     }

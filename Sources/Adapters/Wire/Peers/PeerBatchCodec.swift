@@ -8,7 +8,7 @@ import Replication
 public enum PeerBatchCodec {
     /// The most bytes of one version's content.
     public static let contentByteLimit = 64 << 10
-    /// The most messages of one batch. Whoever fills batches keeps to it, as the receiver refuses more.
+    /// The most messages of one batch. Senders must respect it, because the receiver rejects larger batches.
     public static let messageLimit = 1 << 14
     /// The most entries of one page of a feed.
     public static let feedEntryLimit = 1 << 14

@@ -12,7 +12,7 @@ extension ProtobufReader {
         return key
     }
 
-    /// With `mayBeFloor`, for what stands in the way of a ballot: that may be the floor of a node that restarted.
+    /// With `mayBeFloor`, for the promise that blocks a ballot: that may be the floor of a node that restarted.
     mutating func ballot(_ name: String, mayBeFloor: Bool = false) throws(WireError) -> Ballot {
         var reader = try message()
         var epoch: UInt64 = 0

@@ -30,7 +30,7 @@ extension ProtobufReader {
         case .promiseRange:
             var exceptions = RangeMap(words: touched)
             let covered = RangeMap(words: coveredCodes)
-            // R2: the first release promises no whole codes, and says nothing of them.
+            // R2: the first release makes no promises for entire CO codes and omits them.
             for place in range.places.dropFirst(RegisterRange.size) where !covered.contains(place - RegisterRange.size)
             {
                 exceptions.insert(place)

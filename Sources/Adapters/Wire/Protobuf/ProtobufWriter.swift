@@ -13,7 +13,7 @@ struct ProtobufWriter: ~Copyable {
 
     /// - Parameter capacity: A guess, more than 0.
     init(capacity: Int) {
-        precondition(capacity > 0, "doubling nothing makes no room")
+        precondition(capacity > 0, "the capacity must be positive")
         memory = .allocate(capacity: capacity)
         self.capacity = capacity
     }

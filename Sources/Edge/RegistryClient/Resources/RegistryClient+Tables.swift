@@ -2,11 +2,11 @@ import Formats
 import NIOHTTP1
 import Numbering
 
-/// The tables that a system administrator keeps: area codes, OCNs, blocks.
+/// Reference tables managed by system administrators: area codes, OCNs, blocks.
 extension RegistryClient {
-    /// Adds an area code, or changes what is said about it; `nil` leaves the rest as it is.
+    /// Adds an area code, or updates it. Fields that are `nil` stay unchanged.
     ///
-    /// * `version`: the version that the caller saw; 0 adds it only where there is none.
+    /// Pass the `version` that you last read to detect conflicts, or 0 to fail if the record already exists.
     public func putAreaCode(
         _ areaCode: String,
         status: String? = nil,
@@ -38,9 +38,9 @@ extension RegistryClient {
         try await value(.get("/v1/area-codes/" + PercentEncoding.encode(areaCode)))
     }
 
-    /// Adds an OCN, or changes what is said about it; `nil` leaves the rest as it is.
+    /// Adds an OCN, or updates it. Fields that are `nil` stay unchanged.
     ///
-    /// * `version`: the version that the caller saw; 0 adds it only where there is none.
+    /// Pass the `version` that you last read to detect conflicts, or 0 to fail if the record already exists.
     public func putOCN(
         _ ocn: String,
         company: String? = nil,
@@ -62,7 +62,7 @@ extension RegistryClient {
         return try await put("/v1/ocns", body, version: version, id: id)
     }
 
-    /// Adds a record to a table, or changes what is named of it.
+    /// Adds a record to a table, or updates the given fields.
     func put(
         _ path: String,
         _ body: JSONValue,
@@ -78,7 +78,7 @@ extension RegistryClient {
         try await value(.get("/v1/ocns/" + PercentEncoding.encode(ocn)))
     }
 
-    /// Grants a block that nobody holds to a carrier.
+    /// Grants an unassigned block to a carrier.
     public func grantBlock(
         _ block: String,
         ocn: String,
@@ -109,9 +109,9 @@ extension RegistryClient {
 }
 
 extension RegistryClient {
-    /// Changes what is named of a record of a table; it must exist.
+    /// Updates the given fields of an existing record.
     ///
-    /// * `path`: the table's, as `/v1/ocns`; `version`: the version that the caller saw.
+    /// `path` is the table's path, such as `/v1/ocns`, and `version` is the version that you last read.
     public func change(
         _ path: String,
         _ key: String,
@@ -125,7 +125,7 @@ extension RegistryClient {
     }
 }
 
-/// How a held block goes to somebody else.
+/// How a block changes holders.
 public enum BlockMove: Hashable, Sendable {
     case transfer(ocn: String)
     /// Refused when too many of its numbers are in use.

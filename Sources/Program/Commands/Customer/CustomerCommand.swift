@@ -6,7 +6,7 @@ import RegistryClient
 struct CustomerCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "customer",
-        abstract: "Look after the customers of your company: whom its numbers are for.",
+        abstract: "Manage your company's customers.",
         subcommands: [
             CustomerList.self, CustomerShow.self, CustomerAdd.self, CustomerEdit.self, CustomerRemove.self,
             CustomerPIN.self, CustomerPorts.self, CustomerStop.self, CustomerLock.self, CustomerUnlock.self,
@@ -16,7 +16,7 @@ struct CustomerCommand: AsyncParsableCommand {
 
     static let columns = ["id", "name", "reference", "contact", "updatedAt"]
 
-    /// Where a customer is, by id or reference.
+    /// The API path of a customer, given its ID or reference.
     static func path(_ customer: String, _ rest: String = "") -> String {
         "/v1/customers/" + PercentEncoding.encode(customer) + rest
     }
@@ -26,14 +26,14 @@ struct CustomerCommand: AsyncParsableCommand {
 struct CustomerList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
-        abstract: "List your customers, by name.",
+        abstract: "List your customers, sorted by name.",
         discussion: """
             Example:
               e164 customer list --text acme
             """
     )
 
-    @Option(help: ArgumentHelp("Those with this text in name or reference.", valueName: "text"))
+    @Option(help: ArgumentHelp("Only customers whose name or reference contains this text.", valueName: "text"))
     var text: String?
 
     @OptionGroup var list: ListOptions
@@ -60,7 +60,7 @@ struct CustomerShow: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "The customer's id, or your reference.")
+    @Argument(help: "The customer's ID or your reference.")
     var customer: String
 
     @OptionGroup(title: "Output") var output: OutputOptions
@@ -81,7 +81,7 @@ struct CustomerHistory: AsyncParsableCommand {
         example: "e164 customer history A-1077"
     )
 
-    @Argument(help: "The customer's id, or your reference.")
+    @Argument(help: "The customer's ID or your reference.")
     var customer: String
 
     @OptionGroup var table: TableHistoryOptions

@@ -7,9 +7,9 @@ import RegistryClient
 struct CustomerPIN: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "pin",
-        abstract: "Get one porting PIN for all or some numbers of a customer.",
+        abstract: "Get one porting PIN for some or all of a customer's numbers.",
         discussion: """
-            Whoever has the PIN can move these numbers, each once, within a week. It is shown this once.
+            Anyone with the PIN can port each of these numbers once, within a week. The PIN is shown only once.
 
             Examples:
               e164 customer pin A-1077
@@ -18,14 +18,14 @@ struct CustomerPIN: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "The customer's id, or your reference. For the customer that is logged in if missing.")
+    @Argument(help: "The customer's ID or your reference. Defaults to the logged-in customer.")
     var customer: String?
 
-    @Option(name: .customLong("number"), help: ArgumentHelp("This number. Repeat it for several.", valueName: "number"))
+    @Option(name: .customLong("number"), help: ArgumentHelp("A number to include. Repeatable.", valueName: "number"))
     var numbers: [String] = []
 
     @Option(
-        help: ArgumentHelp("The numbers in this file: a table, or a plain list.", valueName: "file"),
+        help: ArgumentHelp("Read the numbers from this table or plain list.", valueName: "file"),
         completion: .file()
     )
     var file: String?
@@ -34,7 +34,7 @@ struct CustomerPIN: AsyncParsableCommand {
     @OptionGroup(title: "Output") var output: OutputOptions
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
-    /// The most numbers of one request.
+    /// The maximum number of phone numbers per request.
     private static let limit = 20_000
 
     func run() async throws {
@@ -61,18 +61,18 @@ struct CustomerPIN: AsyncParsableCommand {
             let without = issued["without"]?.elements ?? []
             for result in without.prefix(20) {
                 let reason = (result["detail"] ?? result["code"] ?? result["outcome"])?.text ?? "?"
-                Terminal.say("\(result["number"]?.text ?? "?") did not get it: \(reason)")
+                Terminal.say("\(result["number"]?.text ?? "?") is not covered by the PIN: \(reason)")
             }
-            if without.count > 20 { Terminal.say("... and \(without.count - 20) others; --format json shows all.") }
+            if without.count > 20 { Terminal.say("... and \(without.count - 20) more. Use --format json to see all.") }
             if issued["pin"]?.text == nil, without.isEmpty {
-                Terminal.say("A PIN is shown once. If that answer got lost, ask again without --request-id.")
+                Terminal.say("A PIN is shown only once. To get a new one, run the command again without --request-id.")
             }
         }
     }
 
     private func name(_ client: RegistryClient) async throws -> String {
         if let customer { return customer }
-        guard let own = try await client.whoAmI()["customer"]?.text else { throw UsageProblem("name a customer") }
+        guard let own = try await client.whoAmI()["customer"]?.text else { throw UsageProblem("specify a customer") }
         return own
     }
 }

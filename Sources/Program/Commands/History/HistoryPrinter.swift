@@ -2,15 +2,15 @@ import ArgumentParser
 import Formats
 import RegistryClient
 
-/// What every history command takes.
+/// Options shared by all history commands.
 struct HistoryOptions: ParsableArguments {
-    @Flag(help: "Recompute the chain of hashes. The exit status is 1 if it is broken.")
+    @Flag(help: "Verify the hash chain. Exits with status 1 if it is broken.")
     var verify = false
 
-    @Option(help: ArgumentHelp("Only the versions after this one.", valueName: "version"))
+    @Option(help: ArgumentHelp("Show only versions after this one.", valueName: "version"))
     var after: UInt64 = 0
 
-    @Option(help: ArgumentHelp("The most versions to print; all, if missing.", valueName: "count"))
+    @Option(help: ArgumentHelp("The maximum number of versions to show. Defaults to all.", valueName: "count"))
     var limit: Int?
 
     var request: HistoryRequest { HistoryRequest(verifies: verify, after: after, limit: limit) }
@@ -21,23 +21,23 @@ struct HistoryOptions: ParsableArguments {
     }
 }
 
-/// Prints the versions of a record, and says whether their chain holds.
+/// Prints the versions of a record, and reports whether their hash chain is intact.
 struct HistoryPrinter {
     let options: HistoryOptions
     let output: OutputOptions
 
-    /// Ends with a status of 1 when the chain was looked at and does not hold.
+    /// Exits with status 1 if the chain was checked and is broken.
     func show(_ history: JSONValue) throws {
         print(history)
         if options.limit != nil, let next = history["next"]?.text {
-            Terminal.say("There are more versions: go on with --after \(next).")
+            Terminal.say("There are more versions. Continue with --after \(next).")
         }
         guard options.verify else { return }
         guard history["verified"]?.bool == true else {
             Terminal.complain(history["flaw"]?.text ?? "the history could not be verified")
             throw ExitStatus.refused.code
         }
-        Terminal.say("The chain of hashes is whole.")
+        Terminal.say("The hash chain is intact.")
     }
 
     private func print(_ history: JSONValue) {
@@ -56,7 +56,7 @@ struct HistoryPrinter {
         PrintedRows(columns: columns, rows: rows).write(as: output.format, json: history)
     }
 
-    /// Fields that every first version sets, and that tell nothing beside its other columns.
+    /// Fields that every first version sets, which add nothing to the other columns.
     private static let selfEvident: Set<String> = ["id", "number", "gusi", "created_at"]
 
     private static func changes(_ version: JSONValue) -> [String] {
@@ -75,7 +75,7 @@ struct HistoryPrinter {
         return ordered + (version["erased"].map { ["erased: \(RecordPrinter.text($0))"] } ?? [])
     }
 
-    /// As "cnam: JANE DOE -> JOHN DOE".
+    /// Formats a change, such as "cnam: JANE DOE -> JOHN DOE".
     private static func sentence(_ change: JSONValue) -> String {
         let field = change["field"]?.text ?? ""
         switch (change["old"]?.text, change["new"]?.text) {

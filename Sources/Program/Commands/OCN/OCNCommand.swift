@@ -6,7 +6,7 @@ import RegistryClient
 struct OCNCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "ocn",
-        abstract: "Look after OCNs: the companies that can hold numbers.",
+        abstract: "Manage OCNs, the companies that can hold numbers.",
         subcommands: [
             OCNList.self, OCNShow.self, OCNAdd.self, OCNEdit.self, OCNActivate.self, OCNDeactivate.self,
             OCNContacts.self, OCNHistory.self, OCNImport.self, OCNCertificateCommand.self,
@@ -16,7 +16,7 @@ struct OCNCommand: AsyncParsableCommand {
 
     static let columns = ["ocn", "company", "state", "companyType", "status", "version", "routingNumber"]
 
-    /// Changes what is named of an OCN, and shows it.
+    /// Updates the given fields of an OCN and prints the result.
     static func change(_ ocn: String, _ members: JSONValue, _ options: ChangeOptions) async throws {
         let printer = RecordPrinter("ocn", columns: columns, options.output)
         try await options.change("/v1/ocns", ocn, members, show: printer)
@@ -58,7 +58,7 @@ struct OCNShow: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "The OCN, as 9104 or 073H.")
+    @Argument(help: "The OCN, such as 9104 or 073H.")
     var ocn: String
 
     @OptionGroup(title: "Output") var output: OutputOptions

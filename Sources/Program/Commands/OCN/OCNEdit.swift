@@ -2,15 +2,15 @@ import ArgumentParser
 import Formats
 import RegistryClient
 
-/// What can be said about an OCN.
+/// Options shared by `ocn add` and `ocn edit`.
 struct OCNDetails: ParsableArguments {
-    @Option(help: ArgumentHelp("The state, as NY.", valueName: "state"))
+    @Option(help: ArgumentHelp("The state, such as NY.", valueName: "state"))
     var state: String?
 
-    @Option(help: ArgumentHelp("The kind of carrier, as CLEC or WIRELESS.", valueName: "type"))
+    @Option(help: ArgumentHelp("The carrier type, such as CLEC or WIRELESS.", valueName: "type"))
     var companyType: String?
 
-    @Option(help: ArgumentHelp("active, or inactive: keeps its numbers and gets no more.", valueName: "status"))
+    @Option(help: ArgumentHelp("active or inactive. An inactive OCN keeps its numbers but can't get more.", valueName: "status"))
     var status: String?
 }
 
@@ -18,7 +18,7 @@ struct OCNDetails: ParsableArguments {
 struct OCNAdd: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "add",
-        abstract: "Add an OCN that the registry does not have.",
+        abstract: "Add an OCN.",
         discussion: """
             Example:
               e164 ocn add 9104 --company "Verizon New York, Inc." --state NY --company-type RBOC
@@ -66,19 +66,19 @@ struct OCNAdd: AsyncParsableCommand {
 struct OCNEdit: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "edit",
-        abstract: "Change what is said about an OCN.",
+        abstract: "Update an OCN.",
         discussion: """
             A carrier sets its own routing. Its OCN managers set its contacts, in a command that changes nothing else. \
             The other options are for system administrators.
 
             Examples:
               e164 ocn edit 9104 --status inactive
-              e164 ocn edit 9104 --routing-number +12125550000 --area-routing 917=+19175550000
+              e164 ocn edit 9104 --lrn +12125550000 --area-routing 917=+19175550000
               e164 ocn edit 9104 --contact "Port Desk <ports@carrier-a.example> +12125550100"
             """
     )
 
-    @Argument(help: "The OCN, as 9104 or 073H.")
+    @Argument(help: "The OCN, such as 9104 or 073H.")
     var ocn: String
 
     @Option(help: ArgumentHelp("The company's name.", valueName: "name"))
@@ -87,12 +87,15 @@ struct OCNEdit: AsyncParsableCommand {
     @OptionGroup var details: OCNDetails
     @OptionGroup var contacts: OCNContactOptions
 
-    @Option(help: ArgumentHelp("The number of the switch that calls go to; empty for none.", valueName: "number"))
-    var routingNumber: String?
+    @Option(help: ArgumentHelp("The carrier's default LRN. Pass an empty value to clear it.", valueName: "number"))
+    var lrn: String?
+    
+    @Option(name: .customLong("routing-number"), help: .hidden)
+    var oldLRN: String?
 
     @Option(
         help: ArgumentHelp(
-            "The same for one area code; empty for where the others go. Repeat it for several.",
+            "The LRN for one area code. Leave the number empty to use the default LRN. Repeatable.",
             valueName: "area=number"
         )
     )
@@ -103,19 +106,19 @@ struct OCNEdit: AsyncParsableCommand {
     func validate() throws {
         guard
             company != nil || details.state != nil || details.companyType != nil || details.status != nil
-                || routingNumber != nil || !areaRouting.isEmpty || contacts.isGiven
+                || lrn != nil || oldLRN != nil || !areaRouting.isEmpty || contacts.isGiven
         else {
-            throw ValidationError("Say what to change")
+            throw ValidationError("Specify at least one field to change.")
         }
         _ = try areas()
     }
 
-    /// Area codes with their routing numbers.
+    /// The LRN for each area code.
     private func areas() throws -> [JSONValue.Member] {
         try areaRouting.map { text in
             let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
             guard parts.count == 2, !parts[0].isEmpty else {
-                throw ValidationError("'\(text)' is not area=number, as 917=+19175550000")
+                throw ValidationError("'\(text)' is not in the form area=number, such as 917=+19175550000.")
             }
             return JSONValue.Member(String(parts[0]), .string(String(parts[1])))
         }
@@ -130,7 +133,7 @@ struct OCNEdit: AsyncParsableCommand {
             ("companyType", .string(ifPresent: details.companyType)),
             ("status", .string(ifPresent: details.status)),
             ("contacts", contacts.map { .array($0) }),
-            ("routingNumber", .string(ifPresent: routingNumber)),
+            ("routingNumber", .string(ifPresent: lrn ?? oldLRN)),
             ("routingNumbers", areas.isEmpty ? nil : .object(areas)),
         ])
         try await OCNCommand.change(ocn, changes, options)

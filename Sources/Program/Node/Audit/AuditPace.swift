@@ -2,10 +2,10 @@
 package enum AuditPace {
     /// Between two stretches.
     package static let pause = Duration.milliseconds(30)
-    /// Registers in a stretch among near neighbours: few, for a search may wait for the processor meanwhile.
+    /// Registers per stretch when peers are nearby. Kept small, because a search may be waiting for the CPU.
     private static let shortest = 256
 
-    /// Registers in a stretch: so many more as the way to the farthest neighbour makes it last longer.
+    /// Registers per stretch, scaled up with the round-trip time to the farthest peer.
     package static func stretch(roundTrip: Duration) -> Int {
         min(shortest + Int(Double(shortest) * (roundTrip / pause)), ReplicaDriver.stretch)
     }

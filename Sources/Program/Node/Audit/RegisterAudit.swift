@@ -4,7 +4,7 @@ import Registry
 import Replication
 import Synchronization
 
-/// Compares this node's registers with its neighbours', stretch by stretch, and mends what a majority knows better.
+/// Compares this node's registers with its peers', stretch by stretch, and repairs differences from a majority.
 ///
 /// What is under way looks different for a moment, so what differs is looked at again when the pass is over. What still
 /// differs is read from a majority, as a client would read it; the node that is behind then takes over what was chosen. No
@@ -209,7 +209,7 @@ package final class RegisterAudit: ClusterAudit {
         ]
         guard finding.difference.kind == .conflict else {
             return logger.warning(
-                "a register differs from a neighbour's: it is read from a majority",
+                "a record differs from a peer's copy: reading it from a majority",
                 metadata: metadata
             )
         }
@@ -223,7 +223,7 @@ package final class RegisterAudit: ClusterAudit {
         )
     }
 
-    /// Reads from a majority, and lets whoever is behind take over what was chosen.
+    /// Reads from a majority, so that any node that is behind adopts the chosen value.
     private func repair(_ finding: AuditReport.Finding) async -> Bool {
         let key = finding.difference.key
         guard case .unchanged(let chosen?) = await driver.submitRead(key, timeout: .seconds(5)) else { return false }

@@ -3,11 +3,11 @@ import Replication
 import Storage
 import Wire
 
-/// Short descriptions of what this node and its neighbours hold.
+/// Short descriptions of what this node and its peers hold.
 extension ReplicaDriver {
     /// Registers of this node that are compared at a time.
     static let stretch = 2_048
-    /// What is told of a stretch at most, should a neighbour hold more of it.
+    /// The size limit for the summary of a stretch, in case a peer holds more of it.
     private static let summaryLimit = 8_192
     private static let summaryPatience = Duration.seconds(5)
 
@@ -20,7 +20,7 @@ extension ReplicaDriver {
         }
     }
 
-    /// What a neighbour holds of a stretch; `nil` when it does not answer.
+    /// What a peer holds of a stretch; `nil` when it does not answer.
     func summaries(of node: NodeID, after: RegisterKey?, through: RegisterKey?, isInFull: Bool) async -> SummaryPage? {
         await summaryExchange.ask(node, timeout: Self.summaryPatience) { number in
             let pull = SummaryPull(number: number, after: after, through: through, isInFull: isInFull)
@@ -28,7 +28,7 @@ extension ReplicaDriver {
         }
     }
 
-    /// How a stretch differs from a neighbour's; `nil` when it does not answer.
+    /// How a stretch differs from a peer's; `nil` when it does not answer.
     func differences(
         with node: NodeID,
         after: RegisterKey?,

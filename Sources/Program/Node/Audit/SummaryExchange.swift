@@ -2,7 +2,7 @@ import Paxos
 import Replication
 import Synchronization
 
-/// Waits for neighbours' summaries.
+/// Waits for peers' summaries.
 final class SummaryExchange: Sendable {
     private struct Request {
         let node: NodeID

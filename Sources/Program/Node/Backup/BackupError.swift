@@ -8,7 +8,7 @@ public struct BackupError: Error, CustomStringConvertible, Sendable {
 
     static func damaged(_ path: String, _ what: String) -> BackupError {
         BackupError(
-            "\(path): the backup is damaged: \(what). Nothing was made of it; take another copy or an earlier one."
+            "\(path): the backup is damaged: \(what). Nothing was restored. Use another copy or an earlier backup."
         )
     }
 }

@@ -7,7 +7,7 @@ import Wire
 /// Writes every register into a backup as a majority has it.
 ///
 /// One node's store may lack what the others decided without it. So each stretch of registers is compared with what
-/// enough others hold to make a majority with this node: a register that a neighbour holds a later acceptance of, or that
+/// enough others hold to make a majority with this node: a register that a peer holds a later acceptance of, or that
 /// is pending here, is read from a majority; the others are as they lie in the store. Whatever was acknowledged before the
 /// backup began is at one of that majority.
 struct BackupPass {
@@ -18,7 +18,7 @@ struct BackupPass {
     }
     /// Histories up to here are read with their stretch.
     private static let depth: UInt64 = 100
-    /// More of them in a stretch, and the neighbour may hold more of it than it tells at once.
+    /// With more registers in a stretch, a peer may hold more of them than fit in one response.
     private static let mostDifferences = 2 * ReplicaDriver.stretch
 
     let driver: ReplicaDriver
@@ -61,18 +61,18 @@ struct BackupPass {
             answers += 1
             guard found.count <= Self.mostDifferences else {
                 throw BackupError(
-                    "this node lacks much of what the others have: ask another one, or when it has caught up"
+                    "this node is too far behind its peers: use another node, or wait until it has caught up"
                 )
             }
             if let conflict = found.first(where: { $0.kind == .conflict }) {
                 throw BackupError(
-                    "\(conflict.key) has two values under one ballot, here and at node \(neighbour): see e164 cluster verify"
+                    "\(conflict.key) has two values under one ballot, here and at node \(neighbour): run e164 cluster verify"
                 )
             }
             keys.formUnion(found.filter { $0.kind == .behindHere }.map(\.key))
         }
         guard answers >= needed else {
-            throw BackupError("too few nodes answer to tell what was decided; ask again when a majority is there")
+            throw BackupError("too few nodes responded; try again when a majority is reachable")
         }
         // Who did not answer is asked last from now on.
         neighbours.removeAll { silent.contains($0) }
@@ -115,7 +115,7 @@ struct BackupPass {
         }
     }
 
-    /// One register as a majority has it, with the versions before; from neighbours where this node missed some.
+    /// One register as a majority has it, with the versions before; from peers where this node missed some.
     private func write(_ key: RegisterKey) async throws {
         guard var chosen = try await driver.decided(key) else { return }
         driver.learn(key, chosen)
@@ -153,6 +153,6 @@ extension ReplicaDriver {
             if case .unchanged(let accepted) = await submitRead(key, timeout: .seconds(5)) { return accepted }
             try await Task.sleep(for: .milliseconds(200))
         }
-        throw BackupError("no majority of the nodes answers; ask again when it does")
+        throw BackupError("no majority of the nodes is reachable; try again when more nodes are up")
     }
 }

@@ -21,20 +21,20 @@ struct BackupReader {
     init(path: String) throws(BackupError) {
         self.path = path
         guard let file = FileHandle(forReadingAtPath: path) else {
-            throw BackupError("\(path) can't be read: is it there, and may you read it?")
+            throw BackupError("\(path) can't be read: check that it exists and is readable")
         }
         self.file = file
         size = (try? file.seekToEnd()) ?? 0
         do { try file.seek(toOffset: 0) } catch { throw BackupError("\(path) can't be read: \(error)") }
         let start = try BackupReader.read(file, upTo: BackupFormat.magic.count, path)
         guard start == BackupFormat.magic else {
-            guard start.starts(with: BackupFormat.title) else { throw BackupError("\(path) is no backup of e164") }
-            throw BackupError("\(path) was made by a later version of this program: use that version")
+            guard start.starts(with: BackupFormat.title) else { throw BackupError("\(path) is not an e164 backup") }
+            throw BackupError("\(path) was created by a later version of e164: use that version")
         }
         position = UInt64(BackupFormat.magic.count)
         guard let (kind, body) = try BackupReader.frame(file, path, &check, &position), kind == .head,
             let head = BackupHead(lines: body)
-        else { throw BackupError.damaged(path, "its head is missing") }
+        else { throw BackupError.damaged(path, "its header is missing") }
         self.head = head
     }
 
@@ -53,7 +53,7 @@ struct BackupReader {
         var last: Version?
         while let (kind, bytes) = try BackupReader.frame(file, path, &check, &position) {
             switch kind {
-            case .head: throw BackupError.damaged(path, "it has two heads")
+            case .head: throw BackupError.damaged(path, "it has two headers")
             case .end:
                 if let open { try body(open.key, try checkLast(open.key, open.versions), true) }
                 try finish(bytes)
@@ -84,7 +84,7 @@ struct BackupReader {
                 progress(position)
             }
         }
-        throw BackupError.damaged(path, "its end is missing: it was cut off, or the backup did not end")
+        throw BackupError.damaged(path, "its end is missing: it was truncated or never finished")
     }
 
     /// Only earlier versions can be erased ones: nodes vote on the last, so it needs the hash of its content.
@@ -95,26 +95,26 @@ struct BackupReader {
 
     private func finish(_ end: [UInt8]) throws {
         let counted = Array("registers \(registers)\nversions \(versions)\n".utf8)
-        guard end == counted else { throw BackupError.damaged(path, "its end counts otherwise") }
-        guard position == size else { throw BackupError.damaged(path, "something follows its end") }
+        guard end == counted else { throw BackupError.damaged(path, "the totals at its end don't match its contents") }
+        guard position == size else { throw BackupError.damaged(path, "there is extra data after its end") }
     }
 
     private func checkOrder(_ key: RegisterKey, _ version: Version, after last: Version?) throws {
         guard let last else { return }
         let isNext = version.number == last.number + 1 ? version.base == last.hash : version.number > last.number
-        guard isNext else { throw BackupError.damaged(path, "the versions of \(key) are no chain") }
+        guard isNext else { throw BackupError.damaged(path, "the versions of \(key) don't form a chain") }
     }
 
     private func version(_ bytes: inout ArraySlice<UInt8>) throws -> (RegisterKey, Version) {
         func take(_ count: Int) throws -> ArraySlice<UInt8> {
-            guard bytes.count >= count else { throw BackupError.damaged(path, "a version is cut off") }
+            guard bytes.count >= count else { throw BackupError.damaged(path, "a version is truncated") }
             defer { bytes = bytes.dropFirst(count) }
             return bytes.prefix(count)
         }
         func number(_ count: Int) throws -> UInt64 { try take(count).reduce(0) { $0 << 8 | UInt64($1) } }
         let name = try take(Int(number(1)))
         guard let key = name.withUnsafeBytes({ RegisterKey(checking: $0) }) else {
-            throw BackupError.damaged(path, "a key makes no sense")
+            throw BackupError.damaged(path, "a key is invalid")
         }
         let position = try number(8)
         let base = ValueHash(high: try number(8), low: try number(8))
@@ -122,7 +122,7 @@ struct BackupReader {
         let content = [UInt8](try take(Int(number(4))))
         let version = position > 0 ? Version(number: position, base: base, content: content, hash: hash) : nil
         guard let version, version.matchesHash(erasedThrough: .max) else {
-            throw BackupError.damaged(path, "version \(position) of \(key) does not have its hash")
+            throw BackupError.damaged(path, "version \(position) of \(key) does not match its hash")
         }
         return (key, version)
     }
@@ -142,7 +142,7 @@ struct BackupReader {
         let body = try read(file, upTo: count, path)
         let sum = try read(file, upTo: BackupFormat.checkBytes, path)
         guard body.count == count, sum.count == BackupFormat.checkBytes else {
-            throw BackupError.damaged(path, "its end is missing: it was cut off, or the backup did not end")
+            throw BackupError.damaged(path, "its end is missing: it was truncated or never finished")
         }
         let expected = BackupFormat.check(after: check, header, body)
         guard sum == expected else { throw BackupError.damaged(path, "at byte \(position)") }

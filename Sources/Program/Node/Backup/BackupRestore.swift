@@ -35,7 +35,7 @@ public enum BackupRestore {
         var reader = try BackupReader(path: path)
         let size = Double(max(reader.size, 1))
         try reader.forEach(progress: { progress(Double($0) / size) }) { key, _, _ in
-            guard key.kind != "e" else { throw BackupError.damaged(path, "it holds a membership") }
+            guard key.kind != "e" else { throw BackupError.damaged(path, "it contains a membership record") }
         }
         return Summary(
             head: reader.head,
@@ -94,7 +94,7 @@ public enum BackupRestore {
         }
     }
 
-    private static let advice = "Nothing was made of the backup. Make room, or name a directory on another disk."
+    private static let advice = "Nothing was restored. Free up space, or use a directory on another disk."
 
     /// Refuses what can't end well: each store takes more than the backup has, and RocksDB may abort the process where it
     /// finds no room while it opens one.
@@ -107,7 +107,7 @@ public enum BackupRestore {
         }
         guard let free = DiskSpace.freeBytes(at: folder.path), free < needed else { return }
         throw BackupError(
-            "\(directory): the new cluster takes about \(needed >> 20 + 1) MB, and the disk has \(free >> 20) MB free. \(advice)"
+            "\(directory): the new cluster needs about \(needed >> 20 + 1) MB, and the disk has \(free >> 20) MB free. \(advice)"
         )
     }
 

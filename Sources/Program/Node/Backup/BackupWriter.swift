@@ -28,10 +28,10 @@ final class BackupWriter {
     init(path: String, _ head: BackupHead, leaving reserve: UInt64) throws(BackupError) {
         self.path = path
         self.reserve = reserve
-        guard access(path, F_OK) != 0 else { throw BackupError("\(path) is there already") }
+        guard access(path, F_OK) != 0 else { throw BackupError("\(path) already exists") }
         let temporary = path + Self.partial
         file = open(temporary, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
-        guard file >= 0 else { throw BackupWriter.failure(temporary, "made") }
+        guard file >= 0 else { throw BackupWriter.failure(temporary, "created") }
         try checkRoom(for: BackupFormat.magic.count)
         try put(BackupFormat.magic)
         try putFrame(.head, head.lines)
@@ -88,7 +88,7 @@ final class BackupWriter {
         try flush()
         try putFrame(.end, Array("registers \(registers)\nversions \(versions)\n".utf8))
         guard fsync(file) == 0 else { throw BackupWriter.failure(temporary, "synced") }
-        guard rename(temporary, path) == 0 else { throw BackupWriter.failure(path, "given its name") }
+        guard rename(temporary, path) == 0 else { throw BackupWriter.failure(path, "renamed") }
         isWhole = true
         let folder = open(path.split(separator: "/").dropLast().reduce("/") { $0 + $1 + "/" }, O_RDONLY | O_DIRECTORY)
         if folder >= 0 {
@@ -136,5 +136,5 @@ final class BackupWriter {
         return BackupError("\(path) can't be \(verb): \(reason).\(code == ENOSPC ? advice : "")")
     }
 
-    private static let advice = " Make room, or let `backups` in node.yaml name another disk."
+    private static let advice = " Free up space, or set `backups` in node.yaml to a directory on another disk."
 }

@@ -103,10 +103,10 @@ package final class NodeBackup: ClusterBackup {
     private func write(_ path: String, began: String) async throws -> String {
         let status = driver.status
         guard status.standing == .voting, status.next == nil else {
-            throw BackupError("this node takes no part in decisions now; ask another one, or later")
+            throw BackupError("this node is not voting right now; use another node, or try again later")
         }
         guard try await driver.decided(Membership.key(status.epoch + 1)) == nil else {
-            throw BackupError("the membership is changing; ask again when it has changed")
+            throw BackupError("the membership is changing; try again when the change is complete")
         }
         let head = BackupHead(cluster: cluster, node: driver.node.rawValue, epoch: status.epoch, began: began)
         let file = try await BackupFile.create { [folder, names, scheduled, store = driver.store] in
@@ -136,7 +136,7 @@ package final class NodeBackup: ClusterBackup {
                 attributes: [.posixPermissions: 0o700]
             )
         } catch {
-            throw BackupError("\(folder) can't be made: \(error.localizedDescription)")
+            throw BackupError("\(folder) can't be created: \(error.localizedDescription)")
         }
     }
 

@@ -7,7 +7,7 @@ extension ServerChildChannel {
     /// A server that accepts waiting connections in large batches.
     ///
     /// It shares its thread with clients, and NIO takes four a turn. At a busy node the last of some hundreds that come together,
-    /// as from a neighbour that failed, would wait for as many turns: a third of a second.
+    /// as from a peer that failed, would wait for as many turns: a third of a second.
     ///
     /// Evictions happen on other threads, so accepting pauses when it is a batch ahead of them. That bounds the descriptors.
     package func listening(

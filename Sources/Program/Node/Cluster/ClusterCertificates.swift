@@ -45,7 +45,7 @@ public struct ClusterCertificates {
     public func list() throws -> [Entry] {
         let files = present([authorityFile, directory + "/node.pem"]) + nodeFiles
         guard !files.isEmpty else {
-            throw ConfigurationError("\(directory) holds no certificates: name the directory of `e164 cluster create`")
+            throw ConfigurationError("\(directory) contains no certificates: use the directory that `e164 cluster create` wrote")
         }
         return try files.map { try entry($0, try read($0)) }
     }
@@ -60,13 +60,13 @@ public struct ClusterCertificates {
         let authority = try authority()
         guard authority.notAfter > now else {
             throw ConfigurationError(
-                "the certificate of the cluster's authority has ended itself: renew both, with --authority"
+                "the cluster's CA certificate has expired: pass --authority to renew it too"
             )
         }
         let files = files.isEmpty ? nodeFiles : files
         guard !files.isEmpty else {
             throw ConfigurationError(
-                "no node's folder is left in \(directory): copy each node's node.pem from its machine, and name the copies"
+                "\(directory) contains no node directories: copy node.pem from each node and specify the copies"
             )
         }
         let renewed = try files.map { file in
@@ -105,7 +105,7 @@ public struct ClusterCertificates {
     private func authority() throws -> ClusterAuthority {
         guard FileManager.default.isReadableFile(atPath: keyFile) else {
             throw ConfigurationError(
-                "\(keyFile) can't be read: it is where `e164 cluster create` was run. If it is lost: --authority --new-key"
+                "\(keyFile) can't be read: look where you ran `e164 cluster create`. If it is lost, use --authority --new-key"
             )
         }
         return try ClusterAuthority(certificatePEM: read(authorityFile), privateKeyPEM: read(keyFile))
@@ -122,14 +122,14 @@ public struct ClusterCertificates {
 
     private func read(_ file: String) throws -> String {
         guard let bytes = try? PEMFile.read(file) else {
-            throw ConfigurationError("\(file) can't be read: is it there, and may you read it?")
+            throw ConfigurationError("\(file) can't be read: check that it exists and is readable")
         }
         return String(decoding: bytes, as: UTF8.self)
     }
 
     private func entry(_ file: String, _ text: String) throws -> Entry {
         guard let summary = try? CertificateSummary.inspect(pem: text) else {
-            throw ConfigurationError("\(file) is no certificate in PEM")
+            throw ConfigurationError("\(file) is not a PEM certificate")
         }
         return Entry(file: file, node: summary.identity.map { Int($0.node.rawValue) }, end: summary.notAfter)
     }

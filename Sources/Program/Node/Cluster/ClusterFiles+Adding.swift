@@ -127,7 +127,7 @@ extension ClusterFiles {
         guard !FileManager.default.fileExists(atPath: target) else { return }
         guard let text = try? String(contentsOfFile: "\(source)/\(file)", encoding: .utf8) else {
             throw ConfigurationError(
-                "\(source)/node.yaml names \(file), which can't be read: the new node needs it, too"
+                "\(source)/node.yaml refers to \(file), which the new node needs but which can't be read"
             )
         }
         let parent = URL(fileURLWithPath: target).deletingLastPathComponent().path
@@ -149,7 +149,7 @@ extension ClusterFiles {
             return (try NodeConfiguration.load("/etc/e164/node.yaml"), "/etc/e164")
         }
         throw ConfigurationError(
-            "\(directory) holds no node's configuration: name the directory of `e164 cluster create`"
+            "\(directory) contains no node configuration: use the directory that `e164 cluster create` wrote"
         )
     }
 }

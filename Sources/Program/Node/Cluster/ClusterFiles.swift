@@ -25,7 +25,7 @@ public enum ClusterFiles {
         public let clusterID: String
         /// The first system administrator's API key. It is stored as a salted hash only: this is the one time to see it.
         public let firstKey: String
-        /// The first system administrator's mail address and password. The latter is stored as a hash only, likewise.
+        /// The first system administrator's email address and password. Only a hash of the password is stored.
         /// Stands for nothing if the stores were filled: then they hold accounts already.
         public let firstAccount: (mail: String, password: String)
         /// The nodes' configuration files.
@@ -50,7 +50,7 @@ public enum ClusterFiles {
         let files = FileManager.default
         try files.createDirectory(atPath: directory, withIntermediateDirectories: true)
         guard try files.contentsOfDirectory(atPath: directory).isEmpty else {
-            throw ConfigurationError("\(directory) is not empty: name a new directory for a new cluster")
+            throw ConfigurationError("\(directory) is not empty: use a new directory for a new cluster")
         }
         let clusterID = UUID().uuidString.lowercased()
         let now = Date()

@@ -38,7 +38,7 @@ public struct ClusterPlan: Sendable {
     public var usesPlainHTTP: Bool
     /// Let 555-0100 to 555-0199 be given out.
     public var allowsFictionalNumbers: Bool
-    /// The mail address of the first system administrator.
+    /// The email address of the first system administrator.
     public var administrator: String
     /// Keep messages in memory instead of sending them, for trials.
     public var keepsMessages: Bool
@@ -71,9 +71,9 @@ public struct ClusterPlan: Sendable {
 
     func check() throws {
         guard MailAddress(administrator) != nil else {
-            throw ConfigurationError("'\(administrator)', the administrator's mail address, \(MailAddress.rule)")
+            throw ConfigurationError("'\(administrator)', the administrator's email address, \(MailAddress.rule)")
         }
-        guard !nodes.isEmpty else { throw ConfigurationError("a cluster has at least one node") }
+        guard !nodes.isEmpty else { throw ConfigurationError("a cluster needs at least one node") }
         for node in nodes {
             guard NodeID(checking: UInt64(clamping: node.number)) != nil else {
                 throw ConfigurationError("a node's number must be 1 to 63, not \(node.number)")
@@ -85,11 +85,11 @@ public struct ClusterPlan: Sendable {
                 throw ConfigurationError("node \(node.number) needs two ports, one for peers and one for clients")
             }
             if usesPlainHTTP, !NodeConfiguration.isLoopback(node.host) {
-                throw ConfigurationError("plain HTTP is for loopback only, and \(node.host) is not")
+                throw ConfigurationError("plain HTTP is for loopback only, and \(node.host) is not a loopback address")
             }
         }
         guard Set(nodes.map(\.number)).count == nodes.count else {
-            throw ConfigurationError("each node needs a number of its own")
+            throw ConfigurationError("each node needs a unique number")
         }
     }
 }

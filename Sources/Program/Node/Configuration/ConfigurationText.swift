@@ -3,20 +3,20 @@ import Foundation
 import Numbering
 import Yams
 
-/// The text of a `node.yaml`. Whatever is wrong with it is said by key and line, never by what stands there: it may be a
+/// The text of a `node.yaml`. Errors identify the key and line but never quote the value, which may be a
 /// password.
 struct ConfigurationText {
     let text: String
 
-    /// Reads a file, whatever program saved it.
+    /// Reads a file and detects its text encoding.
     init(file: String) throws {
         guard let data = FileManager.default.contents(atPath: file) else {
-            throw ConfigurationError("it can't be read: is it there, and may you read it?")
+            throw ConfigurationError("it can't be read: check that it exists and is readable")
         }
         var decoder = TextDecoder()
         let bytes = decoder.decode([UInt8](data)) + decoder.finish()
         guard let text = String(validating: bytes, as: UTF8.self) else {
-            throw ConfigurationError("it is not a text in UTF-8")
+            throw ConfigurationError("it is not UTF-8 text")
         }
         self.text = text
     }
@@ -24,7 +24,7 @@ struct ConfigurationText {
     func decode() throws -> NodeConfiguration {
         do {
             guard let root = try Yams.compose(yaml: text), root.mapping != nil else {
-                throw ConfigurationError("it is not a list of keys and values")
+                throw ConfigurationError("it is not a YAML mapping of keys and values")
             }
             try check(root, at: "")
             return try YAMLDecoder().decode(NodeConfiguration.self, from: root)
@@ -37,12 +37,12 @@ struct ConfigurationText {
 
     // MARK: - Keys
 
-    /// A misspelt key must not be ignored, however deep it stands.
+    /// Rejects unknown keys at any depth, so that a typo is never ignored.
     private func check(_ node: Yams.Node, at path: String) throws(ConfigurationError) {
         for element in node.sequence ?? [] { try check(element, at: path) }
         for (nameNode, value) in node.mapping ?? [:] {
             guard let name = nameNode.string else { continue }
-            // YAML's own way to take over what stands elsewhere.
+            // YAML's merge key includes a mapping defined elsewhere.
             guard name != "<<" else {
                 try check(value, at: path)
                 continue
@@ -61,7 +61,7 @@ struct ConfigurationText {
     private func unknown(_ name: String, at path: String, line: Int?) -> ConfigurationError {
         let keys = NodeConfiguration.keys
         let start = path.isEmpty ? "" : path + "."
-        // Misspelt, or right but in another place.
+        // The key is either misspelled or in the wrong section.
         let meant =
             NearestName.of(name, among: keys.names(below: path)).map { start + $0 }
             ?? keys.values.keys.sorted().first { $0.hasSuffix("." + name) }
@@ -69,13 +69,13 @@ struct ConfigurationText {
         return ConfigurationError("\(line.map { "line \($0): " } ?? "")the key '\(start + name)' is not known\(advice)")
     }
 
-    /// YAML takes 010 for 8.
+    /// Rejects leading zeros, because YAML reads 010 as octal.
     private func checkNumber(_ value: Yams.Node, at key: String) throws(ConfigurationError) {
         guard let text = value.scalar?.string, text.count > 1, text.hasPrefix("0"), text.allSatisfy(\.isNumber) else {
             return
         }
         let plain = String(text.drop { $0 == "0" })
-        throw ConfigurationError("'\(key)' is \(text): write \(plain.isEmpty ? "0" : plain), without zeros before it")
+        throw ConfigurationError("'\(key)' is \(text): write \(plain.isEmpty ? "0" : plain), without leading zeros")
     }
 
     // MARK: - Errors
@@ -84,7 +84,7 @@ struct ConfigurationText {
         switch error {
         case .duplicatedKeysInMapping(let names, let context):
             let name = names.first ?? ""
-            return "the key '\(name)' is there twice, in \(lines(of: name, from: context.mark))"
+            return "the key '\(name)' appears twice, in \(lines(of: name, from: context.mark))"
         case .scanner(_, let problem, let mark, _), .parser(_, let problem, let mark, _),
             .composer(_, let problem, let mark, _):
             return invisibleProblem ?? "line \(mark.line), column \(mark.column): \(problem)"
@@ -93,20 +93,20 @@ struct ConfigurationText {
         }
     }
 
-    /// What looks like a blank and is none for YAML, from a page or an editor.
+    /// Describes a tab or no-break space, which looks like a space but is not one in YAML.
     private var invisibleProblem: String? {
         for (index, line) in text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline).enumerated() {
             if line.drop(while: { $0 == " " }).first == "\t" {
-                return "line \(index + 1) begins with a tab: indent it with blanks"
+                return "line \(index + 1) begins with a tab: indent it with spaces"
             }
             if line.prefix(while: { $0 != "#" }).contains("\u{A0}") {
-                return "line \(index + 1) has a no-break space, as pages have them: write a plain one"
+                return "line \(index + 1) has a no-break space: replace it with a regular space"
             }
         }
         return nil
     }
 
-    /// As `lines 3 and 17`: where the key stands first, and where again on the same level.
+    /// Where a duplicate key appears at the same level, such as `lines 3 and 17`.
     private func lines(of name: String, from mark: Mark) -> String {
         let lines = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
         let indentation = String(repeating: " ", count: max(0, mark.column - 1))
@@ -130,11 +130,11 @@ struct ConfigurationText {
                 switch NodeConfiguration.keys.values[key] {
                 case .number: "must be a number"
                 case .truth: "must be true or false"
-                case .text: "must be a text"
+                case .text: "must be a string"
                 case nil: "has the wrong type"
                 }
             return "the value of '\(name(context.codingPath))' \(kind)"
-        @unknown default: return "a value can't be understood"
+        @unknown default: return "a value is invalid"
         }
     }
 }

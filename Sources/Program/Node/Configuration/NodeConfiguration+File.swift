@@ -36,7 +36,7 @@ extension NodeConfiguration {
         guard epoch > 0, epoch <= Int(UInt32.max) else { throw ConfigurationError("'epoch' must be 1 or more") }
         guard BootstrapKey(firstKey) != nil else { throw ConfigurationError("'firstKey' is not id:salt:hash") }
         guard firstAccount.map({ BootstrapAccount($0) != nil }) ?? true else {
-            throw ConfigurationError("'firstAccount' is not a mail address and a password hash")
+            throw ConfigurationError("'firstAccount' is not an email address and a password hash")
         }
         guard Logger.Level(rawValue: logLevel) != nil else {
             throw ConfigurationError("'logLevel' must be trace, debug, info, notice, warning, error or critical")
@@ -67,9 +67,9 @@ extension NodeConfiguration {
             _ = try PeerAddress(parsing: member.peer)
         }
         guard Set(members.map(\.node)).count == members.count, Set(members.map(\.store)).count == members.count else {
-            throw ConfigurationError("each member needs a node number and a store of its own")
+            throw ConfigurationError("each member needs a unique node number and store")
         }
-        guard members.contains(where: { $0.learner != true }) else { throw ConfigurationError("no member votes") }
+        guard members.contains(where: { $0.learner != true }) else { throw ConfigurationError("no member is a voter") }
         for member in members where (member.peer + member.api).contains(where: \.isWhitespace) {
             throw ConfigurationError("the addresses of member \(member.node) contain a space")
         }
@@ -146,7 +146,7 @@ extension PeerAddress {
             (1...65535).contains(port)
         else { throw ConfigurationError("'\(text)' is not an address of the form host:port") }
         let host = text[..<colon].trimmingCharacters(in: CharacterSet(charactersIn: "[]"))
-        guard !host.isEmpty else { throw ConfigurationError("'\(text)' names no host") }
+        guard !host.isEmpty else { throw ConfigurationError("'\(text)' has no host") }
         self.init(host: host, port: port)
     }
 }

@@ -23,7 +23,7 @@ extension NodeConfiguration {
         }
         policy.holidays = porting.holidays ?? []
         for day in policy.holidays where Timestamp(day + "T00:00:00Z") == nil {
-            throw ConfigurationError("'\(day)' in 'porting.holidays' is no date as 2026-12-24")
+            throw ConfigurationError("'\(day)' in 'porting.holidays' is not a date such as 2026-12-24")
         }
         return policy
     }

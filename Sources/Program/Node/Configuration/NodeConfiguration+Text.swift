@@ -1,20 +1,20 @@
 import Yams
 
 extension NodeConfiguration {
-    /// The file as `e164 cluster create` writes it, with an explanation of each key.
+    /// The file as `e164 cluster create` writes it, with a comment for each key.
     public var text: String {
         var text = """
             # A node of an e164.space cluster. Paths are relative to this file.
             cluster: \(cluster)          # the same on every node
             node: \(node)
-            epoch: \(epoch)              # the number of the membership configuration below
+            epoch: \(epoch)              # the version of the member list below
             data: \(data)                # the store; never copy it to a second running node
             \(backups.map { "backups: \($0)" } ?? "#backups: backups")             # where `e164 cluster backup` writes
-            #backup: {everyHours: 24, keep: 7}    # backups that the node makes there by itself
+            #backup: {everyHours: 24, keep: 7}    # scheduled backups, written to the same directory
             logLevel: \(logLevel)        # trace, debug, info, notice, warning, error or critical
-            #logFormat: text              # or json: an object a line
+            #logFormat: text              # or json: one object per line
 
-            # Where the node listens for clients and browsers. Without a certificate: plain HTTP, on loopback only.
+            # Where the node listens for clients and browsers. Without a certificate, it serves HTTP on loopback only.
             api:
               host: "\(api.host)"
               port: \(api.port)
@@ -27,11 +27,11 @@ extension NodeConfiguration {
 
                 """
         }
-        if api.plainHTTP == true { text += "  plainHTTP: true    # elsewhere than on loopback, too\n" }
+        if api.plainHTTP == true { text += "  plainHTTP: true    # allow HTTP beyond loopback\n" }
         if let proxies = api.proxies { text += "  proxies: [\(proxies.map { "\"\($0)\"" }.joined(separator: ", "))]\n" }
         text += """
 
-            # Where the other nodes come in, by HTTPS with certificates of the cluster's own authority on both sides.
+            # Where the node listens for peers. Connections use mutual TLS with certificates from the cluster's CA.
             peer:
               host: "\(peer.host)"
               port: \(peer.port)
@@ -40,7 +40,7 @@ extension NodeConfiguration {
               privateKey: \(peer.privateKey)
 
             # The nodes of this epoch, the same list on every node. A majority of the voters decides. When the membership
-            # changes, the data directory remembers the later one, and this list is not read any more.
+            # changes, the new list is stored in the data directory and this one is ignored.
             members:
 
             """
@@ -64,8 +64,8 @@ extension NodeConfiguration {
         if let firstAccount {
             text += """
 
-                # The first system administrator's account: mail address and salted hash of the password, which was shown
-                # when the cluster was created. Changing it here changes nothing later.
+                # The first system administrator's account: email address and salted password hash. The password was
+                # shown when the cluster was created. Editing this value later has no effect.
                 firstAccount: "\(firstAccount)"
 
                 """
@@ -73,102 +73,102 @@ extension NodeConfiguration {
         text += """
 
             policy:
-              fictionalNumbers: \(policy.fictionalNumbers)    # give out 555-0100 to 555-0199, for trials
+              fictionalNumbers: \(policy.fictionalNumbers)    # assign 555-0100 to 555-0199, for testing
               \(policy.monthlyFromPool.map { "monthlyFromPool: \($0)" } ?? "#monthlyFromPool: 10000")
-              # ^ how many numbers in no block a carrier may take in a month, the same on every node; any if missing
+              # ^ each carrier's monthly limit on numbers outside blocks (default: none); same on every node
 
-            # How porting goes, the same on every node; docs/PORTING.md explains it.
+            # Porting rules. Use the same values on every node. See docs/PORTING.md.
             \(Self.section("porting", porting) ?? "#porting:")
             #  pinDays: 7
-            #  chosenPINs: false           # let people think up a PIN of 6 to 12 digits
-            #  coolingHours: 0             # between a right PIN and the move
-            #  carefulCoolingHours: 24     # the same for chosen PINs, and after changes
-            #  silence: approves           # what it means when the losing carrier does not answer; or refuses
+            #  chosenPINs: false           # let subscribers choose a PIN of 6 to 12 digits
+            #  coolingHours: 0             # hold period between a correct PIN and the port
+            #  carefulCoolingHours: 24     # hold period for chosen PINs and after recent changes
+            #  silence: approves           # or refuses: the outcome if the losing carrier does not respond
             #  holidays: ["2026-12-24"]
 
-            # How people log in, the same on every node; docs/ACCOUNTS.md explains it.
+            # Login settings. Use the same values on every node. See docs/ACCOUNTS.md.
             \(Self.section("logIn", logIn) ?? "#logIn:")
             #  passkeysFor: [systemAdministrator, ocnManager]
-            #  domain: example.net         # where passkeys are good, if nodes have hosts of their own below it
-            #  privateNetworks: ["10.1.0.0/16"]    # where identity providers may be beside the public internet
+            #  domain: example.net         # the passkey domain, if each node has its own hostname under it
+            #  privateNetworks: ["10.1.0.0/16"]    # private networks allowed for identity providers
 
             # Erases personal data this many days after it becomes erasable, on all nodes; see docs/ERASURE.md.
             \(Self.section("erasure", erasure) ?? "#erasure:")
             #  afterDays: 730
 
-            # How messages reach people. Passwords and keys can stand in the environment variables E164_SMTP_PASSWORD,
-            # E164_MANDRILL_KEY and E164_TWILIO_TOKEN instead.
+            # Email, SMS and voice providers. You can also set secrets in the environment variables E164_SMTP_PASSWORD,
+            # E164_MANDRILL_KEY and E164_TWILIO_TOKEN.
             \(Self.section("messages", messages) ?? "#messages:")
             #  service: e164.space
             #  smtp: {host: mail.example.net, port: 587, security: starttls, user: e164, from: registry@example.net}
             #  #mandrill: {from: registry@example.net}
             #  twilio: {account: AC..., from: "+12125550100"}
 
-            # Webhooks lead to addresses of the public internet by HTTPS. Others that they may lead to, also by plain HTTP:
+            # Webhooks must use HTTPS and a public address, except in these networks, where HTTP is also allowed.
             \(Self.section("webhooks", webhooks) ?? "#webhooks:")
             #  privateNetworks: ["10.1.0.0/16"]
 
-            # The authorities whose certificates prove authority over numbers (RFC 8226), in PEM. Without them the
-            # registry takes certificates of any authority.
+            # The CAs trusted to issue certificates for phone numbers (RFC 8226), in PEM format. If none are set,
+            # the registry accepts certificates from any CA.
             \(Self.section("certificates", certificates) ?? "#certificates:")
             #  anchors: anchors.pem
-            #  revocation: {certificate: crl.pem, privateKey: crl.key}    # what signs the list of revoked ones
+            #  revocation: {certificate: crl.pem, privateKey: crl.key}    # signs the revocation list
 
-            # Somebody to ask for the places of postal codes that the program does not know: Google's Geocoding API.
-            # The key can stand in the environment variable E164_GEOCODER_KEY instead.
+            # Google's Geocoding API, used to locate postal codes that are not in the built-in data.
+            # You can also set the key in the environment variable E164_GEOCODER_KEY.
             \(Self.section("geocoder", geocoder) ?? "#geocoder:")
             #  url: https://maps.googleapis.com
             #  key: "..."
 
-            # The carrier that runs this node, by its OCN: people without a number can get one from it on the pages.
+            # The OCN of the carrier that runs this node. New subscribers can get a number from it in the console.
             \(registrar.map { "registrar: \"\($0)\"" } ?? "#registrar: \"9104\"")
 
-            # What PowerDNS is told about numbers (ENUM), at a unix socket; docs/SWITCHES.md explains it.
+            # The Unix socket where PowerDNS sends ENUM queries. See docs/SWITCHES.md.
             \(self.enum.map { "enum: {socket: \"\($0.socket)\"}" } ?? "#enum: {socket: /run/e164/enum.sock}")
 
-            # Tells whoever asks by whois which carrier has a number.
+            # A public whois service that reports which carrier holds a number.
             #whois: {port: 43}
 
-            # Map tiles under the console's maps, which are outlines without them.
+            # Background tiles for the console's maps. Without them, the maps show only outlines.
             \(Self.section("web", web) ?? "#web:")
             #  tiles:
             #    url: https://tiles.example/{z}/{x}/{y}.png
-            #    attribution: "(c) somebody"
+            #    attribution: "(c) Example Maps"
 
             """
         if let development {
             text += """
 
-                # For trials only: codes and notices are kept in memory, not sent; GET /v1/outbox shows them to system
+                # For testing only: codes and notices are kept in memory, not sent. GET /v1/outbox shows them to system
                 # administrators.
                 development:
                   outbox: \(development.outbox)
-                  experiment: \(development.experiment ?? false)    # races and cut-off nodes at /experiment
+                  experiment: \(development.experiment ?? false)    # simulate races and outages at /experiment
 
                 """
         }
         return text
     }
 
-    /// What stands below a key, as in a file that was copied; `nil` when nothing does.
+    /// The YAML for a section that has a value, such as one copied from another node's file; otherwise `nil`.
     private static func section(_ key: String, _ value: (some Encodable)?) -> String? {
         guard let value, let text = try? YAMLEncoder().encode([key: value]) else { return nil }
         return text.hasSuffix("\n") ? String(text.dropLast()) : text
     }
 
-    /// Whether the file holds credentials, so that nobody but its owner may read it.
+    /// Whether the file contains credentials and must be readable only by its owner.
     var hasSecrets: Bool {
         [messages?.smtp?.password, messages?.mandrill?.key, messages?.twilio?.token, geocoder?.key].contains {
             $0 != nil
         }
     }
 
-    /// Files beside this one that every node has alike.
+    /// Files next to this one that are identical on every node.
     var sharedFiles: [String] {
         Self.besideThis([certificates?.anchors, certificates?.revocation?.certificate, messages?.smtp?.authorities])
     }
 
-    /// The same, of those that nobody but their owner may read.
+    /// Shared files that must be readable only by their owner.
     var sharedSecretFiles: [String] { Self.besideThis([certificates?.revocation?.privateKey]) }
 
     private static func besideThis(_ files: [String?]) -> [String] {

@@ -92,7 +92,7 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
         public var pinDays: Int?
         /// Whether people may think up a PIN.
         public var chosenPINs: Bool?
-        /// Hours between a right PIN and the move, 0 to 168, at least and where something asks for care.
+        /// Hours hold period between a correct PIN and the port, 0 to 168, at least and where something asks for care.
         public var coolingHours: Int?
         public var carefulCoolingHours: Int?
         /// What the losing carrier's silence means: `approves` or `refuses`.
@@ -127,7 +127,7 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
         public var twilio: Twilio?
     }
 
-    /// A mail server.
+    /// An SMTP server.
     public struct SMTP: Codable, Equatable, Sendable {
         public var host: String
         public var port: Int
@@ -151,7 +151,7 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
         public var name: String?
     }
 
-    /// Twilio's HTTP API, for short messages and calls.
+    /// Twilio's HTTP API, for SMS and voice calls.
     public struct Twilio: Codable, Equatable, Sendable {
         public var url: String?
         public var account: String
@@ -223,7 +223,7 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
     public var members: [Member]
     /// The first system administrator's API key, proposed by whichever node starts first: `id:salt:hash`.
     public var firstKey: String
-    /// The first system administrator's account, proposed likewise: mail address and password hash.
+    /// The first system administrator's account, proposed the same way: email address and password hash.
     public var firstAccount: String?
     public var policy: Policy
     public var porting: Porting?

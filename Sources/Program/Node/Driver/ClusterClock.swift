@@ -21,7 +21,7 @@ package final class ClusterClock: Sendable {
     /// Whether what is due may be done now.
     package var isCertain: Bool { isLeadCertain.load(ordering: .acquiring) }
 
-    /// Whoever took a time that is not certain must not find that it is, so the order matters.
+    /// The order matters: a caller that read an uncertain time must not then see it reported as certain.
     func follow(_ time: NodeTime) {
         if !time.isCertain { isLeadCertain.store(false, ordering: .releasing) }
         lead.store(time.lead, ordering: .releasing)

@@ -75,7 +75,7 @@ final class ErasureSweeper: Sendable {
         let jobs = rewriteHistories()
         guard !jobs.isEmpty, !isStopped else { return }
         guard store.hasRoomToPurge else {
-            logger.warning("erased data stays in this node's files until the disk has room to rewrite them")
+            logger.warning("erased data remains in this node's files until there is enough disk space to rewrite them")
             state.withLock { $0.nextPurge = .now + .seconds(60) }
             return
         }

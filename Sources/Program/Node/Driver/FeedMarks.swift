@@ -3,7 +3,7 @@ import Replication
 /// Which parts of the other stores' feeds lie within this node's own feed, as of some moments.
 ///
 /// At each moment the node knows every change of store S up to a cursor, and has given out positions up to `position`
-/// for what it knows. Whoever has read the own feed up to there has therefore seen S's feed up to the cursor, so a
+/// for what it knows. A consumer that has read this feed that far has therefore seen S's feed up to the cursor, so a
 /// follower can go on at S. Kept in memory: after a restart the first mark says where the node stands then.
 struct FeedMarks {
     private struct Mark {

@@ -2,7 +2,7 @@ import Paxos
 import Replication
 import Synchronization
 
-/// Collects old versions from neighbours for whoever asked for them.
+/// Collects old versions from peers on behalf of waiting callers.
 ///
 /// What comes in is not trusted: the asker checks it against the hash chain.
 package final class HistoryExchange: Sendable {
@@ -70,7 +70,7 @@ package final class HistoryExchange: Sendable {
         }
     }
 
-    /// Takes an answer. A node answers in the order in which it was asked, so an empty one is for whoever asked first.
+    /// Handles a response. Nodes respond in request order, so an empty response belongs to the oldest request.
     package func received(_ key: RegisterKey, _ versions: [Version], from node: NodeID) {
         state.withLock { state in
             let asker = state.requests.firstIndex { request in

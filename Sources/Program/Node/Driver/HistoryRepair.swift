@@ -2,7 +2,7 @@ import Paxos
 import Replication
 import Synchronization
 
-/// Finds the versions that this node missed while it was away, so that its history is whole without its neighbours.
+/// Finds the versions that this node missed while offline, so that its local history is complete.
 ///
 /// In the background, a few at a time, and best effort: what does not come in time is asked for again when somebody
 /// wants to see that history.
@@ -13,13 +13,13 @@ final class HistoryRepair: Sendable {
         let before: UInt64
     }
 
-    /// Gaps that wait; more are left to whoever asks.
+    /// The maximum number of queued gaps. Others are filled on demand.
     static let capacity = 100_000
     /// Histories that are asked for at the same time.
     static let concurrency = 8
-    /// How often a gap is looked into before it is left to whoever asks, and how long after each other.
+    /// How many times to check a gap before leaving it to be filled on demand, and the delay between checks.
     static let attempts = 10
-    /// How often the neighbours are asked: one that has the versions may be away.
+    /// How many times to ask the peers, because the one that has the versions may be offline.
     static let questions = 2
     static let pause = Duration.seconds(1)
 

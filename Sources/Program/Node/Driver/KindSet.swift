@@ -11,7 +11,7 @@ struct KindSet {
     /// - Parameter kinds: Small letters.
     init(_ kinds: Set<Character>) {
         bits = kinds.reduce(0) { bits, kind in
-            guard kind.isLowercase, let letter = kind.asciiValue else { preconditionFailure("kinds are small letters") }
+            guard kind.isLowercase, let letter = kind.asciiValue else { preconditionFailure("a kind must be a lowercase letter") }
             return bits | KindSet.bit(letter)
         }
     }

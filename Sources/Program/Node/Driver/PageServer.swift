@@ -3,12 +3,12 @@ import Paxos
 import Replication
 import Storage
 
-/// Answers neighbours that ask for much: of the feed, of all registers, of a history. Reads the disk on a queue of its own,
+/// Serves bulk requests from peers for the feed, all registers or a history. Reads the disk on a queue of its own,
 /// while the replica goes on.
 struct PageServer: Sendable {
     /// A page's bounds.
     private static let rows = 2_000
-    /// Without versions. A neighbour gets one page for a round trip, which is long under load, and has to keep up: what it reads
+    /// Without versions. A peer gets one page for a round trip, which is long under load, and has to keep up: what it reads
     /// late, both nodes have to look up on their disks.
     private static let names = 16_000
     private static let bytes = 1 << 20

@@ -3,11 +3,11 @@ import Registry
 import Replication
 import Wire
 
-/// Old versions: from this node's store, and from its neighbours' where this node was away.
+/// Old versions: from this node's store, and from its peers for versions it missed while offline.
 extension ReplicaDriver {
-    /// Versions that neighbours are asked for at once. At 64 KiB each, the largest answer fits into a frame.
+    /// The number of versions per request to peers. At 64 KiB each, the largest answer fits into a frame.
     static let historyWindow: UInt64 = 240
-    /// How long neighbours have for one answer.
+    /// The timeout for a peer's response.
     private static let historyPatience = Duration.seconds(2)
 
     package func history(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> [Version] {
@@ -43,7 +43,7 @@ extension ReplicaDriver {
         return found.reversed()
     }
 
-    /// A few versions: this node's own, and those of neighbours that a chain of hashes ties to `next`, the version after
+    /// A few versions: this node's own, and those of peers that a chain of hashes ties to `next`, the version after
     /// them. What was missing is kept.
     private func window(
         of key: RegisterKey,
@@ -66,7 +66,7 @@ extension ReplicaDriver {
         return chain
     }
 
-    /// Looks for the versions before one whose base this node does not hold, and keeps what its neighbours have.
+    /// Looks for the versions before one whose base this node does not hold, and keeps what its peers have.
     func repair(_ gap: HistoryRepair.Gap) async {
         var end = gap.before - 1
         var questions = 0

@@ -8,7 +8,7 @@ extension ReplicaDriver {
     /// A page of changes, for a client; a record has some hundred bytes.
     private static let changesPageBytes = 8 << 20
 
-    /// A point look-up; short enough for any thread.
+    /// A point lookup, fast enough to run on any thread.
     func chosenLocally(_ key: RegisterKey) -> Accepted? {
         store.chosenVersion(key)?.accepted
     }
@@ -38,7 +38,7 @@ extension ReplicaDriver {
         await onReaderQueue { $0.forgetIndex(rows) }
     }
 
-    /// A page for whoever follows the changes from outside, and the feed's last position.
+    /// A page for an external consumer of the change feed, and the feed's last position.
     func feedPage(after position: UInt64, limit: Int) async -> (entries: [FeedEntry], next: UInt64, head: UInt64) {
         await onReaderQueue { store in
             let range = FeedRange(after: position, through: .max, withVersions: true)

@@ -266,10 +266,10 @@ package final class ReplicaDriver: Sendable {
         self.isFull = isFull
         if isFull {
             logger.error(
-                "the disk is nearly full: new changes are refused, and those of others get no vote, until there is room"
+                "the disk is nearly full: this node rejects new changes and stops voting until space is freed"
             )
         } else {
-            logger.notice("the disk has room again")
+            logger.notice("the disk has enough free space again")
         }
         replica.step(isFull ? .stop(.diskFull) : .resume, now: MonotonicClock.now)
         // Who reads of it in the log, and asks, gets an answer that knows of it.

@@ -9,10 +9,10 @@ extension ReplicaEvent {
         case .quorumReachable:
             logger.notice("a majority of the nodes is reachable: changes are possible")
         case .quorumLost:
-            logger.warning("no majority of the nodes is reachable: changes are refused, reads are local only")
+            logger.warning("no majority of the nodes is reachable: changes are rejected and reads are local only")
         case .storageLost:
             logger.error(
-                "too few nodes can store changes: their disks are full or don't answer. Changes are refused, reads go on"
+                "too few nodes can store changes: their disks are full or unresponsive. Only reads are possible"
             )
         case .storageFound:
             logger.notice("enough nodes can store changes again")
@@ -23,10 +23,9 @@ extension ReplicaEvent {
         case .quarantined(let has, let had):
             logger.critical(
                 """
-                this node's store has forgotten votes or promises that others saw: it was restored from a copy, or lost \
-                its last writes. The node is in quarantine for good: it learns and shows what the others decide, and \
-                takes no part in decisions. Replace it with a new node and an empty data directory; never start a node \
-                from a backup.
+                this node's store has forgotten votes or promises that others saw: it was restored from a copy or lost \
+                its last writes. The node is in quarantine permanently: it still replicates and serves data, but does \
+                not vote. Replace it with a new node and an empty data directory. Never start a node from a backup.
                 """,
                 metadata: [
                     "feed.position": "\(has.feedSequence)", "feed.seen": "\(had.feedSequence)",
@@ -37,18 +36,18 @@ extension ReplicaEvent {
             logger.critical(
                 """
                 two processes run as one node, with one store: its data directory was copied to another machine and \
-                started there. Stop the copy at once and delete it; two that vote in turns can give a number two holders.
+                started there. Stop and delete the copy immediately. If both vote, a number can be assigned twice.
                 """,
                 metadata: ["peer.id": "\(peer)", "peer.store": "\(store)"]
             )
         case .membershipChosen(let membership):
             let voters = membership.quorum.voters.map(\.description).joined(separator: " ")
             logger.notice(
-                "another membership is chosen",
+                "the cluster's membership has changed",
                 metadata: ["epoch": "\(membership.epoch)", "voters": "\(voters)"]
             )
             if membership.member(node) == nil {
-                logger.warning("this node does not belong to the cluster any more: it can be stopped")
+                logger.warning("this node is no longer a member of the cluster and can be stopped")
             }
         case .epochEntered(let membership):
             logger.notice("epoch entered", metadata: ["epoch": "\(membership.epoch)"])
@@ -63,19 +62,19 @@ extension ReplicaEvent {
             }
             logger.error(
                 """
-                this node's clock is off: set it, best by NTP. Until it is right, the node goes by the others' time, and \
-                leaves ports that are due, and numbers whose reservation or rest is over, to them
+                this node's clock is off: correct it, preferably with NTP. Until then, the node uses its peers' time and \
+                leaves them to complete due ports and to release numbers whose reservation or aging period has ended
                 """,
                 metadata: ["clock.offset.seconds": "\(offset)"]
             )
         case .clockRight(let other):
             guard other == node else {
-                logger.notice("another node's clock is right again", metadata: ["peer.id": "\(other)"])
+                logger.notice("another node's clock is correct again", metadata: ["peer.id": "\(other)"])
                 return
             }
-            logger.notice("this node's clock is right again")
+            logger.notice("this node's clock is correct again")
         case .settling(let count):
-            logger.info("settling changes that others left open", metadata: ["register.count": "\(count)"])
+            logger.info("settling changes that other nodes left unfinished", metadata: ["register.count": "\(count)"])
         }
     }
 }

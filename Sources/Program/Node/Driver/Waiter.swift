@@ -1,6 +1,6 @@
 import Replication
 
-/// Clients' requests that were handed in together, and whoever waits for all of them.
+/// A batch of client requests and the caller waiting for all of them.
 final class Waiter: Sendable {
     let count: Int
     private let continuation: CheckedContinuation<[Outcome], Never>

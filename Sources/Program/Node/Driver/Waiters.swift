@@ -11,7 +11,7 @@ struct Waiters {
 
     /// - Returns: The number of its first request; those of the others follow it. Never 0, which is the replica's own.
     mutating func add(_ waiter: Waiter) -> UInt64 {
-        precondition(waiter.count <= 1 << Self.indexBits, "orders are handed in by parts")
+        precondition(waiter.count <= 1 << Self.indexBits, "orders must be submitted in smaller batches")
         last = last % (.max >> Self.indexBits) + 1
         waiters[last] = waiter
         return last << Self.indexBits

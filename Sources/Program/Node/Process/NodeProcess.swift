@@ -43,7 +43,7 @@ package struct NodeProcess: Sendable {
         return NodeProcess(pid: pid)
     }
 
-    /// Keeps from the node what this process was handed by whoever started it: a pipe that the node held open would
+    /// Keeps the node from inheriting this process's file descriptors: a pipe that the node held open would
     /// never end for its reader.
     private static func keepDescriptors() {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: "/proc/self/fd")) ?? []

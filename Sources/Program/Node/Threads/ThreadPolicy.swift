@@ -30,6 +30,6 @@ package enum ThreadPolicy {
         if !mayRaisePriorities { setenv("LIBDISPATCH_LOG", "NO", 0) }
     }
 
-    /// Lets threads share memory that one of them gave back (`SharedHeaps`). Comes before there are others.
+    /// Lets threads reuse memory that other threads freed (`SharedHeaps`). Call it before starting any thread.
     package static func shareHeaps() { SharedHeaps.use() }
 }

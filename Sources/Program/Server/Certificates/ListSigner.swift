@@ -28,7 +28,7 @@ struct ListSigner: RevocationListSigning {
         do {
             return try open().sign(list)
         } catch {
-            logger.error("revoked certificates can't be listed", metadata: ["reason": "\(error)"])
+            logger.error("the certificate revocation list can't be created", metadata: ["reason": "\(error)"])
             return nil
         }
     }
@@ -42,12 +42,12 @@ struct ListSigner: RevocationListSigning {
                 privateKeyPEM: String(decoding: PEMFile.read(keyFile), as: UTF8.self)
             )
             guard signer.isMeantForLists || !isOwn else {
-                throw ConfigurationError("its key usage must be cRLSign, so that verifiers take its lists")
+                throw ConfigurationError("its key usage must be cRLSign, or verifiers will reject its CRLs")
             }
             return signer
         } catch {
             throw ConfigurationError(
-                "'certificates.revocation' (\(certificateFile), \(keyFile)) can't sign lists: \(error)"
+                "'certificates.revocation' (\(certificateFile), \(keyFile)) can't sign CRLs: \(error)"
             )
         }
     }

@@ -92,7 +92,7 @@ final class NodeCertificates: Service {
         } catch {
             // Half of them may be here: the next change of a file is another try.
             logger.warning(
-                "the new certificates can't be used, the node goes on with those that it has",
+                "the new certificates can't be used: keeping the current ones",
                 metadata: ["reason": "\(error)"]
             )
         }

@@ -45,19 +45,19 @@ final class ENUMConnection: ChannelInboundHandler {
             context.writeAndFlush(wrapOutboundOut(answers), promise: nil)
         }
         guard buffer.readableBytes <= Self.longestLine else {
-            logger.warning("a question for ENUM is too long: the connection is closed")
+            logger.warning("an ENUM query is too long: closing the connection")
             return context.close(promise: nil)
         }
     }
 
-    /// Whoever does not read the answers has to wait with the next questions.
+    /// Applies backpressure to a client that does not read its responses.
     func channelWritabilityChanged(context: ChannelHandlerContext) {
         try? context.channel.syncOptions?.setOption(.autoRead, value: context.channel.isWritable)
         context.fireChannelWritabilityChanged()
     }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
-        // Whoever went away in the middle of an answer asks again.
+        // A client that disconnected mid-response will ask again.
         context.close(promise: nil)
     }
 }

@@ -8,7 +8,7 @@ import ServiceLifecycle
 
 /// Answers PowerDNS at a unix socket.
 ///
-/// On a thread of its own: each answer takes some look-ups in the store, of microseconds each, and hands nothing over to
+/// On a thread of its own: each answer takes a few lookups in the store, of microseconds each, and hands nothing over to
 /// another thread, which would take longer.
 package struct ENUMServer: Service {
     let socket: String

@@ -20,11 +20,11 @@ struct ENUMSettings {
             )
         }
         guard let zone = ENUMZone(names.zone ?? "e164.arpa") else {
-            throw ConfigurationError("'enum.zone' must be a domain, as e164.arpa or 1.e164.arpa")
+            throw ConfigurationError("'enum.zone' must be a domain such as e164.arpa or 1.e164.arpa")
         }
         self.zone = zone
         guard let server = ENUMZone(names.nameServer ?? "ns." + zone.name) else {
-            throw ConfigurationError("'enum.nameServer' must be a host's name, as ns1.example.net")
+            throw ConfigurationError("'enum.nameServer' must be a hostname such as ns1.example.net")
         }
         nameServer = server.name
         signingKey = try names.dnssecKey.map { try Self.key(configuration.resolve($0, beside: file)) }
@@ -39,7 +39,7 @@ struct ENUMSettings {
         let text = String(decoding: bytes.prefix(8_192), as: UTF8.self)
         guard let start = text.range(of: "Private-key-format: v1")?.lowerBound, text.contains("\nPrivateKey: ") else {
             throw ConfigurationError(
-                "'enum.dnssecKey': \(path) holds no private key; make one with: pdnsutil generate-zone-key ksk ecdsa256"
+                "'enum.dnssecKey': \(path) contains no private key; create one with: pdnsutil generate-zone-key ksk ecdsa256"
             )
         }
         return String(text[start...])

@@ -21,14 +21,14 @@ public enum MachineExamination {
 
     private static var clock: Finding {
         switch isClockSynchronised {
-        case true?: .fine("clock", "follows others, as the kernel says")
+        case true?: .fine("clock", "synchronized, according to the kernel")
         case false?:
             .notable(
                 "clock",
-                "follows no others, as the kernel says",
-                "Run an NTP client, as systemd-timesyncd or chrony."
+                "not synchronized, according to the kernel",
+                "Run an NTP client, such as systemd-timesyncd or chrony."
             )
-        case nil: .notable("clock", "the kernel does not say whether it follows others")
+        case nil: .notable("clock", "the kernel does not report whether the clock is synchronized")
         }
     }
 

@@ -24,12 +24,12 @@ extension NodeExamination {
                 .connect(host: address.host, port: address.port)
                 .get()
             try? await channel.close()
-            return .fine("neighbour", "node \(member.node) takes connections at \(member.peer)")
+            return .fine("neighbour", "node \(member.node) accepts connections at \(member.peer)")
         } catch {
             return .wrong(
                 "neighbour",
                 "node \(member.node) can't be reached at \(member.peer)",
-                "Does it run? Does a firewall let this machine through? If it was replaced, the members here are old: no harm."
+                "Check that it is running and that no firewall blocks this machine. If it was replaced, ignore this."
             )
         }
     }

@@ -4,7 +4,7 @@ import PeerTransport
 import RegistryAPI
 import Storage
 
-/// A look at a node's files, and at its neighbours' ports. Starts nothing and changes nothing: the node may be running.
+/// Checks a node's files and its peers' ports. Starts nothing and changes nothing: the node may be running.
 public struct NodeExamination: Sendable {
     public private(set) var findings: [Finding] = []
     /// What the configuration says, without secrets.
@@ -24,7 +24,7 @@ public struct NodeExamination: Sendable {
             node = try NodeConfiguration.loadForServer(path)
         } catch {
             findings.append(
-                .wrong("configuration", "\(error)", "`e164 node --check \(path)` says whether it is mended.")
+                .wrong("configuration", "\(error)", "Fix it, then run `e164 node --check \(path)`.")
             )
             return
         }
@@ -59,8 +59,8 @@ public struct NodeExamination: Sendable {
         // Of the configuration that is so by default, and it holds salted hashes alone unless there are passwords in it.
         let hasSecrets = configuration.contains { $0.hasPrefix("messages.") || $0.hasPrefix("geocoder.") }
         let wrong = open.filter { $0 != path || hasSecrets }
-        guard !wrong.isEmpty else { return [.fine("permissions", "nobody else can read private keys")] }
-        return wrong.map { .wrong("permissions", "everybody on this machine can read \($0)", "chmod o= \($0)") }
+        guard !wrong.isEmpty else { return [.fine("permissions", "private keys are not world-readable")] }
+        return wrong.map { .wrong("permissions", "every user on this machine can read \($0)", "chmod o= \($0)") }
     }
 
     private func certificates(of node: NodeConfiguration) -> [Finding] {
@@ -92,12 +92,12 @@ public struct NodeExamination: Sendable {
                 findings.append(
                     .wrong(
                         "store",
-                        "a write failed, and it stays closed: \(reason)",
+                        "disabled after a failed write: \(reason)",
                         "Replace the node: e164 cluster replace"
                     )
                 )
             } else if identity?.clusterID != node.cluster || identity?.node != node.nodeID {
-                findings.append(.wrong("store", "\(data) does not hold this node's store", "Is the disk mounted?"))
+                findings.append(.wrong("store", "\(data) does not contain this node's store", "Is the disk mounted?"))
             } else {
                 findings.append(.fine("store", data))
             }
@@ -108,8 +108,8 @@ public struct NodeExamination: Sendable {
         let text = "\(free >> 20) MB free"
         switch free {
         case ..<StoreOptions().diskReserveBytes:
-            findings.append(.wrong("disk", "\(text): the node takes no changes", "Make room; it goes on by itself."))
-        case ..<1_000_000_000: findings.append(.notable("disk", text, "Below 256 MB the node takes no changes."))
+            findings.append(.wrong("disk", "\(text): the node rejects changes", "Free up space. No restart is needed."))
+        case ..<1_000_000_000: findings.append(.notable("disk", text, "Below 256 MB, the node rejects changes."))
         default: findings.append(.fine("disk", text))
         }
         return findings
@@ -117,10 +117,10 @@ public struct NodeExamination: Sendable {
 
     private static func backups(_ backups: ScheduledBackups, every hours: Int) -> Finding {
         guard let last = backups.last else {
-            return .wrong("backup", "none in \(backups.folder)", "The node's log says why, in lines with \"backup\".")
+            return .wrong("backup", "none in \(backups.folder)", "Search the node's log for \"backup\".")
         }
         let age = Int(Date().timeIntervalSince(last) / 3_600)
-        let text = "the last one is \(age) hours old"
-        return age > 2 * hours ? .wrong("backup", text, "The node's log says why.") : .fine("backup", text)
+        let text = "the latest backup is \(age) hours old"
+        return age > 2 * hours ? .wrong("backup", text, "Check the node's log.") : .fine("backup", text)
     }
 }

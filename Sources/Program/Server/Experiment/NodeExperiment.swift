@@ -35,7 +35,7 @@ package struct NodeExperiment: Experiment {
     package func trace(of number: TelephoneNumber) -> [TracedMessage] { gate.trace(of: number) }
 
     package func ask(_ node: UInt16, _ request: NodeRequest) async throws -> (status: Int, body: String) {
-        guard let address = members[node] else { throw ConfigurationError("node \(node) is no member") }
+        guard let address = members[node] else { throw ConfigurationError("node \(node) is not a member") }
         var sent = HTTPClientRequest(url: address + request.path)
         sent.method = HTTPMethod(rawValue: request.method)
         for (name, value) in request.headers { sent.headers.add(name: name, value: value) }

@@ -34,7 +34,7 @@ package actor HookFeed {
         self.room = room
     }
 
-    /// Until the task is cancelled.
+    /// Runs until the task is canceled.
     func run() async {
         while !Task.isCancelled {
             if await step() { continue }

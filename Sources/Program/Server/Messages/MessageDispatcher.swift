@@ -86,11 +86,11 @@ struct MessageDispatcher: Service, MessageDeliveries {
     private static func log(_ service: ServiceState, _ logger: Logger) {
         var metadata: Logger.Metadata = ["service": "\(service.name)", "channel": "\(service.channel.rawValue)"]
         guard let trouble = service.trouble else {
-            logger.notice("messages go out again", metadata: metadata)
+            logger.notice("message delivery has recovered", metadata: metadata)
             return
         }
         metadata["reason"] = "\(trouble.reason)"
-        logger.error("messages can't go out", metadata: metadata)
+        logger.error("message delivery is failing", metadata: metadata)
     }
 
     // MARK: - For administrators

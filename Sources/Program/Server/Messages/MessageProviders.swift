@@ -33,7 +33,7 @@ struct MessageProviders {
 
     var isAny: Bool { !providers.isEmpty }
 
-    /// Whether mail and telephones are both reached, so that no code needs another way.
+    /// Whether both email and phone providers are configured, so that every code can be delivered.
     var reachesEverybody: Bool { providers[.mail] != nil && providers[.sms] != nil }
 
     var channels: Set<Channel> { Set(providers.keys) }
@@ -66,7 +66,7 @@ struct MessageProviders {
 
     private static func provider(_ twilio: NodeConfiguration.Twilio) throws -> any MessageProvider {
         guard let number = TelephoneNumber(e164: twilio.from) else {
-            throw ConfigurationError("'messages.twilio.from' must be a number as +12125550123")
+            throw ConfigurationError("'messages.twilio.from' must be a phone number such as +12125550123")
         }
         return TwilioProvider(
             client: .shared,
@@ -81,14 +81,14 @@ struct MessageProviders {
 
     private static func sender(_ address: String, _ name: String?, _ key: String) throws -> MailSender {
         guard let sender = MailSender(address: address, name: name ?? "") else {
-            throw ConfigurationError("'\(key)' must be a mail address")
+            throw ConfigurationError("'\(key)' must be an email address")
         }
         return sender
     }
 
     private static func credential(_ value: String?, _ key: String, _ variable: String) throws -> String {
         guard let credential = value ?? SecretVariable.read(variable), !credential.isEmpty else {
-            throw ConfigurationError("'\(key)' is missing; the environment variable \(variable) can have it instead")
+            throw ConfigurationError("'\(key)' is missing; set it or the environment variable \(variable)")
         }
         return credential
     }
@@ -96,7 +96,7 @@ struct MessageProviders {
     /// A URL that credentials may go to: HTTPS, or this machine.
     private static func url(_ text: String, _ key: String) throws -> String {
         guard NodeConfiguration.keepsSecrets(text) else {
-            throw ConfigurationError("'\(key)' must begin with https://: credentials go with every request")
+            throw ConfigurationError("'\(key)' must begin with https://: credentials are sent with every request")
         }
         return text
     }

@@ -4,13 +4,13 @@ import Registry
 
 /// Brings codes and notices of the registry to people, by the providers of the configuration.
 ///
-/// Messages with codes stay in this node's memory: when the node dies, whoever waits for one asks again.
+/// Messages with codes stay in this node's memory: when the node dies, the user requests a new code.
 final class NodeMessenger: Messenger {
     private let sender: MessageSender
     private let writer: MessageWriter
     private let identifiers: IdentifierSource
     private let clock: @Sendable () -> Timestamp
-    /// Whether a number is a landline, which gets calls instead of short messages.
+    /// Whether a number is a landline, which gets voice calls instead of SMS.
     private let isLandline: @Sendable (TelephoneNumber) -> Bool
     let deliversCodes: Bool
     /// The ways that have a provider.
@@ -68,7 +68,7 @@ struct OutboxProvider: MessageProvider {
         case .mail(_, let body, _): text = body
         case .sms(let body): text = body
         case .voice(let sentences): text = sentences.joined(separator: " ")
-        case .event, .removed: return .refused("the content is none for people")
+        case .event, .removed: return .refused("this content can only be sent to a webhook")
         }
         switch message.recipient {
         case .mail(let address):
@@ -78,7 +78,7 @@ struct OutboxProvider: MessageProvider {
             outbox.keep(.notice(name: message.event, text: text), for: .sms(number))
         case .voice(let number):
             outbox.keep(.notice(name: message.event, text: text), for: .voice(number))
-        case .webhook: return .refused("a webhook is nobody")
+        case .webhook: return .refused("the recipient is a webhook, not a person")
         }
         return .accepted(reference: nil)
     }

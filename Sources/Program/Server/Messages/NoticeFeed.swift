@@ -15,7 +15,7 @@ struct NoticeFeed: Sendable {
     /// How far a version can come late, in milliseconds: clocks differ, and nodes are away.
     private static let recent: Int64 = 600_000
 
-    /// Until the task is cancelled.
+    /// Runs until the task is canceled.
     func run() async {
         var seen: [[UInt8]: Timestamp] = [:]
         var round = 0

@@ -36,7 +36,7 @@ final class WhoisConnection: ChannelInboundHandler {
         let text = answer.text(question, from: address)
         let channel = context.channel
         watch.finish()
-        // Whoever sent more has it thrown away; a reset would take the answer along.
+        // Discard any extra input, because a connection reset would lose the response.
         context.writeAndFlush(wrapOutboundOut(ByteBuffer(string: text))).whenComplete { _ in
             channel.close(mode: .output, promise: nil)
         }
