@@ -2,11 +2,11 @@ import Node
 import Replication
 import ServiceLifecycle
 
-/// Makes backups as often as `backup` in node.yaml says.
+/// Creates backups on the schedule set by `backup` in node.yaml.
 struct BackupSchedule: Service {
-    /// Between two looks at the folder.
+    /// The interval between checks of the backup folder.
     private static let pause = Duration.seconds(30)
-    /// After a try, be it that it failed.
+    /// The wait after an attempt, whether or not it succeeded.
     private static let rest = Duration.seconds(600)
 
     let backup: NodeBackup
@@ -16,12 +16,12 @@ struct BackupSchedule: Service {
 
     func run() async throws {
         await cancelWhenGracefulShutdown { await work() }
-        // A service that returns would end the node.
+        // Returning from a service would shut down the node.
         try? await gracefulShutdown()
     }
 
     private func work() async {
-        // Soon after the start, when the node sees a majority, one is made if the last one is too old.
+        // After startup, wait for a majority, then back up if the latest backup is too old.
         while !replica.status.isQuorumReachable {
             guard (try? await Task.sleep(for: .milliseconds(500))) != nil else { return }
         }

@@ -2,7 +2,8 @@ import NIOCore
 
 /// Where a node listens.
 enum ListeningHost {
-    /// Debian's `/etc/hosts` gives a machine's own name 127.0.1.1, where no other machine reaches it: all addresses are meant.
+    /// Debian's `/etc/hosts` maps the machine's own name to 127.0.1.1, which other machines can't reach. The node
+    /// listens on all addresses instead.
     private static let ownName = "127.0.1.1"
 
     static func address(for host: String) -> String {

@@ -5,7 +5,7 @@ import RegistryAPI
 import RegistryWeb
 
 extension NodeConfiguration {
-    /// Reads and checks a file, with what only the console and the email provider know.
+    /// Reads and validates a file, including the console and email settings.
     ///
     /// - Throws: `ConfigurationError` naming the file and what is wrong with it.
     package static func loadForServer(_ path: String) throws -> NodeConfiguration {
@@ -36,10 +36,10 @@ extension NodeConfiguration {
         }
     }
 
-    /// What lies under the console's maps; `nil` for outlines only.
+    /// The background tiles for the console's maps, or `nil` for outlines only.
     var tiles: MapTiles? { web?.tiles.map { MapTiles(url: $0.url, attribution: $0.attribution) } }
 
-    /// Whether credentials may go to a URL: by HTTPS, or to this machine.
+    /// Whether it is safe to send credentials to a URL: it uses HTTPS or points to this machine.
     static func keepsSecrets(_ url: String) -> Bool {
         if url.hasPrefix("https://") { return true }
         guard url.hasPrefix("http://"), let host = URL(string: url)?.host else { return false }

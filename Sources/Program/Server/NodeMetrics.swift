@@ -4,15 +4,15 @@ import Node
 import Registry
 import Storage
 
-/// How the node and its machine are, in Prometheus text format, beside what registry and API count themselves.
+/// Node and machine metrics in Prometheus text format. The registry and the API report their own.
 struct NodeMetrics: Sendable {
     /// The store's folder.
     let data: String
     let replica: ReplicaDriver
     let audit: RegisterAudit
-    /// `nil` where no messages are sent.
+    /// `nil` if messaging is not configured.
     let post: MessageDispatcher?
-    /// `nil` where none are made by schedule.
+    /// `nil` if no backups are scheduled.
     let backups: (scheduled: ScheduledBackups, settings: NodeConfiguration.Backup)?
 
     var text: String {
@@ -23,7 +23,7 @@ struct NodeMetrics: Sendable {
                 e164_build_info{version="\(NodeService.version)"} 1
 
                 """
-            // Files are read where they hold up nobody.
+            // Read files on the thread pool so that no request is blocked.
             let (free, stored, resident, lastBackup) =
                 (try? await NIOThreadPool.singleton.runIfActive { [self] in
                     (DiskSpace.freeBytes(at: data), storeBytes, residentBytes, backups?.scheduled.last)
@@ -54,7 +54,7 @@ struct NodeMetrics: Sendable {
         }
     }
 
-    /// How the providers of messages do; empty where there are none.
+    /// Metrics for the message providers, or empty if there are none.
     private var serviceMetrics: String {
         get async {
             guard let services = await post?.services, !services.isEmpty else { return "" }
@@ -105,6 +105,6 @@ struct NodeMetrics: Sendable {
 }
 
 extension MessageServiceState {
-    /// Names come from the configuration, where a host has no quotation marks.
+    /// Needs no escaping: names come from the configuration, and hostnames contain no quotation marks.
     fileprivate var labels: String { "channel=\"\(channel)\",service=\"\(name)\"" }
 }

@@ -15,7 +15,7 @@ import Replication
 import ServiceLifecycle
 
 extension NodeService {
-    /// API and console, at one port.
+    /// Serves the API and the console on one port.
     func openAPI(
         _ registry: Registry,
         _ replica: ReplicaDriver,
@@ -65,7 +65,7 @@ extension NodeService {
             .listening(at: address, limits: limits, on: threads, logger: logger, onOpen: onOpen)
     }
 
-    /// `nil` where the configuration has none, and clients come by plain HTTP.
+    /// Returns `nil` if no certificate is configured and clients use plain HTTP.
     func openAPICertificate() throws -> APICertificate? {
         guard let certificate = configuration.api.certificate, let privateKey = configuration.api.privateKey else {
             return nil

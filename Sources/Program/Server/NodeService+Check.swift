@@ -6,7 +6,8 @@ import PeerTransport
 import Places
 
 extension NodeService {
-    /// Reads a configuration and the files that it names, as a start does, and opens nothing: the node may be running.
+    /// Reads a configuration and the files it refers to, as startup does. Opens no store or port, so the node may be
+    /// running.
     ///
     /// - Throws: `ConfigurationError`, or `PeerTransportError` about the certificates for other nodes.
     public static func check(configuration path: String) throws {

@@ -11,7 +11,7 @@ import RegistryAPI
 import Wire
 
 extension NodeService {
-    /// The way of messages to people; `nil` where there is none.
+    /// Creates the message dispatcher, or returns `nil` if messaging is not configured.
     func openPost(_ replica: ReplicaDriver) throws -> MessageDispatcher? {
         var outbox: DevelopmentOutbox?
         if configuration.development?.outbox ?? false {

@@ -9,7 +9,7 @@ import Storage
 import Wire
 
 extension NodeService {
-    /// What can cut this node off, where the configuration allows that.
+    /// Creates the gate that can disconnect this node, if the configuration allows experiments.
     func openGate() -> ExperimentGate? {
         guard configuration.development?.experiment ?? false else { return nil }
         logger.warning("the experiment page can disconnect nodes: do not use it in production")
@@ -58,18 +58,18 @@ extension NodeService {
             seed: UInt64.random(in: 0...UInt64.max),
             hash: { VersionHash.hash(number: $0, base: $1, content: $2) }
         )
-        // Streams lose nothing while they stand, so a late answer means a busy node: a new attempt would only add to
-        // its work. A large import on a loaded machine makes answers wait for more than a second.
+        // An open stream loses no messages, so a late response means a busy node, and a retry would only add to its
+        // work. A large import on a loaded machine delays responses by more than a second.
         replica.timing.attempt = 3_000_000
         replica.timing.silence = 3_000_000
-        // Under a full load a peer's feed has to be read while its rows are still in the table of recent ballots
-        // (some 12 MB); a look into the store for each of them takes a tenth of the replica's time.
+        // Under full load, a peer's feed must be read while its rows are still in the table of recent ballots (about 12
+        // MB). A store lookup for each row would take a tenth of the replica's time.
         replica.timing.pullInterval = 250_000
         replica.limits.recent = 1 << 18
         return replica
     }
 
-    /// The connections with the other nodes.
+    /// Opens the connections to the other nodes.
     func openPeers(
         _ replica: ReplicaDriver,
         _ recovered: RecoveredState,
@@ -112,7 +112,7 @@ extension NodeService {
         )
     }
 
-    /// The last one that the store knows; else the configuration's.
+    /// The latest membership in the store, or else the one in the configuration.
     private func latestMembership(_ recovered: RecoveredState) throws -> Membership {
         let configured = try configuration.membership()
         return [configured, recovered.membership, recovered.sealed].compactMap { $0 }.max { $0.epoch < $1.epoch }

@@ -5,14 +5,14 @@ import Replication
 import Storage
 
 extension NodeService {
-    /// Opens the data directory, if it is this node's, and finds out how far it had come.
+    /// Opens the data directory, checks that it belongs to this node and recovers its state.
     func openStore() throws -> (Store, RecoveredState) {
         let store = try Store.open(
             at: configuration.resolve(configuration.data, beside: path),
             expecting: (configuration.cluster, configuration.nodeID),
             options: StoreOptions(openFileLimit: budget.storeFiles),
             indexRules: .registry,
-            // At once: cleaning up might write.
+            // Exit immediately, because cleanup might write to the store.
             onFatal: { [logger] error in
                 logger.critical("\(error.message)")
                 _exit(70)

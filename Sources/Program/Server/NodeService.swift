@@ -8,7 +8,7 @@ import ServiceLifecycle
 import Storage
 import UnixSignals
 
-/// Why a node ended, which its log says already.
+/// An error that stopped the node and has already been logged.
 public struct LoggedError: Error {}
 
 /// A node: store, replica, peers, registry and API in one process.
@@ -20,9 +20,9 @@ public struct LoggedError: Error {}
 /// Services start from left to right and stop in reverse: no request comes in while the replica ends those under way,
 /// and the store closes last.
 public struct NodeService {
-    /// The latest release, and behind a plus sign the commit that the program is made of since.
+    /// The latest release, followed by a plus sign and the commit if the build is newer.
     ///
-    /// `scripts/build` links that in, so that a new commit recompiles nothing. A plain `swift build` leaves it out.
+    /// `scripts/build` links the commit in, so a new commit needs no recompilation. A plain `swift build` omits it.
     public static let version: String = {
         let release = "0.1.0"
         guard let build = dlsym(nil, "e164_build") else { return release }
@@ -30,7 +30,7 @@ public struct NodeService {
     }()
 
     let configuration: NodeConfiguration
-    /// The configuration's file: paths in it are relative to it.
+    /// The configuration file. Paths in it are relative to it.
     let path: String
     let budget: DescriptorBudget
     let logger: Logger
@@ -58,15 +58,15 @@ public struct NodeService {
             try await NodeService(configuration: configuration, path: path, budget: budget, logger: logger).run()
         } catch {
             guard format == .json else { throw error }
-            // Who reads objects reads no sentences beside them.
+            // A JSON log must not be mixed with plain text.
             logger.critical("the node can't run", metadata: ["reason": "\(error)"])
             throw LoggedError()
         }
     }
 
-    /// Opens one thing after another, each on top of those before.
+    /// Starts the components in dependency order.
     private func run() async throws {
-        // Before anything that takes time: without it SIGHUP ends the process.
+        // Install this before any slow step, because SIGHUP would otherwise end the process.
         let hangUps = await UnixSignalsSequence(trapping: .sighup)
         let (store, recovered) = try openStore()
         let gate = openGate()
@@ -95,7 +95,7 @@ public struct NodeService {
             logger: logger
         )
         let registry = try openRegistry(replica, audit, backup, messenger: post?.messenger ?? NoMessenger())
-        // As many as cores, beside the replica's: one fewer was slower for 256 connections on two cores.
+        // One per core, in addition to the replica's thread. One fewer was slower with 256 connections on two cores.
         let clientThreads = MultiThreadedEventLoopGroup(numberOfThreads: System.coreCount)
         let api = try openAPI(
             registry,
@@ -114,7 +114,7 @@ public struct NodeService {
             on: clientThreads
         )
 
-        // With names: without one all that a service holds is logged, hashes and credentials included.
+        // Name each service. Otherwise all its contents are logged, including hashes and credentials.
         var services: [ServiceGroupConfiguration.ServiceConfiguration] = [
             .init(service: StoreCloser(store: store), serviceName: "store"),
             .init(service: peers, serviceName: "peers"),
@@ -149,7 +149,7 @@ public struct NodeService {
         logger.notice("stopped")
     }
 
-    /// `nil` for a node that makes no backups by itself.
+    /// `nil` if no backups are scheduled.
     private var backupSchedule: (ScheduledBackups, NodeConfiguration.Backup)? {
         configuration.backup.map { (ScheduledBackups(configuration, beside: path), $0) }
     }

@@ -24,7 +24,7 @@ struct ReplicaStopper: Service {
     }
 }
 
-/// Starts the registry when the store and the replica are there, and does what becomes due.
+/// Starts the registry once the store and replica are ready, and runs scheduled work.
 struct RegistryTasks: Service {
     private let registry: Registry
     private let firstKey: BootstrapKey
@@ -44,18 +44,18 @@ struct RegistryTasks: Service {
             await registry.start(firstKey: firstKey, firstAccount: firstAccount)
             await registry.work(retentionDays: retentionDays)
         }
-        // A service that returns would end the node.
+        // Returning from a service would shut down the node.
         try? await gracefulShutdown()
     }
 }
 
-/// Compares the registers with the peers' as long as the node runs.
+/// Compares this node's registers with its peers' for as long as the node runs.
 struct AuditTask: Service {
     let audit: RegisterAudit
 
     func run() async throws {
         await cancelWhenGracefulShutdown { await audit.runInBackground() }
-        // A service that returns would end the node.
+        // Returning from a service would shut down the node.
         try? await gracefulShutdown()
     }
 }

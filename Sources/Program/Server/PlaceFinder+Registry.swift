@@ -14,7 +14,7 @@ extension PlaceFinder: PlaceDirectory {
 
     public func places(named text: String, limit: Int) -> [Place] { table.places(named: text, limit: limit) }
 
-    /// The program's own table, and the geocoder of a configuration.
+    /// Uses the built-in table and the configured geocoder.
     init(_ configuration: NodeConfiguration, logger: Logger) throws {
         guard let geocoder = configuration.geocoder else {
             self.init()

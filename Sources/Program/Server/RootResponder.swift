@@ -6,7 +6,8 @@ import NIOCore
 import RegistryAPI
 import Synchronization
 
-/// What Hummingbird's `Application` does around a responder: a context for each request, a date for each answer.
+/// Does what Hummingbird's `Application` does around a responder: creates a context for each request and adds a date to
+/// each response.
 final class RootResponder<Responder: HTTPResponder<APIRequestContext>>: Sendable {
     let responder: Responder
     let logger: Logger
@@ -31,7 +32,7 @@ final class RootResponder<Responder: HTTPResponder<APIRequestContext>>: Sendable
     }
 }
 
-/// The time as HTTP's headers have it, made once a second.
+/// The current time in HTTP header format, computed once per second.
 private final class HeaderClock: Sendable {
     private let last = Mutex((second: time_t(0), text: ""))
 

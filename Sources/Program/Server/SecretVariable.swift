@@ -1,8 +1,8 @@
 import Foundation
 
-/// Secrets that stand in the environment instead of the configuration.
+/// Secrets that come from the environment instead of the configuration.
 enum SecretVariable {
-    /// Without the end of a line, which files of variables from Windows leave there.
+    /// Reads a variable and strips the line ending that environment files from Windows leave behind.
     static func read(_ name: String) -> String? {
         ProcessInfo.processInfo.environment[name]?.trimmingCharacters(in: .newlines)
     }

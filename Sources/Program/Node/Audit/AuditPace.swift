@@ -1,6 +1,6 @@
 /// How quickly registers are compared in the background.
 package enum AuditPace {
-    /// Between two stretches.
+    /// The pause between stretches.
     package static let pause = Duration.milliseconds(30)
     /// Registers per stretch when peers are nearby. Kept small, because a search may be waiting for the CPU.
     private static let shortest = 256

@@ -4,18 +4,19 @@ import Registry
 import Replication
 import Synchronization
 
-/// Compares this node's registers with its peers', stretch by stretch, and repairs differences from a majority.
+/// Compares this node's registers with its peers', one stretch at a time, and repairs differences.
 ///
-/// What is under way looks different for a moment, so what differs is looked at again when the pass is over. What still
-/// differs is read from a majority, as a client would read it; the node that is behind then takes over what was chosen. No
-/// node's own word is copied. Two values under one ballot are an alarm and nothing else: reading them would stop nodes, and
-/// which of them is right is for people to find out.
+/// Changes in progress look different for a moment, so differences are rechecked after the pass. Those that remain are
+/// read from a majority, as a client would read them, and the node that is behind adopts the chosen value. No single
+/// node's copy is trusted. Two values under one ballot only raise an alarm: reading them would stop nodes, and an
+/// operator has to decide which is right.
 package final class RegisterAudit: ClusterAudit {
-    /// Between two passes in the background.
+    /// The interval between background passes.
     private static let pause = Duration.seconds(60)
-    /// After this, what is under way has come to rest: longer than it takes to settle a register that was left open.
+    /// How long to wait for changes in progress to finish. Longer than it takes to settle a register that was left
+    /// open.
     private static let rest = Duration.seconds(4)
-    /// Findings of a pass, at most; a node that lacks more is better replaced.
+    /// The maximum number of findings per pass. A node that lacks more should be replaced.
     private static let findingLimit = 1_000
 
     /// A stretch that looked different.
@@ -27,7 +28,7 @@ package final class RegisterAudit: ClusterAudit {
     }
 
     private struct State {
-        /// Tells passes apart; one that is not the present one ends.
+        /// Identifies the current pass. Any other pass stops.
         var pass = 0
         var report: AuditReport?
         var conflicts: Set<RegisterKey> = []
@@ -81,11 +82,11 @@ package final class RegisterAudit: ClusterAudit {
             return state.pass
         }
         guard let pass else { return }
-        // Ends by itself when everything was looked at.
+        // The task ends when everything has been compared.
         Task { await run(pass, isAsked: true) }
     }
 
-    /// Compares in the background, for ever.
+    /// Runs comparisons in the background indefinitely.
     package func runInBackground() async {
         while !Task.isCancelled {
             try? await Task.sleep(for: Self.pause)
@@ -142,13 +143,13 @@ package final class RegisterAudit: ClusterAudit {
         publish(report, pass, isAsked)
     }
 
-    /// To the farthest of them.
+    /// The round-trip time to the farthest of these peers.
     private func roundTrip(to neighbours: [NodeID]) -> Duration {
         let peers = driver.status.peers
         return .microseconds(neighbours.compactMap { peers[$0]?.roundTripMicroseconds }.max() ?? 0)
     }
 
-    /// Asks all at once. Those that don't answer are left out.
+    /// Queries all peers concurrently and omits those that don't respond.
     private func differences(
         with neighbours: [NodeID],
         after: RegisterKey?,
@@ -241,7 +242,7 @@ package final class RegisterAudit: ClusterAudit {
 }
 
 extension RegisterKey {
-    /// A key that is below this one; most often nothing lies between.
+    /// A key that sorts before this one, usually with no key in between.
     fileprivate var predecessor: RegisterKey? {
         let text = String(text.dropLast())
         return text.isEmpty ? nil : RegisterKey(checking: text)

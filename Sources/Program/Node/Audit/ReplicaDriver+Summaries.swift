@@ -5,7 +5,7 @@ import Wire
 
 /// Short descriptions of what this node and its peers hold.
 extension ReplicaDriver {
-    /// Registers of this node that are compared at a time.
+    /// The number of local registers compared at a time.
     static let stretch = 2_048
     /// The size limit for the summary of a stretch, in case a peer holds more of it.
     private static let summaryLimit = 8_192

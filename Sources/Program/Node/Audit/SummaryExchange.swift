@@ -35,7 +35,7 @@ final class SummaryExchange: Sendable {
                 state.withLock { $0.requests[number] = Request(node: node, continuation: continuation) }
                 guard !Task.isCancelled else { return end(number, from: node, with: nil) }
                 send(number)
-                // Ends by itself; the wait is bounded by the timeout.
+                // The timeout guarantees that this task ends.
                 Task {
                     try? await Task.sleep(for: timeout)
                     self.end(number, from: node, with: nil)

@@ -1,6 +1,6 @@
 import Dispatch
 
-/// A backup that is being written: its writer, which blocks on the disk, on a queue of its own.
+/// A backup in progress. Its writer blocks on disk I/O, so it runs on a dedicated queue.
 struct BackupFile: Sendable {
     private let queue: DispatchQueue
     // Used on `queue` only.

@@ -73,12 +73,12 @@ enum BackupFormat {
     }
 }
 
-/// Who made a backup and when.
+/// Which node created a backup, and when.
 public struct BackupHead: Hashable, Sendable {
     public let cluster: String
     public let node: UInt16
     public let epoch: UInt32
-    /// In words, as `2026-01-31T12:00:00.000Z`.
+    /// A timestamp such as `2026-01-31T12:00:00.000Z`.
     public let began: String
 
     var lines: [UInt8] { Array("cluster \(cluster)\nnode \(node)\nepoch \(epoch)\nbegan \(began)\n".utf8) }
@@ -90,7 +90,7 @@ public struct BackupHead: Hashable, Sendable {
         self.began = began
     }
 
-    /// `nil` unless `lines` made these bytes, or a later version's that has more of them.
+    /// Parses the output of `lines`, allowing extra lines from later versions. Returns `nil` for anything else.
     init?(lines: [UInt8]) {
         var values: [Substring: String] = [:]
         for line in String(decoding: lines, as: UTF8.self).split(separator: "\n") {

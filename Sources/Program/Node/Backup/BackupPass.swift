@@ -4,26 +4,26 @@ import Replication
 import Storage
 import Wire
 
-/// Writes every register into a backup as a majority has it.
+/// Writes every register to a backup as a majority has it.
 ///
-/// One node's store may lack what the others decided without it. So each stretch of registers is compared with what
-/// enough others hold to make a majority with this node: a register that a peer holds a later acceptance of, or that
-/// is pending here, is read from a majority; the others are as they lie in the store. Whatever was acknowledged before the
-/// backup began is at one of that majority.
+/// One node's store may lack decisions made without it, so each stretch of registers is compared with enough peers to
+/// form a majority. A register is read from a majority if a peer has a later acceptance or if it is pending here. The
+/// rest are read from the local store. At least one node in that majority has every change that was acknowledged before
+/// the backup began.
 struct BackupPass {
-    /// Whether a register stays out: memberships belong to this cluster, sessions end with it, and what seals the secrets of
-    /// webhooks is not to lie beside them.
+    /// Whether a register is excluded. Memberships and sessions belong to this cluster, and the key that encrypts
+    /// webhook secrets must not be stored with them.
     private static func isLeft(_ key: RegisterKey) -> Bool {
         ["e", "s"].contains(key.kind) || key == RegisterKeys.secretSeal
     }
-    /// Histories up to here are read with their stretch.
+    /// Histories up to this length are read together with their stretch.
     private static let depth: UInt64 = 100
     /// With more registers in a stretch, a peer may hold more of them than fit in one response.
     private static let mostDifferences = 2 * ReplicaDriver.stretch
 
     let driver: ReplicaDriver
     let file: BackupFile
-    /// Tells how far it has come.
+    /// Reports progress.
     let update: @Sendable ((inout BackupReport) -> Void) -> Void
 
     /// Writes all registers.
@@ -74,7 +74,7 @@ struct BackupPass {
         guard answers >= needed else {
             throw BackupError("too few nodes responded; try again when a majority is reachable")
         }
-        // Who did not answer is asked last from now on.
+        // From now on, ask unresponsive peers last.
         neighbours.removeAll { silent.contains($0) }
         neighbours += silent
         return keys
@@ -145,9 +145,9 @@ struct BackupPass {
 }
 
 extension ReplicaDriver {
-    /// What a majority says about a register; `nil` if it was never written.
+    /// Reads a register from a majority. Returns `nil` if it was never written.
     ///
-    /// Tries for a while: a node may be away for a moment.
+    /// Retries for a while, because a node may be briefly unavailable.
     func decided(_ key: RegisterKey) async throws -> Accepted? {
         for _ in 0..<5 {
             if case .unchanged(let accepted) = await submitRead(key, timeout: .seconds(5)) { return accepted }

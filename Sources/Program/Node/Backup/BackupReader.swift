@@ -3,7 +3,7 @@ import Paxos
 import Replication
 import Wire
 
-/// Reads a backup from its beginning to its end, and believes nothing in it before it has checked it.
+/// Reads a backup sequentially and verifies everything before trusting it.
 struct BackupReader {
     let path: String
     let head: BackupHead
@@ -12,12 +12,12 @@ struct BackupReader {
     private(set) var versions: UInt64 = 0
     /// Bytes read.
     private(set) var position: UInt64 = 0
-    /// The last check, which stands for everything before it.
+    /// The latest checksum, which covers everything before it.
     private(set) var check = [UInt8](repeating: 0, count: BackupFormat.checkBytes)
 
     private let file: FileHandle
 
-    /// - Throws: `BackupError` if there is no such file, or it is none of these.
+    /// - Throws: `BackupError` if the file does not exist or is not a backup.
     init(path: String) throws(BackupError) {
         self.path = path
         guard let file = FileHandle(forReadingAtPath: path) else {

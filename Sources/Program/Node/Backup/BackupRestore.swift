@@ -3,22 +3,22 @@ import Paxos
 import Replication
 import Storage
 
-/// Puts a backup into the stores of a new cluster, each the same: all of them hold every register under one ballot, so a
+/// Restores a backup into every store of a new cluster. All stores hold each register under the same ballot, so a
 /// quorum has decided it.
 ///
-/// Nothing of the old cluster's votes comes along: the new stores have ids of their own, the cluster's id and authority are
-/// new, and its first epoch begins with these registers. Nodes of the old one are strangers to it.
+/// No votes carry over. The stores, cluster ID and CA are new, and the first epoch starts with these registers. Nodes
+/// of the old cluster can't connect to it.
 public enum BackupRestore {
     /// What a backup holds.
     public struct Summary: Sendable {
         public let head: BackupHead
         public let registers: UInt64
         public let versions: UInt64
-        /// As `e164 cluster backup` said it.
+        /// The digest that `e164 cluster backup` printed.
         public let digest: String
     }
 
-    /// What a store takes with nothing in it, in bytes; rather too little.
+    /// A low estimate of an empty store's size in bytes.
     private static let emptyStoreBytes: UInt64 = 256 << 10
 
     /// Writes of one synced batch.
@@ -82,7 +82,7 @@ public enum BackupRestore {
             }
             return (summary, created)
         } catch let error as ConfigurationError {
-            // The plan or the directory is wrong: nothing was begun.
+            // The plan or the directory is invalid, so nothing has been written.
             throw error
         } catch let error as BackupError {
             leftover.remove()
@@ -96,8 +96,8 @@ public enum BackupRestore {
 
     private static let advice = "Nothing was restored. Free up space, or use a directory on another disk."
 
-    /// Refuses what can't end well: each store takes more than the backup has, and RocksDB may abort the process where it
-    /// finds no room while it opens one.
+    /// Fails early if the disk is too small. Each store is larger than the backup, and RocksDB may abort the process if
+    /// it runs out of space while opening one.
     private static func checkRoom(for backup: String, in directory: String, nodes: Int) throws(BackupError) {
         let size = (try? FileManager.default.attributesOfItem(atPath: backup))?[.size] as? UInt64 ?? 0
         let needed = UInt64(nodes) * (size + emptyStoreBytes)
@@ -125,25 +125,25 @@ public enum BackupRestore {
             filler.add(key, versions, isLast: isLast)
             if filler.count >= batchSize { filler.handOver() }
         }
-        // They hold the same at the same positions, so none need read the others' from the beginning.
+        // The stores have identical feeds, so none has to read the others' from the beginning.
         filler.end(knowing: others)
     }
 }
 
-/// What a restore that does not come to its end leaves behind.
+/// The files to clean up if a restore does not finish.
 private struct RestoredFiles {
     private let directory: String
     private let wasThere: Bool
 
-    /// Before anything is made.
+    /// Call this before creating any file.
     init(directory: String) {
         self.directory = directory
         wasThere = FileManager.default.fileExists(atPath: directory)
     }
 
-    /// The directory was empty or was not there, and is so again.
+    /// Returns the directory to its original state, empty or nonexistent.
     func remove() {
-        // The store may still be at work in its threads.
+        // The store's threads may still be writing.
         for _ in 0..<10 {
             let made = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
             for name in made { try? FileManager.default.removeItem(atPath: "\(directory)/\(name)") }

@@ -4,9 +4,9 @@ import Paxos
 import Replication
 import Storage
 
-/// Writes a backup under a temporary name, and gives it its own when it is whole and on the disk.
+/// Writes a backup under a temporary name and renames it once it is complete and synced.
 ///
-/// Blocks on the disk, so it is used on a queue of its own. Ended or not, it closes its file when it goes.
+/// Blocks on disk I/O, so use it on a dedicated queue. Closes its file on deinit, whether or not it finished.
 final class BackupWriter {
     let path: String
     private(set) var bytes: UInt64 = 0
@@ -16,15 +16,15 @@ final class BackupWriter {
     private static let partial = ".partial"
     private var temporary: String { path + Self.partial }
     private let file: Int32
-    /// What must stay free on the disk, in bytes, because somebody else needs it.
+    /// The disk space to leave free for other uses, in bytes.
     private let reserve: UInt64
     private var check = [UInt8](repeating: 0, count: BackupFormat.checkBytes)
     private var pending: [UInt8] = []
     private var isWhole = false
 
-    /// Makes the file, for its owner alone.
+    /// Creates the file, readable only by its owner.
     ///
-    /// `reserve`: So many bytes are left free on the disk; before it has fewer, the backup ends.
+    /// The backup fails before the disk has less than `reserve` bytes free.
     init(path: String, _ head: BackupHead, leaving reserve: UInt64) throws(BackupError) {
         self.path = path
         self.reserve = reserve
@@ -42,12 +42,12 @@ final class BackupWriter {
         if !isWhole { _ = unlink(temporary) }
     }
 
-    /// Takes away what was written: the backup will not be whole.
+    /// Deletes the incomplete backup.
     func abandon() {
         if !isWhole { _ = unlink(temporary) }
     }
 
-    /// Takes away what this node left of backups during which it was stopped; there must be none under way.
+    /// Deletes the partial backups left when this node was stopped. No backup may be in progress.
     ///
     /// - Parameters:
     ///   - folder: Where backups are.
@@ -60,7 +60,7 @@ final class BackupWriter {
         }
     }
 
-    /// A register's versions, ascending, the last one being what was decided, if more don't follow.
+    /// Adds a register's versions in ascending order. The last is the decided version, unless more follow.
     func add(_ key: RegisterKey, _ history: [Version]) throws(BackupError) {
         registers += 1
         try more(key, history)
@@ -98,7 +98,7 @@ final class BackupWriter {
         return BackupFormat.hexadecimal(check)
     }
 
-    /// Whether so much can be written and the reserve stays.
+    /// Checks that `count` bytes can be written without using the reserve.
     private func checkRoom(for count: Int) throws(BackupError) {
         let room = reserve == 0 ? .max : DiskSpace.freeBytes(at: temporary) ?? 0
         guard room >= reserve + UInt64(count) else {

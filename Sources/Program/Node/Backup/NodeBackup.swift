@@ -6,10 +6,10 @@ import Replication
 import Storage
 import Synchronization
 
-/// Writes everything that was decided before it was asked for into a file, while the node goes on.
+/// Backs up everything that was decided before the request, while the node keeps running.
 ///
-/// That no later epoch has been chosen is asked of a majority at the beginning: else others might have decided in it. See
-/// docs/decisions/0007-backup.md.
+/// It first confirms with a majority that no later epoch has been chosen, because other nodes might have made decisions
+/// in it. See docs/decisions/0007-backup.md.
 package final class NodeBackup: ClusterBackup {
     private let driver: ReplicaDriver
     private let folder: String
@@ -40,23 +40,21 @@ package final class NodeBackup: ClusterBackup {
 
     package func start() {
         guard let (path, stamp) = begin(ending: names.end) else { return }
-        // Ends by itself when everything is written.
+        // The task ends when the backup is written.
         Task { await run(path, began: stamp) }
     }
 
-    /// Begins a backup of the schedule, unless one is under way. When it is whole, the oldest are deleted.
-    ///
-    /// `count`: so many of the schedule's are kept.
+    /// Starts a scheduled backup unless one is in progress. Once it completes, deletes all but the newest `count`.
     package func startScheduled(keeping count: Int) {
         guard let (path, stamp) = begin(ending: scheduled.end) else { return }
-        // As above.
+        // The task ends when the backup is written.
         Task {
             guard await run(path, began: stamp) else { return }
             DispatchQueue(label: "space.e164.backup").async { [scheduled] in scheduled.thin(to: count) }
         }
     }
 
-    /// The file of a new backup, and when it began; `nil` while one is under way.
+    /// The file and start time of a new backup, or `nil` if one is in progress.
     private func begin(ending end: String) -> (path: String, stamp: String)? {
         let stamp = NodeBackup.stamp(Date())
         let path = "\(folder)/\(names.start)\(stamp.filter { $0 != "-" && $0 != ":" })\(end)"
@@ -68,7 +66,7 @@ package final class NodeBackup: ClusterBackup {
         return isNew ? (path, stamp) : nil
     }
 
-    /// Whether it is whole.
+    /// Returns whether the backup completed.
     @discardableResult
     private func run(_ path: String, began: String) async -> Bool {
         do {
@@ -140,7 +138,7 @@ package final class NodeBackup: ClusterBackup {
         }
     }
 
-    /// Whether two paths are on one file system; `true` where nobody knows.
+    /// Whether two paths are on the same file system. Returns `true` if unknown.
     private static func shareDisk(_ first: String, _ second: String) -> Bool {
         let devices = [first, second].map { path in
             (try? FileManager.default.attributesOfItem(atPath: path))?[.systemNumber] as? Int
@@ -148,10 +146,10 @@ package final class NodeBackup: ClusterBackup {
         return devices[0] == nil || devices[0] == devices[1]
     }
 
-    /// As `2026-01-31T12:00:00Z`.
+    /// Formats a date like `2026-01-31T12:00:00Z`.
     private static func stamp(_ date: Date) -> String { date.formatted(.iso8601) }
 
-    /// Of the same without hyphens and colons, as it stands in names; `nil` for anything else.
+    /// Parses a timestamp without hyphens and colons, as used in file names. Returns `nil` for anything else.
     static func time(of text: String) -> Date? {
         guard let parts = text.wholeMatch(of: /(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d)Z/)?.output else { return nil }
         let stamp = "\(parts.1)-\(parts.2)-\(parts.3)T\(parts.4):\(parts.5):\(parts.6)Z"

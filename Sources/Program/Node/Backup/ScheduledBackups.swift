@@ -1,7 +1,7 @@
 import Foundation
 import Paxos
 
-/// The backups that a node has made by schedule. Their folder may hold anything else: only what has their name is looked at.
+/// A node's scheduled backups. Their folder may contain other files. Only names of this form are considered:
 ///
 ///     <cluster>-20260131T120000Z-node-1-scheduled.e164
 package struct ScheduledBackups: Sendable {
@@ -30,7 +30,7 @@ package struct ScheduledBackups: Sendable {
         return names.compactMap { name in time(of: name).map { (name, $0) } }.sorted { $0.time < $1.time }
     }
 
-    /// `nil` for a name that is none of theirs.
+    /// Returns `nil` if the name is not that of a scheduled backup.
     private func time(of name: String) -> Date? {
         guard name.hasPrefix(start), name.hasSuffix(end), name.utf8.count > start.utf8.count + end.utf8.count else {
             return nil
@@ -38,16 +38,16 @@ package struct ScheduledBackups: Sendable {
         return NodeBackup.time(of: String(name.dropFirst(start.count).dropLast(end.count)))
     }
 
-    /// When the last whole one was begun; `nil` when there is none.
+    /// When the latest complete backup started, or `nil` if there is none.
     package var last: Date? { files.last?.time }
 
-    /// Whether the last one is too old. One from the future was made by a wrong clock, and counts for nothing.
+    /// Whether the latest backup is too old. A backup dated in the future came from a wrong clock and is ignored.
     package func isDue(everyHours hours: Int, now: Date = Date()) -> Bool {
         guard let last = files.last(where: { $0.time <= now })?.time else { return true }
         return now.timeIntervalSince(last) >= Double(hours) * 3_600
     }
 
-    /// Deletes the oldest until so many are left.
+    /// Deletes the oldest backups until `count` remain.
     package func thin(to count: Int) {
         for file in files.dropLast(count) { try? FileManager.default.removeItem(atPath: "\(folder)/\(file.name)") }
     }

@@ -2,14 +2,14 @@ import Foundation
 import Paxos
 import PeerTransport
 
-/// The certificates in the folder of `ClusterFiles.create`: when they end, and new ones in their places.
+/// Lists and renews the certificates in a folder created by `ClusterFiles.create`.
 ///
-/// A certificate is renewed for the key that it has, so that keys stay where they are. A node that has moved to its machine
-/// is renewed by its `node.pem` alone, which is no secret: it is brought here, renewed, and taken back.
+/// Renewal reuses the existing key, so keys never have to move. To renew a node on another machine, copy only its
+/// `node.pem`, which is not secret, renew it here and copy it back.
 public struct ClusterCertificates {
     public struct Entry: Hashable, Sendable {
         public let file: String
-        /// `nil` for the authority.
+        /// `nil` for the CA.
         public let node: Int?
         public let end: Date
     }
@@ -83,16 +83,17 @@ public struct ClusterCertificates {
 
     // MARK: - The authority
 
-    /// Gives the authority another ten years. Nodes and clients that still have its old certificate trust the same nodes.
+    /// Renews the CA for another ten years. Nodes and clients that still have the old CA certificate trust the same
+    /// nodes.
     public func renewAuthority(now: Date) throws -> [Entry] {
         try write(try authority().renewed(now: now))
     }
 
-    /// Puts an authority with a new key beside the old one, which is trusted until `renewAuthority`. The key of the old one is
-    /// not needed, and is gone afterwards.
+    /// Adds a CA with a new key. The old CA remains trusted until `renewAuthority`. Its key is not needed and is
+    /// overwritten.
     public func replaceAuthority(now: Date) throws -> [Entry] {
         let successor = try ClusterAuthority.successor(of: read(authorityFile), now: now)
-        // The certificate first: with the old key it is still good for the old authority.
+        // Write the certificate first, because it still works with the old key for the old CA.
         let written = try write(successor)
         if FileManager.default.fileExists(atPath: keyFile) {
             try SecretFile.replace(keyFile, by: successor.privateKeyPEM)

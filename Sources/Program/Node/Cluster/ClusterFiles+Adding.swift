@@ -5,13 +5,13 @@ import Replication
 import Storage
 
 extension ClusterFiles {
-    /// A node that is being added: what its folder has to say.
+    /// The settings of a node that is being added.
     public struct Addition: Sendable {
         public let node: ClusterPlan.Node
         /// Sixteen hexadecimal digits.
         public let store: String
 
-        /// Draws the new store's id.
+        /// Generates a random ID for the new store.
         public init(node: ClusterPlan.Node) {
             self.node = node
             store = StoreID(UInt64.random(in: 1...UInt64.max)).description
@@ -24,7 +24,7 @@ extension ClusterFiles {
         }
     }
 
-    /// A node of a cluster that is being added to, as the cluster says.
+    /// An existing member, as reported by the cluster.
     public struct KnownMember: Sendable {
         public var node: Int
         public var store: String
@@ -135,7 +135,7 @@ extension ClusterFiles {
         try create(text, target)
     }
 
-    /// The configuration of any node, and its folder: what all of them have in common is taken from it.
+    /// The configuration and folder of any existing node, used as the source of shared settings.
     private static func sample(in directory: String) throws -> (configuration: NodeConfiguration, folder: String) {
         let folders = try FileManager.default.contentsOfDirectory(atPath: directory).filter { $0.hasPrefix("node-") }
         for folder in folders.sorted() {
@@ -144,7 +144,7 @@ extension ClusterFiles {
                 return (try NodeConfiguration.load(path), "\(directory)/\(folder)")
             }
         }
-        // Where the service of this machine's node has it.
+        // The location that the system service uses.
         if FileManager.default.isReadableFile(atPath: "/etc/e164/node.yaml") {
             return (try NodeConfiguration.load("/etc/e164/node.yaml"), "/etc/e164")
         }

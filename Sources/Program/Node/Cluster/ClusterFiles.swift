@@ -23,10 +23,11 @@ public enum ClusterFiles {
     /// What `create` made.
     public struct Created: Sendable {
         public let clusterID: String
-        /// The first system administrator's API key. It is stored as a salted hash only: this is the one time to see it.
+        /// The first system administrator's API key. Only a salted hash is stored, so this is the only chance to see
+        /// it.
         public let firstKey: String
-        /// The first system administrator's email address and password. Only a hash of the password is stored.
-        /// Stands for nothing if the stores were filled: then they hold accounts already.
+        /// The first system administrator's email address and password. Only a hash of the password is stored. Unused
+        /// if the stores were filled, because they already contain accounts.
         public let firstAccount: (mail: String, password: String)
         /// The nodes' configuration files.
         public let configurations: [String]
@@ -131,7 +132,7 @@ public enum ClusterFiles {
             }
             configurations.append((folder + "/node.yaml", configuration.text))
         }
-        // Last, so that what is made of this by a process that dies before can't be started.
+        // Write the configurations last, so that a node can't be started from a partly created folder.
         for (path, text) in configurations { try SecretFile.createPublic(text, at: path) }
         return Created(
             clusterID: clusterID,

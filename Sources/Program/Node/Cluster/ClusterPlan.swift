@@ -3,18 +3,18 @@ import Paxos
 import PeerTransport
 import Registry
 
-/// A cluster to be made: who its nodes are and where they listen.
+/// The nodes of a new cluster and their addresses.
 public struct ClusterPlan: Sendable {
     public struct Node: Sendable {
         /// 1 to 63.
         public var number: Int
         /// Where peers and clients reach it: a DNS name or an IP address.
         public var host: String
-        /// What it listens at, where that is not `host`, as `0.0.0.0` or `::`.
+        /// The address to listen on if it differs from `host`, such as `0.0.0.0` or `::`.
         public var listens: String?
         public var peerPort: Int
         public var apiPort: Int
-        /// The OCN of the carrier that runs it, which takes people in; `nil` for nobody.
+        /// The OCN of the carrier that runs the node and signs up new subscribers, if any.
         public var registrar: String?
 
         public init(number: Int, host: String, peerPort: Int, apiPort: Int, registrar: String? = nil) {
@@ -27,7 +27,7 @@ public struct ClusterPlan: Sendable {
 
         var listeningHost: String { listens ?? host }
 
-        /// The names in its certificate, for clients: they check whom they asked for.
+        /// The hostnames in its certificate, which clients verify.
         var certificateHosts: [String] {
             NodeConfiguration.isLoopback(host) && host != "localhost" ? [host, "localhost"] : [host]
         }
@@ -36,19 +36,19 @@ public struct ClusterPlan: Sendable {
     public var nodes: [Node]
     /// Serve clients by plain HTTP; for loopback only.
     public var usesPlainHTTP: Bool
-    /// Let 555-0100 to 555-0199 be given out.
+    /// Allows assigning 555-0100 to 555-0199, for testing.
     public var allowsFictionalNumbers: Bool
     /// The email address of the first system administrator.
     public var administrator: String
-    /// Keep messages in memory instead of sending them, for trials.
+    /// Keeps messages in memory instead of sending them, for testing.
     public var keepsMessages: Bool
-    /// Let people think up porting PINs.
+    /// Lets subscribers choose their own porting PINs.
     public var allowsChosenPINs: Bool
     /// Answer PowerDNS at a socket in the data folder, where its path is not too long for one.
     public var servesENUM = false
-    /// Let webhooks and identity providers be on this machine, for trials.
+    /// Allows webhooks and identity providers on this machine, for testing.
     public var asksThisMachine = false
-    /// Of the first password's hash.
+    /// The cost of hashing the first password.
     public var passwordCost = ScryptCost.standard
 
     public static let standardAdministrator = "admin@localhost"

@@ -3,7 +3,7 @@ import PeerTransport
 import Replication
 
 extension Membership {
-    /// Where everybody is whom a node of this membership has to do with.
+    /// The addresses of all the peers that a node in this membership communicates with.
     package func addresses(but node: NodeID) throws -> [NodeID: PeerAddress] {
         var addresses: [NodeID: PeerAddress] = [:]
         for member in everybody where member.node != node {
@@ -17,7 +17,7 @@ extension ReplicaStatus {
     /// The last membership that is known to be chosen.
     package var latest: Membership { next ?? membership }
 
-    /// Whether a store may speak for a node: members have one each, and of nodes of later epochs nothing is known yet.
+    /// Whether a store may act as a node. Each member has exactly one store. Nodes from later epochs are not known yet.
     package func isKnown(_ store: StoreID, of node: NodeID) -> Bool {
         for member in latest.everybody + membership.everybody where member.node == node { return member.store == store }
         return true

@@ -3,7 +3,7 @@ import Paxos
 import Replication
 import Storage
 
-/// Puts decided versions into a new store, as a node that agrees with all others would have done.
+/// Writes decided versions to a new store, as a fully caught-up node would have.
 package final class StoreFiller {
     private let store: Store
     private let ballot: Ballot
@@ -30,9 +30,9 @@ package final class StoreFiller {
     /// Writes that wait for `handOver` or `flush`.
     package var count: Int { writes.count }
 
-    /// Adds versions of a register, ascending.
+    /// Adds versions of a register in ascending order.
     ///
-    /// `isLast`: whether they end with the one that is decided; else more of the register's follow.
+    /// `isLast` is true if they end with the decided version, and false if more follow.
     package func add(_ key: RegisterKey, _ versions: [Version], isLast: Bool = true) {
         let past = isLast ? versions.dropLast() : versions[...]
         for version in past { writes.append(.history(key, version)) }
@@ -42,7 +42,7 @@ package final class StoreFiller {
         writes.append(.accept(key, row, replacing: 0, settledBase: nil))
     }
 
-    /// Has the store write what was added, while the next is made.
+    /// Starts writing the current batch while the next one is built.
     package func handOver() {
         guard !writes.isEmpty else { return }
         waitForDisk()
@@ -64,7 +64,7 @@ package final class StoreFiller {
         waitForDisk()
     }
 
-    /// The same, when nothing follows and these stores hold the same at the same positions.
+    /// Flushes for the last time and records that the stores in `others` have identical feeds.
     package func end(knowing others: [StoreID]) {
         for other in others { writes.append(.cursor(other, position)) }
         flush()

@@ -1,5 +1,5 @@
-/// The keys that a type reads from a file, as `messages.smtp.port`. Found by having the type read: it asks for each of its
-/// own, so that there is no second list to keep.
+/// The keys that a type decodes, such as `messages.smtp.port`. They are discovered by running the type's decoder, so
+/// there is no second list to maintain.
 package struct KnownKeys: Sendable {
     package enum Value: Sendable { case text, number, truth }
 
@@ -8,12 +8,12 @@ package struct KnownKeys: Sendable {
 
     init(of type: any Decodable.Type) {
         let reader = KeyReader()
-        // What it can't make of the empty values does not matter: by then it has asked for everything.
+        // Errors caused by the empty values don't matter, because every key has been requested by then.
         _ = try? type.init(from: reader)
         values = reader.found.values
     }
 
-    /// The names on one level: those below `path`, which is empty for the first one.
+    /// The key names directly below `path`, which is empty for the top level.
     func names(below path: String) -> [String] {
         let start = path.isEmpty ? "" : path + "."
         let names = values.keys.filter { $0.hasPrefix(start) }.map { $0.dropFirst(start.count).prefix { $0 != "." } }
@@ -23,7 +23,7 @@ package struct KnownKeys: Sendable {
     func hasKeys(below path: String) -> Bool { values.keys.contains { $0.hasPrefix(path + ".") } }
 }
 
-/// Gives an empty value for whatever it is asked, and notes the question.
+/// Returns an empty value for every request and records the key.
 private struct KeyReader: Decoder, SingleValueDecodingContainer {
     final class Found {
         var values: [String: KnownKeys.Value] = [:]

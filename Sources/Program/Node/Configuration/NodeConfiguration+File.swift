@@ -14,7 +14,7 @@ extension NodeConfiguration {
         try load(path) { _ in }
     }
 
-    /// The same, with a further check: of what only those know who use it.
+    /// Reads and validates a file, with an additional check from the caller.
     package static func load(
         _ path: String,
         checking check: (NodeConfiguration) throws(ConfigurationError) -> Void

@@ -1,7 +1,7 @@
 import Numbering
 
 extension NodeConfiguration {
-    /// The registry's policy of porting.
+    /// The registry's porting policy.
     ///
     /// - Throws: `ConfigurationError` for a figure outside its range.
     package func portingPolicy() throws -> PortingPolicy {

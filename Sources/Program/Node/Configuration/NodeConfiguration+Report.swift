@@ -1,8 +1,8 @@
 import Yams
 
 extension NodeConfiguration {
-    /// Keys whose values anybody may see who helps an operator; with a dot at the end, all below. Of the others a report says
-    /// that they are set, no more: a key that is added is a secret until it stands here.
+    /// Keys whose values are safe to share in a support report. A trailing dot includes all nested keys. Other keys are
+    /// reported only as set, so a new key is treated as secret until it is listed here.
     private static let open = [
         "cluster", "node", "epoch", "data", "backups", "logLevel", "logFormat", "registrar", "api.", "peer.",
         "members.", "policy.", "porting.", "logIn.", "backup.", "development.", "certificates.", "web.libraries",
@@ -10,13 +10,13 @@ extension NodeConfiguration {
         "messages.smtp.host", "messages.smtp.port", "messages.smtp.security", "messages.smtp.authorities",
     ]
 
-    /// What is set, without secrets: lines as `peer.port: 7441`.
+    /// The configured settings without secrets, as lines such as `peer.port: 7441`.
     package var report: [String] {
         guard let text = try? YAMLEncoder().encode(self), let root = try? Yams.compose(yaml: text) else { return [] }
         return lines(root, at: "", shownAs: "")
     }
 
-    /// `shownAs`: the path with the places in lists, which `path` has not.
+    /// `shownAs` is the path including list indexes, which `path` omits.
     private func lines(_ node: Yams.Node, at path: String, shownAs name: String) -> [String] {
         if let mapping = node.mapping {
             return mapping.flatMap { key, value in

@@ -2,21 +2,21 @@
 ///
 /// Written by `e164 cluster create`; every key is explained there (`NodeConfiguration+Text.swift`).
 public struct NodeConfiguration: Codable, Equatable, Sendable {
-    /// Where clients and browsers come in.
+    /// The listener for clients and browsers.
     public struct API: Codable, Equatable, Sendable {
-        /// Where the node listens; clients are told the address of its entry in `members`.
+        /// The address to listen on. Clients are given the address from the node's entry in `members`.
         public var host: String
         public var port: Int
         /// PEM files for HTTPS; without them the node speaks plain HTTP.
         public var certificate: String?
         public var privateKey: String?
-        /// Allows plain HTTP elsewhere than on loopback.
+        /// Allows plain HTTP on addresses other than loopback.
         public var plainHTTP: Bool?
-        /// Addresses or networks of reverse proxies, whose `X-Forwarded-For` and `X-Forwarded-Proto` count.
+        /// Addresses or networks of reverse proxies whose `X-Forwarded-For` and `X-Forwarded-Proto` are trusted.
         public var proxies: [String]?
     }
 
-    /// Where the other nodes come in, by HTTPS with mutual TLS.
+    /// The listener for other nodes, which uses mutual TLS.
     public struct Peer: Codable, Equatable, Sendable {
         public var host: String
         public var port: Int
@@ -28,7 +28,7 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
     /// A node of this epoch.
     public struct Member: Codable, Equatable, Sendable {
         public var node: Int
-        /// Sixteen hexadecimal digits: the data directory that votes for this node, and no other.
+        /// The ID of the only data directory that may vote as this node, in 16 hexadecimal digits.
         public var store: String
         /// `host:port`.
         public var peer: String
@@ -39,46 +39,47 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
     }
 
     public struct Policy: Codable, Equatable, Sendable {
-        /// Lets 555-0100 to 555-0199 be given out, for trials.
+        /// Allows assigning 555-0100 to 555-0199, for testing.
         public var fictionalNumbers: Bool
-        /// How many numbers of the open pool a carrier may take in a month, the same on every node; `nil` for any.
+        /// How many open pool numbers a carrier may claim per month, or `nil` for no limit. Must be the same on every
+        /// node.
         public var monthlyFromPool: Int?
     }
 
-    /// What is for trials only.
+    /// Settings for testing only.
     public struct Development: Codable, Equatable, Sendable {
         /// Keeps codes and notices in memory, where a system administrator reads them, instead of sending them.
         public var outbox: Bool
-        /// Lets the page of experiments cut nodes off and keep traces of their messages.
+        /// Lets the experiment page disconnect nodes and trace their messages.
         public var experiment: Bool?
     }
 
-    /// Backups that the node makes by itself.
+    /// Scheduled backups.
     public struct Backup: Codable, Equatable, Sendable {
-        /// So many are kept where the file does not say.
+        /// The default number of backups to keep.
         package static let standardCount = 7
 
-        /// From one to the next.
+        /// The interval between backups.
         public var everyHours: Int
         /// How many are kept; `nil` for seven.
         public var keep: Int?
     }
 
-    /// Certificates by which calls are signed.
+    /// Settings for call-signing certificates.
     public struct Certificates: Codable, Equatable, Sendable {
-        /// What the list of revoked certificates is signed with: files in PEM.
+        /// The PEM files used to sign the certificate revocation list.
         public struct Revocation: Codable, Equatable, Sendable {
             public var certificate: String
             public var privateKey: String
         }
 
-        /// A PEM file with the authorities that chains must end at; `nil` for any.
+        /// A PEM file of trusted root CAs, or `nil` to accept any CA.
         public var anchors: String?
-        /// `nil` signs by the node's own certificate.
+        /// If `nil`, the node signs with its own certificate.
         public var revocation: Revocation?
     }
 
-    /// Somebody to ask for the places of postal codes that the program does not know.
+    /// A service that locates postal codes that are not in the built-in data.
     public struct Geocoder: Codable, Equatable, Sendable {
         /// A server that speaks Google's Geocoding API; `nil` for Google's own.
         public var url: String?
@@ -86,18 +87,19 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
         public var key: String?
     }
 
-    /// How porting goes; the same on every node. What is missing is as in `PortingPolicy`.
+    /// Porting rules, which must be the same on every node. Missing values use the defaults in `PortingPolicy`.
     public struct Porting: Codable, Equatable, Sendable {
-        /// How long a PIN is good for, 1 to 30 days.
+        /// How long a PIN is valid, from 1 to 30 days.
         public var pinDays: Int?
-        /// Whether people may think up a PIN.
+        /// Whether subscribers may choose their own PIN.
         public var chosenPINs: Bool?
-        /// Hours hold period between a correct PIN and the port, 0 to 168, at least and where something asks for care.
+        /// The hold period between a correct PIN and the port, from 0 to 168 hours: the minimum, and the value for
+        /// higher-risk ports.
         public var coolingHours: Int?
         public var carefulCoolingHours: Int?
-        /// What the losing carrier's silence means: `approves` or `refuses`.
+        /// The outcome if the losing carrier does not respond: `approves` or `refuses`.
         public var silence: String?
-        /// Days beside the federal holidays that are no business days, as `2026-12-24`.
+        /// Non-business days in addition to federal holidays, such as `2026-12-24`.
         public var holidays: [String]?
     }
 
@@ -107,20 +109,19 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
         public var afterDays: Int
     }
 
-    /// How people log in; the same on every node.
+    /// Login settings, which must be the same on every node.
     public struct LogIn: Codable, Equatable, Sendable {
-        /// The roles that need a passkey besides the password, or alone; `nil` for none.
+        /// The roles that must use a passkey, with or without a password. `nil` means none.
         public var passkeysFor: [String]?
-        /// Where passkeys are good, with all hosts below; `nil` for the host that one visits.
+        /// The domain for passkeys, including its subdomains. Defaults to the host that the user visits.
         public var domain: String?
-        /// Addresses or networks beside those of the public internet that carriers' identity providers may have, and where they may
-        /// be reached by plain HTTP, too; `nil` for none.
+        /// Private addresses or networks where carriers' identity providers are allowed, including over plain HTTP.
         public var privateNetworks: [String]?
     }
 
-    /// How messages reach people.
+    /// Email, SMS and voice providers.
     public struct Messages: Codable, Equatable, Sendable {
-        /// What the registry calls itself in them.
+        /// The name that the registry uses for itself in messages.
         public var service: String?
         public var smtp: SMTP?
         public var mandrill: Mandrill?
@@ -131,12 +132,12 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
     public struct SMTP: Codable, Equatable, Sendable {
         public var host: String
         public var port: Int
-        /// `starttls`, `tls` or `none`; `nil` for the first.
+        /// `starttls` (the default), `tls` or `none`.
         public var security: String?
         public var user: String?
         /// `nil` takes the environment variable `E164_SMTP_PASSWORD`.
         public var password: String?
-        /// A PEM file with the authorities to trust; `nil` for the system's.
+        /// A PEM file of trusted CAs. Defaults to the system's.
         public var authorities: String?
         public var from: String
         public var name: String?
@@ -161,9 +162,9 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
         public var from: String
     }
 
-    /// Where events of webhooks may go.
+    /// Allowed webhook destinations.
     public struct Webhooks: Codable, Equatable, Sendable {
-        /// Addresses or networks beside those of the public internet, which may be reached by plain HTTP, too.
+        /// Private addresses or networks that may receive events, including over plain HTTP.
         public var privateNetworks: [String]
 
         public init(privateNetworks: [String]) {
@@ -171,18 +172,18 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
         }
     }
 
-    /// What PowerDNS is told about numbers.
+    /// The ENUM backend for PowerDNS.
     public struct ENUM: Codable, Equatable, Sendable {
-        /// The unix socket that it asks at.
+        /// The Unix socket that PowerDNS connects to.
         public var socket: String
         /// The zone; `nil` for `e164.arpa`.
         public var zone: String?
-        /// The name of the server that has the zone; `nil` for `ns` in the zone.
+        /// The zone's name server. Defaults to `ns` in the zone.
         public var nameServer: String?
         /// A file with the zone's private key; `nil` for a zone that is not signed.
         public var dnssecKey: String?
 
-        /// The most bytes of a socket's path. Source: unix(7).
+        /// The maximum length of a socket path in bytes, from unix(7).
         public static let longestSocketPath = 107
     }
 
@@ -193,9 +194,9 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
         public var port: Int
     }
 
-    /// The pages.
+    /// The web console.
     public struct Web: Codable, Equatable, Sendable {
-        /// Map tiles: a URL with `{z}`, `{x}` and `{y}`, and whom to thank for them.
+        /// Map tiles: a URL with `{z}`, `{x}` and `{y}`, and their attribution.
         public struct Tiles: Codable, Equatable, Sendable {
             public var url: String
             public var attribution: String
@@ -211,12 +212,12 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
     public var node: Int
     public var epoch: Int
     public var data: String
-    /// Where `e164 cluster backup` writes; `nil` for the folder `backups` beside the file.
+    /// Where `e164 cluster backup` writes. Defaults to `backups` next to the file.
     public var backups: String?
-    /// `nil` makes none without being asked.
+    /// `nil` disables scheduled backups.
     public var backup: Backup?
     public var logLevel: String
-    /// `text` or `json`; `nil` for the first.
+    /// `text` (the default) or `json`.
     public var logFormat: String?
     public var api: API
     public var peer: Peer
@@ -232,20 +233,20 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
     public var erasure: Erasure?
     /// `nil` sends nothing.
     public var messages: Messages?
-    /// `nil` sends events to the public internet alone.
+    /// `nil` allows only public addresses.
     public var webhooks: Webhooks?
     public var development: Development?
-    /// The OCN of the carrier that runs the node: it takes people in who want a number. `nil` for nobody.
+    /// The OCN of the carrier that runs the node and signs up new subscribers, if any.
     public var registrar: String?
-    /// `nil` answers no PowerDNS.
+    /// `nil` disables ENUM.
     public var `enum`: ENUM?
-    /// `nil` answers no whois.
+    /// `nil` disables whois.
     public var whois: Whois?
-    /// `nil` for pages with what Debian's packages bring.
+    /// `nil` uses the libraries from Debian's packages.
     public var web: Web?
-    /// `nil` takes chains of any authority.
+    /// `nil` accepts chains from any CA.
     public var certificates: Certificates?
-    /// `nil` asks nobody.
+    /// `nil` disables geocoding.
     public var geocoder: Geocoder?
 }
 

@@ -2,9 +2,11 @@ import Numbering
 import Replication
 import Synchronization
 
-/// The time by which a node decides: its own clock's, or a majority's when that is off (`ClockComparison`).
+/// The time that a node uses for decisions: its own clock, or the majority's time if that clock is off
+/// (`ClockComparison`).
 ///
-/// Between two comparisons it goes on with the monotonic clock, so a wall clock that jumps is judged before it counts.
+/// Between comparisons it advances with the monotonic clock, so a jump in the wall clock is checked before it takes
+/// effect.
 package final class ClusterClock: Sendable {
     private let lead: Atomic<Int64>
     private let isLeadCertain = Atomic(false)
@@ -18,7 +20,7 @@ package final class ClusterClock: Sendable {
         return Timestamp(millisecondsSinceEpoch: UInt64(max(0, microseconds)) / 1_000)
     }
 
-    /// Whether what is due may be done now.
+    /// Whether the time is reliable enough to run scheduled work.
     package var isCertain: Bool { isLeadCertain.load(ordering: .acquiring) }
 
     /// The order matters: a caller that read an uncertain time must not then see it reported as certain.

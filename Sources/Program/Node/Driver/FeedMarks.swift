@@ -1,10 +1,10 @@
 import Replication
 
-/// Which parts of the other stores' feeds lie within this node's own feed, as of some moments.
+/// Checkpoints that map positions in this node's feed to positions in other stores' feeds.
 ///
-/// At each moment the node knows every change of store S up to a cursor, and has given out positions up to `position`
-/// for what it knows. A consumer that has read this feed that far has therefore seen S's feed up to the cursor, so a
-/// follower can go on at S. Kept in memory: after a restart the first mark says where the node stands then.
+/// At each checkpoint, the node has every change from store S up to a cursor and has assigned them positions up to
+/// `position`. A consumer that has read this node's feed that far has therefore seen S's feed up to the cursor, and can
+/// resume at S. Checkpoints are kept in memory. After a restart, the first one records the node's state at that time.
 struct FeedMarks {
     private struct Mark {
         var position: UInt64
@@ -14,15 +14,15 @@ struct FeedMarks {
     /// Ascending by position.
     private var marks: [Mark] = []
 
-    /// With ten looks a second: more than a minute of steady change. Followers that are further behind keep the marks
-    /// that their cursor has.
+    /// At ten checkpoints per second, this covers more than a minute of steady change. Consumers that are further
+    /// behind keep the marks in their cursor.
     static let capacity = 1_024
 
     init(_ status: ReplicaStatus) {
         note(status)
     }
 
-    /// Notes how things stand now.
+    /// Records a checkpoint.
     mutating func note(_ status: ReplicaStatus) {
         var cursors: [StoreID: UInt64] = [:]
         for peer in status.peers.values where peer.cursor > 0 {
@@ -33,7 +33,7 @@ struct FeedMarks {
         if marks.count > Self.capacity { marks.removeFirst(Self.capacity / 4) }
     }
 
-    /// How far each other store's feed is contained in the own one up to a position.
+    /// How much of each other store's feed is contained in this node's feed up to a position.
     func contained(through position: UInt64) -> [StoreID: UInt64] {
         marks.last { $0.position <= position }?.cursors ?? [:]
     }

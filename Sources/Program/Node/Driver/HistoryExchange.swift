@@ -4,9 +4,9 @@ import Synchronization
 
 /// Collects old versions from peers on behalf of waiting callers.
 ///
-/// What comes in is not trusted: the asker checks it against the hash chain.
+/// Responses are not trusted. The caller checks them against the hash chain.
 package final class HistoryExchange: Sendable {
-    /// How many askers may wait at a time.
+    /// The maximum number of waiting callers.
     static let limit = 256
 
     private struct Request {
@@ -62,7 +62,7 @@ package final class HistoryExchange: Sendable {
             }
             guard let id else { return continuation.resume(returning: []) }
             send()
-            // Ends by itself; the wait is bounded by the timeout.
+            // The timeout guarantees that this task ends.
             Task {
                 try? await Task.sleep(for: timeout)
                 self.finish { $0.id == id }

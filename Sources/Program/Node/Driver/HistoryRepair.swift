@@ -2,10 +2,10 @@ import Paxos
 import Replication
 import Synchronization
 
-/// Finds the versions that this node missed while offline, so that its local history is complete.
+/// Fetches the versions that this node missed while offline, so that its local history is complete.
 ///
-/// In the background, a few at a time, and best effort: what does not come in time is asked for again when somebody
-/// wants to see that history.
+/// Runs in the background, a few at a time, on a best-effort basis. Anything that doesn't arrive in time is requested
+/// again when a client reads that history.
 final class HistoryRepair: Sendable {
     /// A register whose version before this one is not in the store.
     struct Gap: Hashable, Sendable {
@@ -15,7 +15,7 @@ final class HistoryRepair: Sendable {
 
     /// The maximum number of queued gaps. Others are filled on demand.
     static let capacity = 100_000
-    /// Histories that are asked for at the same time.
+    /// The number of histories to fetch concurrently.
     static let concurrency = 8
     /// How many times to check a gap before leaving it to be filled on demand, and the delay between checks.
     static let attempts = 10
@@ -36,7 +36,7 @@ final class HistoryRepair: Sendable {
         self.repair = repair
     }
 
-    /// How many gaps are known and not looked into.
+    /// The number of known gaps that have not been checked yet.
     var count: Int { state.withLock { $0.waiting.count + $0.running } }
 
     /// Looks for gaps among what is being written: an acceptance whose base this node does not hold.
@@ -52,7 +52,7 @@ final class HistoryRepair: Sendable {
             state.running += starting
             return starting
         }
-        // Each ends by itself when nothing waits any more.
+        // Each task ends when the queue is empty.
         for _ in 0..<starting { Task { await work() } }
     }
 

@@ -2,16 +2,16 @@ import NIOCore
 import NIOPosix
 import Synchronization
 
-/// Where every thread leaves what the replica's one owner is to do.
+/// A queue through which any thread hands work to the replica's owner.
 ///
-/// Only the first element after a drain wakes the owner, so under load one wake-up serves hundreds of elements.
+/// Only the first element after a drain wakes the owner, so under load one wakeup serves hundreds of elements.
 final class Inbox<Element: Sendable>: Sendable {
     private struct State {
         var elements: [Element] = []
         var isAwake = false
     }
 
-    /// What one event loop has gathered in its present turn. Touched on that loop only.
+    /// The elements that one event loop has gathered in its current turn. Accessed only on that loop.
     private final class Gathered: @unchecked Sendable {
         var elements: [Element] = []
     }
@@ -27,9 +27,9 @@ final class Inbox<Element: Sendable>: Sendable {
 
     func append(_ element: Element) { append(contentsOf: CollectionOfOne(element)) }
 
-    /// Appends when the calling event loop has done what else it has at hand, and at once on other threads.
+    /// Appends at the end of the calling event loop's turn, or immediately on other threads.
     ///
-    /// So requests that arrived together are decided together: by one frame to each peer, and one flush at each.
+    /// Requests that arrive together are therefore decided together, with one frame to each peer and one flush on each.
     func appendAfterTurn(_ element: Element) {
         guard let loop = MultiThreadedEventLoopGroup.currentEventLoop else { return append(element) }
         if gathered.currentValue == nil { gathered.currentValue = Gathered() }

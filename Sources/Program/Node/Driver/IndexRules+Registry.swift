@@ -2,7 +2,7 @@ import Registry
 import Storage
 
 extension IndexRules {
-    /// Which index rows a version of the registry's records has, and of which registers earlier versions are kept.
+    /// Defines the index rows for each version of a registry record, and which registers keep their history.
     package static let registry = IndexRules(
         lasting: { RegistryIndex.lastingRows(of: $0) },
         keepsHistory: { RegistryIndex.keepsHistory(of: $0) },

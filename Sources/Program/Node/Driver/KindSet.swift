@@ -1,6 +1,6 @@
 import Replication
 
-/// Some kinds of registers. A bit for each: a node looks every change up here.
+/// A set of register kinds, stored as bits because it is checked for every change.
 struct KindSet {
     private let bits: UInt64
 
@@ -8,7 +8,7 @@ struct KindSet {
         self.bits = bits
     }
 
-    /// - Parameter kinds: Small letters.
+    /// - Parameter kinds: Lowercase letters.
     init(_ kinds: Set<Character>) {
         bits = kinds.reduce(0) { bits, kind in
             guard kind.isLowercase, let letter = kind.asciiValue else { preconditionFailure("a kind must be a lowercase letter") }
@@ -20,6 +20,6 @@ struct KindSet {
 
     func union(_ other: KindSet) -> KindSet { KindSet(bits: bits | other.bits) }
 
-    /// Small letters differ in their last six bits.
+    /// Lowercase letters differ in their last six bits.
     private static func bit(_ letter: UInt8) -> UInt64 { 1 << UInt64(letter & 63) }
 }

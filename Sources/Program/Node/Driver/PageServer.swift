@@ -8,8 +8,8 @@ import Storage
 struct PageServer: Sendable {
     /// A page's bounds.
     private static let rows = 2_000
-    /// Without versions. A peer gets one page for a round trip, which is long under load, and has to keep up: what it reads
-    /// late, both nodes have to look up on their disks.
+    /// The limit for a page without versions. A peer gets one page per round trip, which is slow under load. It must
+    /// keep up, because rows that it reads late cost both nodes a disk lookup.
     private static let names = 16_000
     private static let bytes = 1 << 20
 

@@ -3,7 +3,7 @@ import PeerTransport
 import Replication
 import Synchronization
 
-/// The way out for messages to peers; closed until the transport exists, which needs to know whom they answer.
+/// Sends messages to peers. Inactive until the transport exists, because the transport needs its receiver first.
 package final class PeerOutlet: Sendable {
     private let transport = Mutex<PeerTransport?>(nil)
 

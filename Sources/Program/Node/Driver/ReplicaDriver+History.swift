@@ -23,8 +23,8 @@ extension ReplicaDriver {
     /// The erasure rules of the version that this node knows to be chosen.
     func redaction(of key: RegisterKey) -> Redaction { Redaction(key, current: chosenLocally(key)?.version) }
 
-    /// Closes the gaps of a part of a history, from its end down: a version is trusted when the one after it names its
-    /// hash, so the walk begins at a version of this node's own.
+    /// Fills the gaps in part of a history, working backward. A version is trusted if its successor names its hash, so
+    /// the walk starts at a version that this node has.
     private func whole(_ own: [Version], of key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> [Version] {
         var trusted = own.last { $0.number == numbers.upperBound }
         if trusted == nil {
@@ -43,8 +43,8 @@ extension ReplicaDriver {
         return found.reversed()
     }
 
-    /// A few versions: this node's own, and those of peers that a chain of hashes ties to `next`, the version after
-    /// them. What was missing is kept.
+    /// A window of versions: this node's own, plus those from peers that a hash chain ties to `next`, the version after
+    /// them. Fetched versions are stored.
     private func window(
         of key: RegisterKey,
         _ numbers: ClosedRange<UInt64>,
@@ -66,7 +66,7 @@ extension ReplicaDriver {
         return chain
     }
 
-    /// Looks for the versions before one whose base this node does not hold, and keeps what its peers have.
+    /// Fetches and stores the versions that precede one whose base this node lacks.
     func repair(_ gap: HistoryRepair.Gap) async {
         var end = gap.before - 1
         var questions = 0
@@ -81,7 +81,7 @@ extension ReplicaDriver {
                     questions += 1
                     break
                 }
-                // The gap ends where this node has something of its own.
+                // The gap ends at the first version that this node has.
                 guard own.isEmpty else { return }
                 end = first - 1
             }

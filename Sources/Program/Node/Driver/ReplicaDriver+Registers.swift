@@ -2,7 +2,7 @@ import Paxos
 import Registry
 import Replication
 
-/// What the registry sees of the node.
+/// The registry's interface to the node.
 extension ReplicaDriver: Registers {
     package var isTimeCertain: Bool { clock.isCertain }
 

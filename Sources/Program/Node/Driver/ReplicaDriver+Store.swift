@@ -5,7 +5,7 @@ import Storage
 
 /// Reads of the store that may touch the disk, away from the cooperative threads.
 extension ReplicaDriver {
-    /// A page of changes, for a client; a record has some hundred bytes.
+    /// The size limit of a page of changes for a client. A record is a few hundred bytes.
     private static let changesPageBytes = 8 << 20
 
     /// A point lookup, fast enough to run on any thread.
@@ -65,7 +65,7 @@ extension ReplicaDriver {
 }
 
 extension Store {
-    /// A page of registers whose keys begin alike, above `after`.
+    /// A page of registers with a key prefix, starting after `after`.
     func scanChosen(prefix: String, after: RegisterKey?, limit: Int) -> [(key: RegisterKey, accepted: Accepted)] {
         var range = KeyRange(prefix: prefix)
         if let after { range = range.after(after) }
@@ -74,7 +74,7 @@ extension Store {
 }
 
 extension ChosenVersion {
-    /// With the zero ballot where the version comes from the history, which keeps none.
+    /// Uses the zero ballot for a version from the history, which stores no ballots.
     var accepted: Accepted? {
         version.map { Accepted(ballot: ballot ?? .zero, version: $0) }
     }

@@ -8,14 +8,14 @@ import Replication
 import Storage
 import Synchronization
 
-/// Runs the replica: gives it what happens and carries out what it says.
+/// Runs the replica: feeds it events and carries out its effects.
 ///
-/// One event loop owns the replica, the same on which the peers' connections live: what the sockets brought in one turn is
-/// stepped in that turn, and what it leads to is written without waking another thread. Each turn drains everything that
-/// has come in and hands out the effects at once: one batch to the store, one batch to each peer. There is no task, hop
-/// or lock for a single message; a client's request costs one continuation.
+/// One event loop owns both the replica and the peer connections, so input from the sockets is processed in the same
+/// turn and the results are written without waking another thread. Each turn drains the inbox and emits one batch to
+/// the store and one to each peer. A single message needs no task, thread hop or lock. A client request costs one
+/// continuation.
 package final class ReplicaDriver: Sendable {
-    /// What may be left in the inbox.
+    /// An item in the inbox.
     private enum Item: Sendable {
         case input(ReplicaInput)
         case messages([PeerMessage], from: NodeID)
@@ -27,10 +27,10 @@ package final class ReplicaDriver: Sendable {
         case drainStopped(CheckedContinuation<Void, Never>)
     }
 
-    /// The driver, for its own inbox, which is made before it.
+    /// Lets the inbox, which is created first, refer to the driver.
     ///
-    /// Not a closure in a `Mutex`: each look at one wraps it once more (a reabstraction thunk is written back), so that
-    /// waking the driver got slower with every request.
+    /// This is not a closure in a `Mutex`, because each access wraps the closure in another reabstraction thunk. That
+    /// made waking the driver slower with every request.
     private final class Owner: Sendable {
         // Set once, before the first wake-up.
         nonisolated(unsafe) weak var driver: ReplicaDriver?
@@ -39,11 +39,11 @@ package final class ReplicaDriver: Sendable {
     /// How the driver reaches the other nodes.
     package typealias Sender = @Sendable (_ messages: [PeerMessage], _ node: NodeID) -> Void
 
-    /// Between two looks at the clock for the core's timers.
+    /// The tick interval for the core's timers.
     static let tickMilliseconds: Int64 = 5
 
     package let node: NodeID
-    /// By what the registry takes the time.
+    /// The clock that the registry uses.
     package let clock = ClusterClock()
     let store: Store
     let historyExchange = HistoryExchange()
@@ -64,7 +64,7 @@ package final class ReplicaDriver: Sendable {
     private let latestMarks: Mutex<FeedMarks>
     private let observers = Mutex<[(kinds: KindSet, handler: @Sendable (RegisterKey, Accepted) -> Void)]>([])
 
-    // Touched on `eventLoop` only.
+    // Accessed only on `eventLoop`.
     private nonisolated(unsafe) var replica: Replica
     private nonisolated(unsafe) var waiters = Waiters()
     private nonisolated(unsafe) var batches = PeerBatches()
@@ -158,23 +158,23 @@ package final class ReplicaDriver: Sendable {
         return outcomes[0]
     }
 
-    /// Sends around the core what is none of its business: requests for old versions.
+    /// Sends a message that bypasses the core, such as a request for old versions.
     func send(_ message: PeerMessage, to node: NodeID) { sender([message], node) }
 
     package func observe(kinds: Set<Character>, _ handler: @escaping @Sendable (RegisterKey, Accepted) -> Void) {
         observers.withLock { $0.append((KindSet(kinds), handler)) }
     }
 
-    /// How many registers have versions that this node missed and now asks for.
+    /// The number of registers with missed versions that this node is fetching.
     package var missingHistories: Int { historyRepair.count }
 
     /// Puts versions that this node had missed into its history.
     func keep(_ versions: [Version], of key: RegisterKey) { inbox.append(.historyFound(key, versions)) }
 
-    /// Takes over what a read of a majority proved chosen, should this node's store lack it.
+    /// Adopts a version that a majority read proved to be chosen, if this node's store lacks it.
     func learn(_ key: RegisterKey, _ chosen: Accepted) { inbox.append(.input(.learned(key, chosen))) }
 
-    /// Refuses new requests, waits until those under way have ended, and stops stepping. The store stays open.
+    /// Rejects new requests, waits for those in progress and stops the replica. The store stays open.
     package func stop() async {
         await withCheckedContinuation { inbox.append(.drainStopped($0)) }
         ticker.withLock { $0.take() }?.cancel()
@@ -183,7 +183,7 @@ package final class ReplicaDriver: Sendable {
 
     // MARK: - The replica's event loop
 
-    /// One batch for each turn of the loop, so that sockets are served between two of them.
+    /// Processes one batch per event loop turn, so that sockets are served between batches.
     private func drain() {
         guard let items = inbox.takeAll() else { return }
         if !isHalted {
@@ -213,7 +213,7 @@ package final class ReplicaDriver: Sendable {
             guard !isStopping, !isFull else { return }
             // The peer may not have carried out an erasure yet.
             let versions = redaction(of: key).applied(to: versions)
-            // Beside the core's own writes, and told as durable with those before.
+            // Queued alongside the core's writes, and reported as durable together with the preceding ones.
             store.enqueue(versions.map { .history(key, $0) }, through: enqueuedThrough)
         case .drainStopped(let continuation):
             isStopping = true
@@ -223,7 +223,7 @@ package final class ReplicaDriver: Sendable {
         }
     }
 
-    /// Takes out what the core leaves to the driver.
+    /// Intercepts the messages that the driver handles instead of the core.
     private func take(_ message: PeerMessage, from node: NodeID, hasRoom: Bool, _ now: Moment) {
         switch message {
         case .historyPull(let key, let from, let through):
@@ -235,7 +235,7 @@ package final class ReplicaDriver: Sendable {
         case .summaryPage(let page):
             summaryExchange.received(page, from: node)
         case .prepare, .accept:
-            // A message may be lost: better these than a queue of writes without end.
+            // Dropping a message is allowed, and is better than an unbounded write queue.
             guard hasRoom else { return }
             replica.step(.received(message, from: node), now: now)
         default:
@@ -256,7 +256,7 @@ package final class ReplicaDriver: Sendable {
         if !isHalted { batches.flush(by: sender) }
     }
 
-    /// Ten times a second: the status for others, and whether the disk still has room.
+    /// Runs ten times per second to publish the status and check free disk space.
     private func look() {
         let status = refreshStatus()
         latestMarks.withLock { $0.note(status) }
@@ -272,7 +272,7 @@ package final class ReplicaDriver: Sendable {
             logger.notice("the disk has enough free space again")
         }
         replica.step(isFull ? .stop(.diskFull) : .resume, now: MonotonicClock.now)
-        // Who reads of it in the log, and asks, gets an answer that knows of it.
+        // Refresh first, so that the status is never older than the log.
         refreshStatus()
     }
 
@@ -297,7 +297,7 @@ package final class ReplicaDriver: Sendable {
         batches.send(effects.sends, now: MonotonicClock.now, by: sender)
         waiters.end(effects.endings)
         for request in effects.feedRequests { pages.send(request) }
-        // Who reads of an event in the log, and asks, gets an answer that knows of it.
+        // Refresh first, so that the status is never older than the log.
         if !effects.events.isEmpty { refreshStatus() }
         for event in effects.events {
             event.log(of: node, to: logger)

@@ -3,7 +3,7 @@ import Paxos
 import Replication
 
 extension ReplicaEvent {
-    /// Tells the operator of a node.
+    /// Logs the event for the node's operator.
     func log(of node: NodeID, to logger: Logger) {
         switch self {
         case .quorumReachable:

@@ -3,7 +3,7 @@ import Registry
 import Replication
 import Storage
 
-// Storage has one of its own.
+// Storage has a type with the same name.
 import struct Registry.ScannedRegister
 
 /// What searches see of the store, on the reader queue.

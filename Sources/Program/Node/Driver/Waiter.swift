@@ -4,7 +4,7 @@ import Replication
 final class Waiter: Sendable {
     let count: Int
     private let continuation: CheckedContinuation<[Outcome], Never>
-    // Touched on the replica's queue only.
+    // Accessed only on the replica's queue.
     private nonisolated(unsafe) var outcomes: [Outcome]
     private nonisolated(unsafe) var missing: Int
 

@@ -1,6 +1,6 @@
 import Replication
 
-/// Who waits for which request of the replica's. A request's number says whose it is, and which of those handed in together.
+/// Maps the replica's requests to their waiters. A request number identifies the waiter and the index within its batch.
 struct Waiters {
     private static let indexBits: UInt64 = 24
 

@@ -1,7 +1,7 @@
 import FoundationEssentials
 import Numbering
 
-/// The machine's wall clock, for time stamps of its own. What the registry decides by is `ClusterClock`.
+/// The machine's wall clock, for local timestamps. The registry's decisions use `ClusterClock`.
 package enum WallClock {
     package static var now: Timestamp { Timestamp(Date()) }
 

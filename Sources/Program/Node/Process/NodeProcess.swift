@@ -3,7 +3,7 @@ import Glibc
 
 /// A node that runs as a process of its own on this machine.
 package struct NodeProcess: Sendable {
-    /// What `start` can't do.
+    /// An error from `start`.
     package struct LaunchError: Error, CustomStringConvertible {
         package let description: String
     }
@@ -43,12 +43,12 @@ package struct NodeProcess: Sendable {
         return NodeProcess(pid: pid)
     }
 
-    /// Keeps the node from inheriting this process's file descriptors: a pipe that the node held open would
-    /// never end for its reader.
+    /// Keeps the node from inheriting this process's file descriptors. If the node held a pipe open, its reader would
+    /// never see end of file.
     private static func keepDescriptors() {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: "/proc/self/fd")) ?? []
         for descriptor in names.compactMap({ Int32($0) }) where descriptor > STDERR_FILENO {
-            // The one that the folder was read by is gone already, which does no harm.
+            // The descriptor used to list the directory is already closed, which is harmless.
             _ = fcntl(descriptor, F_SETFD, FD_CLOEXEC)
         }
     }
@@ -58,8 +58,7 @@ package struct NodeProcess: Sendable {
         (try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")) ?? CommandLine.arguments[0]
     }
 
-    /// Whether the process is there and is a node with this configuration: a pid alone may belong to somebody else by
-    /// now.
+    /// Whether the process exists and is a node with this configuration. The PID alone may have been reused.
     package static func isRunning(_ pid: Int32, configuration: String) -> Bool {
         guard pid > 0, let line = FileManager.default.contents(atPath: "/proc/\(pid)/cmdline") else { return false }
         let words = line.split(separator: 0).map { String(decoding: $0, as: UTF8.self) }
@@ -73,7 +72,7 @@ package struct NodeProcess: Sendable {
         return text[afterName...].dropFirst(2).first == "Z"
     }
 
-    /// How a child of this process ended; `nil` while it runs or if it is somebody else's child.
+    /// How a child process exited, or `nil` if it is still running or is not a child of this process.
     package func reap() -> String? {
         var status: Int32 = 0
         guard waitpid(pid, &status, WNOHANG) == pid else { return nil }
@@ -81,6 +80,6 @@ package struct NodeProcess: Sendable {
         return signal == 0 ? "exit status \((status >> 8) & 0xff)" : "signal \(signal)"
     }
 
-    /// Asks the node to end in good order.
+    /// Asks the node to shut down gracefully.
     package static func terminate(_ pid: Int32) { kill(pid, SIGTERM) }
 }

@@ -1,13 +1,13 @@
 import Foundation
 import Storage
 
-/// How the system shares its processors among this program's threads.
+/// CPU scheduling settings for this program's threads.
 package enum ThreadPolicy {
-    /// Asks Linux not to interrupt a running thread whenever another one has something to do (`SCHED_BATCH`, sched(7)).
+    /// Asks Linux not to preempt a running thread whenever another one wakes up (`SCHED_BATCH`, sched(7)).
     ///
-    /// A node's threads hand work to each other in batches. Interrupted at each hand-over they make many small batches;
-    /// left alone for a moment, few large ones, with fewer flushes and system calls. An idle machine makes no difference.
-    /// Holds for all threads of the process and for those that they start; a system that refuses is left as it is.
+    /// A node's threads hand work to each other in batches. Preemption at each handoff produces many small batches.
+    /// Without it there are fewer, larger ones, with fewer flushes and system calls. It makes no difference on an idle
+    /// machine. Applies to all current and future threads of the process. Failure is ignored.
     package static func preferThroughput() {
         let batch: Int32 = 3  // SCHED_BATCH, which the C library shows to GNU sources only
         var parameters = sched_param()
@@ -24,8 +24,8 @@ package enum ThreadPolicy {
         return setpriority(thisThread.which, thisThread.who, priority) == 0
     }()
 
-    /// Keeps the runtime from complaining in the system's log, at each start of the program, that it may not raise
-    /// priorities. Has no effect once there are other threads.
+    /// Stops the runtime from writing a system log warning at every start that it may not raise priorities. Has no
+    /// effect once other threads exist.
     package static func acceptPriorities() {
         if !mayRaisePriorities { setenv("LIBDISPATCH_LOG", "NO", 0) }
     }

@@ -4,7 +4,7 @@ import Node
 import PeerTransport
 import Synchronization
 
-/// What the node proves itself with to clients. New connections get the certificate that was read last.
+/// The node's TLS certificate for clients. New connections use the most recently loaded one.
 final class APICertificate: Sendable {
     private struct Loaded {
         var identity: NIOSSLContextConfigurationOverride
@@ -25,7 +25,7 @@ final class APICertificate: Sendable {
 
     var summary: CertificateSummary { loaded.withLock { $0.summary } }
 
-    /// Reads the files again. Throws and keeps what it has when they can't be used.
+    /// Reloads the files. If they are invalid, throws and keeps the current certificate.
     func reload() throws {
         let fresh = try Self.load(certificateFile, keyFile)
         loaded.withLock { $0 = fresh }

@@ -5,14 +5,14 @@ import Numbering
 import PeerTransport
 import Registry
 
-/// Signs the list of revoked certificates: by the certificate that the configuration names for it, or else by the node's own.
+/// Signs the certificate revocation list (CRL) with the configured certificate, or else with the node's own.
 ///
-/// The key of the cluster's authority can't do it: it is kept off the nodes. The files are read for each list, so that renewed
-/// ones count at once.
+/// The cluster's CA key can't be used because it is kept off the nodes. The files are read for each CRL, so renewals
+/// take effect immediately.
 struct ListSigner: RevocationListSigning {
     let certificateFile: String
     let keyFile: String
-    /// Whether the files are there for lists alone.
+    /// Whether the files are dedicated to signing CRLs.
     let isOwn: Bool
     let logger: Logger
 

@@ -9,13 +9,13 @@ import ServiceLifecycle
 import Synchronization
 import UnixSignals
 
-/// Keeps the node's certificates fresh: reads them again when a file changes or SIGHUP comes, for new connections; those that
-/// are open stay. And says in time that one ends.
+/// Reloads the node's certificates when a file changes or on SIGHUP, and warns before one expires. Open connections are
+/// not affected.
 final class NodeCertificates: Service {
     private struct Noted {
-        /// What the files had in them when they were read last.
+        /// The contents of the files when they were last read.
         var contents: [Data?] = []
-        /// The days that were left when it was logged last.
+        /// The days remaining at the last warning.
         var days: [CertificateTerm.Use: Int] = [:]
     }
 
@@ -59,11 +59,11 @@ final class NodeCertificates: Service {
                 }
             }
         }
-        // A service that returns would end the node.
+        // Returning from a service would shut down the node.
         try? await gracefulShutdown()
     }
 
-    /// Files are read where they hold up nobody.
+    /// Runs file reads on the thread pool so that no request is blocked.
     private func onThread(_ work: @escaping @Sendable (NodeCertificates) -> Void) async {
         try? await NIOThreadPool.singleton.runIfActive { [self] in work(self) }
     }
@@ -90,7 +90,7 @@ final class NodeCertificates: Service {
             let ends = terms.map { "\($0.use.rawValue) \($0.end)" }.joined(separator: ", ")
             logger.notice("certificates read", metadata: ["certificate.ends": "\(ends)"])
         } catch {
-            // Half of them may be here: the next change of a file is another try.
+            // The files may be only partly updated. The next file change triggers another attempt.
             logger.warning(
                 "the new certificates can't be used: keeping the current ones",
                 metadata: ["reason": "\(error)"]
@@ -100,7 +100,8 @@ final class NodeCertificates: Service {
 
     // MARK: - Ends
 
-    /// When each of them ends. Of several authorities the last one counts: certificates end with their own.
+    /// When each certificate expires. With several CAs, only the last one counts, because certificates expire with
+    /// their own CA.
     var terms: [CertificateTerm] {
         var terms = [CertificateTerm(.node, peerFiles.certificate, peers.certificate)]
         if let authority = peers.authorities.max(by: { $0.notAfter < $1.notAfter }) {
@@ -112,7 +113,7 @@ final class NodeCertificates: Service {
         return terms
     }
 
-    /// A line a day for each that ends soon or has ended.
+    /// Logs one line per day for each certificate that has expired or expires soon.
     func warn() {
         let now = WallClock.now
         for term in terms {

@@ -3,18 +3,18 @@ import Logging
 import NIOCore
 import Node
 
-/// One connection of PowerDNS: lines come in, and each gets a line back, in order.
+/// One PowerDNS connection. Each request line gets one response line, in order.
 final class ENUMConnection: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
 
-    /// The most bytes of a question. PowerDNS's have some 300.
+    /// The maximum query size in bytes. PowerDNS queries are about 300 bytes.
     private static let longestLine = 16_384
 
     private let backend: RemoteBackend
     private let watch: ConnectionWatch
     private let logger: Logger
-    /// The beginning of a line whose end has not come.
+    /// A partially received line.
     private var rest: ByteBuffer?
 
     init(backend: RemoteBackend, watch: ConnectionWatch, logger: Logger) {

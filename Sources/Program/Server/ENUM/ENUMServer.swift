@@ -6,10 +6,10 @@ import NIOPosix
 import Node
 import ServiceLifecycle
 
-/// Answers PowerDNS at a unix socket.
+/// Answers PowerDNS queries on a Unix socket.
 ///
-/// On a thread of its own: each answer takes a few lookups in the store, of microseconds each, and hands nothing over to
-/// another thread, which would take longer.
+/// Runs on its own thread. Each answer needs a few store lookups of microseconds each, so handing work to another
+/// thread would take longer.
 package struct ENUMServer: Service {
     let socket: String
     let backend: RemoteBackend
@@ -17,7 +17,7 @@ package struct ENUMServer: Service {
     let logger: Logger
     private let onOpen: @Sendable () -> Void
 
-    /// `onOpen`: called when questions can come.
+    /// Creates a server that calls `onOpen` once it is accepting queries.
     package init(
         socket: String,
         backend: RemoteBackend,
@@ -48,7 +48,7 @@ package struct ENUMServer: Service {
         try await thread.shutdownGracefully()
     }
 
-    /// Takes the place of a socket that a node left behind which was killed, and of no other file.
+    /// Opens the socket. Replaces a stale socket left by a killed node, but no other kind of file.
     private func open(on thread: MultiThreadedEventLoopGroup) async throws -> any Channel {
         let (backend, connections, logger) = (backend, connections, logger)
         let channel = try await ServerBootstrap(group: thread)
@@ -64,7 +64,7 @@ package struct ENUMServer: Service {
             }
             .bind(unixDomainSocketPath: socket, cleanupExistingSocketFile: true)
             .get()
-        // For the node's user and group: PowerDNS's user has to be in the group.
+        // Allow the node's user and group. The PowerDNS user must be in that group.
         chmod(socket, 0o660)
         return channel
     }

@@ -2,15 +2,15 @@ import ENUM
 import Foundation
 import Node
 
-/// What a configuration says of ENUM, checked, with paths that are absolute.
+/// Validated ENUM settings, with absolute paths.
 struct ENUMSettings {
     let socket: String
     let zone: ENUMZone
-    /// With a dot at the end.
+    /// Has a trailing dot.
     let nameServer: String
     let signingKey: String?
 
-    /// - Throws: `ConfigurationError`, without anything of the key.
+    /// - Throws: `ConfigurationError`, which never includes key material.
     init(_ names: NodeConfiguration.ENUM, _ configuration: NodeConfiguration, beside file: String) throws {
         socket = configuration.resolve(names.socket, beside: file)
         let longest = NodeConfiguration.ENUM.longestSocketPath
@@ -35,7 +35,7 @@ struct ENUMSettings {
         guard let bytes = FileManager.default.contents(atPath: path) else {
             throw ConfigurationError("'enum.dnssecKey': \(path) can't be read")
         }
-        // The key's flags stand before it.
+        // The key is prefixed with its flags.
         let text = String(decoding: bytes.prefix(8_192), as: UTF8.self)
         guard let start = text.range(of: "Private-key-format: v1")?.lowerBound, text.contains("\nPrivateKey: ") else {
             throw ConfigurationError(

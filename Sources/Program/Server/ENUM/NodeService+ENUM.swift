@@ -4,7 +4,7 @@ import Numbering
 import Registry
 
 extension NodeService {
-    /// What answers PowerDNS; `nil` where the configuration has none.
+    /// Creates the PowerDNS backend, or returns `nil` if none is configured.
     func openENUM(_ registry: Registry, _ connections: ConnectionTable) throws -> ENUMServer? {
         guard let names = configuration.enum else { return nil }
         let settings = try ENUMSettings(names, configuration, beside: path)

@@ -1,8 +1,8 @@
-/// One thing that `e164 doctor` has looked at, and what to do where it is not as it should be.
+/// The result of one `e164 doctor` check, with advice if something is wrong.
 public struct Finding: Hashable, Sendable {
     public enum Verdict: String, Sendable {
         case fine = "ok"
-        /// Worth knowing; nothing fails for it now.
+        /// Worth knowing, but not causing failures yet.
         case notable = "note"
         case wrong = "WRONG"
     }
@@ -11,7 +11,7 @@ public struct Finding: Hashable, Sendable {
     /// A word or two.
     public let subject: String
     public let text: String
-    /// What to do; `nil` where there is nothing to do.
+    /// What to do, or `nil` if no action is needed.
     public let advice: String?
 
     public static func fine(_ subject: String, _ text: String) -> Finding {

@@ -2,7 +2,7 @@ import Foundation
 import Glibc
 import Storage
 
-/// What a report says of the machine that it is written on.
+/// The part of a doctor report that describes the machine.
 public enum MachineExamination {
     public static var findings: [Finding] {
         let process = ProcessInfo.processInfo
@@ -12,7 +12,7 @@ public enum MachineExamination {
             + StartupWarnings.current().map { .notable("swap", $0) }
     }
 
-    /// As `Debian GNU/Linux 13 (trixie)`.
+    /// The operating system, such as `Debian GNU/Linux 13 (trixie)`.
     private static var system: String {
         let lines = (try? String(contentsOfFile: "/etc/os-release", encoding: .utf8))?.split(separator: "\n") ?? []
         let name = lines.first { $0.hasPrefix("PRETTY_NAME=") }?.dropFirst("PRETTY_NAME=".count)
@@ -32,12 +32,12 @@ public enum MachineExamination {
         }
     }
 
-    /// The kernel's account of the clock: adjtimex(2), which Swift's module of the C library leaves out. A `struct timex` of
-    /// zeros asks and changes nothing; 5 stands for a clock that follows nobody.
+    /// The kernel's clock status from adjtimex(2), which Swift's C library module omits. A zeroed `struct timex` reads
+    /// the status without changing it. A result of 5 means that the clock is not synchronized.
     private static var isClockSynchronised: Bool? {
         guard let symbol = dlsym(nil, "adjtimex") else { return nil }
         let ask = unsafeBitCast(symbol, to: (@convention(c) (UnsafeMutableRawPointer) -> Int32).self)
-        // It has 208 bytes.
+        // `struct timex` is 208 bytes.
         var words = [UInt64](repeating: 0, count: 64)
         let state = words.withUnsafeMutableBytes { bytes in bytes.baseAddress.map(ask) ?? -1 }
         return state < 0 ? nil : state != 5

@@ -6,7 +6,7 @@ import PeerTransport
 extension NodeExamination {
     private static let patience = TimeAmount.seconds(3)
 
-    /// Whether the other members' ports for nodes can be reached from here.
+    /// Checks whether the other members' peer ports are reachable from this machine.
     static func reach(_ members: [NodeConfiguration.Member]) async -> [Finding] {
         await withTaskGroup(of: (Int, Finding).self) { group in
             for member in members {

@@ -7,16 +7,16 @@ import Storage
 /// Checks a node's files and its peers' ports. Starts nothing and changes nothing: the node may be running.
 public struct NodeExamination: Sendable {
     public private(set) var findings: [Finding] = []
-    /// What the configuration says, without secrets.
+    /// The configured settings, without secrets.
     public private(set) var configuration: [String] = []
-    /// Where clients reach the members, as far as the file knows them; this node comes first.
+    /// The members' client URLs according to the file, starting with this node.
     public private(set) var nodes: [String] = []
-    /// Whose certificates the members show.
+    /// The certificate file of the CA that issued the members' certificates.
     public private(set) var authorityFile: String?
 
     private let path: String
 
-    /// `path`: the node's `node.yaml`.
+    /// Examines the node whose `node.yaml` is at `path`.
     public init(configuration path: String) async {
         self.path = path
         let node: NodeConfiguration
@@ -47,7 +47,7 @@ public struct NodeExamination: Sendable {
         findings += await Self.reach(members.filter { $0.node != node.node })
     }
 
-    /// Others on the machine must not read what proves who the node is.
+    /// Checks that other users on the machine can't read the node's credentials.
     private func secretFiles(of node: NodeConfiguration) -> [Finding] {
         let files =
             [path, node.resolve(node.peer.privateKey, beside: path)]
@@ -56,7 +56,8 @@ public struct NodeExamination: Sendable {
             let mode = (try? FileManager.default.attributesOfItem(atPath: file))?[.posixPermissions] as? NSNumber
             return mode.map { $0.intValue & 0o007 != 0 } ?? false
         }
-        // Of the configuration that is so by default, and it holds salted hashes alone unless there are passwords in it.
+        // The configuration is world-readable by default. That is fine unless it contains passwords, because it
+        // otherwise holds only salted hashes.
         let hasSecrets = configuration.contains { $0.hasPrefix("messages.") || $0.hasPrefix("geocoder.") }
         let wrong = open.filter { $0 != path || hasSecrets }
         guard !wrong.isEmpty else { return [.fine("permissions", "private keys are not world-readable")] }
@@ -71,7 +72,7 @@ public struct NodeExamination: Sendable {
         let now = WallClock.now
         return files.compactMap { use, name in
             let file = node.resolve(name, beside: path)
-            // What can't be read was said with the configuration.
+            // The configuration check has already reported unreadable files.
             guard let text = try? String(contentsOfFile: file, encoding: .utf8),
                 let summary = try? CertificateSummary.inspect(pem: text)
             else { return nil }

@@ -7,15 +7,15 @@ import Replication
 import Synchronization
 import Wire
 
-/// Stands between the replica and its peers where the configuration allows experiments: keeps what was said about
-/// numbers, and holds everything back while the node is cut off. For the replica that is a network that loses messages.
+/// Sits between the replica and its peers when experiments are enabled. Records messages about numbers and drops all
+/// traffic while the node is disconnected. To the replica, this looks like a lossy network.
 package final class ExperimentGate: Sendable {
-    /// The newest so many messages are kept.
+    /// The number of recent messages to keep.
     static let capacity = 8_192
-    /// A node that was forgotten joins again by itself.
+    /// A disconnected node reconnects automatically after this long.
     static let longestCut: Duration = .seconds(600)
 
-    /// A message as it is noted. What is shown of it is made when somebody asks: a busy node sends a million a minute.
+    /// A recorded message. It is formatted only on request, because a busy node sends a million per minute.
     private struct Entry {
         let microseconds: UInt64
         let to: NodeID
@@ -46,14 +46,14 @@ package final class ExperimentGate: Sendable {
         state.withLock { $0.cutUntil = isCut ? .now + Self.longestCut : nil }
     }
 
-    /// Notes messages on their way out. `false` when they must not leave.
+    /// Records outgoing messages. Returns `false` if they must be dropped.
     package func passes(_ messages: [PeerMessage], to node: NodeID) -> Bool {
         let isCut = isCut
         let now = UInt64(Date().timeIntervalSince1970 * 1_000_000)
         let entries = messages.suffix(Self.capacity / 2).compactMap { Self.entry($0, to: node, isLost: isCut, at: now) }
         guard !entries.isEmpty else { return !isCut }
         state.withLock { state in
-            // There are more than half then, for the new ones are at most that.
+            // The existing entries then exceed half the capacity, because the new ones are at most half.
             if state.entries.count + entries.count > Self.capacity { state.entries.removeFirst(Self.capacity / 2) }
             state.entries.append(contentsOf: entries)
         }
@@ -117,7 +117,7 @@ package final class ExperimentGate: Sendable {
     }
 }
 
-/// The replica's ear while experiments are allowed: hears nothing while the node is cut off.
+/// Receives messages for the replica when experiments are enabled, and drops them while the node is disconnected.
 struct GatedReceiver: PeerReceiver {
     let gate: ExperimentGate
     let receiver: any PeerReceiver

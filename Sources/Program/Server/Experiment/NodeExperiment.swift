@@ -5,18 +5,18 @@ import Node
 import Numbering
 import RegistryWeb
 
-/// The experiment page's hands: this node's gate, and the other nodes by HTTP.
+/// The experiment page's backend. Controls this node's gate directly and other nodes over HTTP.
 package struct NodeExperiment: Experiment {
     let gate: ExperimentGate
     /// Each member's URL for clients.
     let members: [UInt16: String]
 
-    /// The longest answer that is read.
+    /// The maximum response size.
     private static let maximumAnswer = 1 << 20
-    /// How long a node that is reached may take.
+    /// The response timeout for a reachable node.
     package static let patience: Duration = .seconds(8)
 
-    /// Does not try to connect again and again: the page asks all nodes, and tells at once which ones are down.
+    /// Does not retry connections, so the page can show immediately which nodes are down.
     private static let http: HTTPClient = {
         var settings = HTTPClient.Configuration()
         settings.connectionPool.retryConnectionEstablishment = false

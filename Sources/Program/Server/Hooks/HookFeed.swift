@@ -3,10 +3,11 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// Follows what is decided about numbers, writes the events of webhooks, and puts them into the queue.
+/// Follows changes to numbers, builds webhook events and queues them.
 ///
-/// Each webhook has its own place in this node's feed. Those that keep up read together. One whose receiver is slow or away
-/// stops reading when enough waits for it, and goes on from there, so it takes neither room nor time from the others.
+/// Each webhook has its own position in this node's feed, and webhooks that are up to date share reads. A webhook whose
+/// receiver is slow or down stops reading once its queue is full and resumes later, so it costs the others no memory or
+/// time.
 package actor HookFeed {
     private let registry: Registry
     private let sender: MessageSender
@@ -14,16 +15,17 @@ package actor HookFeed {
     private var positions: [String: UInt64] = [:]
     private var round = 0
 
-    /// How often to look for new changes, and how often at what other nodes have sent: more often while that may give room.
+    /// How often to poll for new changes, and how often to check what other nodes have sent. That check runs more often
+    /// while it could free queue space.
     private static let interval: Duration = .milliseconds(250)
     private static let rounds = 40
     private static let fullRounds = 4
-    /// How long an event is worth telling, in milliseconds.
+    /// How long an event remains worth delivering, in milliseconds.
     private static let period: Int64 = QueuePolicy().lifetime
-    /// How far clocks may differ when a place is looked for in the feed, in milliseconds.
+    /// The clock skew to allow when finding a position in the feed, in milliseconds.
     private static let margin: Int64 = 60_000
-    /// The most events that wait for one webhook before it stops reading, but for those of one more page; fewer where there
-    /// are many webhooks, so that all together keep to the second bound.
+    /// The number of queued events at which a webhook stops reading. It can be exceeded by one page. With many
+    /// webhooks, the limit is lower so that the total stays within the overall bound.
     private let room: Int
     private static let wholeRoom = 50_000
     private static let pageSize = 64
@@ -54,7 +56,7 @@ package actor HookFeed {
         let counts = await sender.waitingCounts
         let room = min(room, max(20, Self.wholeRoom / max(1, hooks.count)))
         let ready = hooks.filter { counts[.webhook($0.id), default: 0] < room }
-        // Of the events that fill a webhook's room, other nodes may have sent all.
+        // Other nodes may already have sent all the events that fill a webhook's queue.
         if round % (ready.count < hooks.count ? Self.fullRounds : Self.rounds) == 0 { await sender.takeMarks(registry) }
         round += 1
         let head = registry.hooks.head
@@ -70,7 +72,7 @@ package actor HookFeed {
         return hasMore
     }
 
-    /// Where webhooks begin to read that this node did not know of, or that were off.
+    /// Finds starting positions for webhooks that are new to this node or were disabled.
     private func findPlaces(of hooks: [HookRecord], from start: Timestamp) async {
         let ids = Set(hooks.map(\.id))
         positions = positions.filter { ids.contains($0.key) }

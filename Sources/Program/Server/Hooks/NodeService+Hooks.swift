@@ -3,7 +3,7 @@ import Registry
 import RegistryAPI
 
 extension NodeService {
-    /// What tells the addresses of webhooks.
+    /// Creates the webhook dispatcher.
     func openHooks(_ registry: Registry) -> WebhookDispatcher {
         WebhookDispatcher(
             registry: registry,

@@ -6,22 +6,23 @@ import Registry
 import RegistryAPI
 import ServiceLifecycle
 
-/// A node's webhooks: the queue of their events, what fills it, and the way out.
+/// Delivers a node's webhooks: owns the event queue, the feed that fills it and the HTTP sender.
 package struct WebhookDispatcher: Service, HookDeliveries {
     package let sender: MessageSender
     package let feed: HookFeed
     private let clock: any MessageClock
     private let client: GuardedClient
 
-    /// The most deliveries that are shown.
+    /// The maximum number of deliveries to list.
     private static let shownCount = 100
-    /// How long a test is tried, in milliseconds.
+    /// How long to keep trying a test event, in milliseconds.
     private static let testPeriod: Int64 = 60_000
 
-    /// `members`: All nodes, ascending.
-    /// `networks`: What events may be sent to beside the public internet.
-    /// `room`: The most events that wait for one webhook before it stops reading.
-    /// `concurrency`: The most deliveries in progress, over all webhooks.
+    /// Creates a dispatcher.
+    ///
+    /// `members` lists all nodes in ascending order. `networks` are the private networks that may receive events. A
+    /// webhook stops reading the feed when `room` events are queued for it. `concurrency` limits the deliveries in
+    /// progress across all webhooks.
     package init(
         registry: Registry,
         members: [UInt16],
@@ -32,7 +33,7 @@ package struct WebhookDispatcher: Service, HookDeliveries {
         concurrency: Int = .max
     ) {
         var policy = QueuePolicy()
-        // Each webhook has a bound of its own (`HookFeed`); this one is for the memory.
+        // Each webhook has its own limit (`HookFeed`). This one bounds total memory.
         policy.waitingLimit = 100_000
         policy.totalConcurrency = concurrency
         let store = MarkStore()
@@ -63,7 +64,7 @@ package struct WebhookDispatcher: Service, HookDeliveries {
                 group.addTask { await feed.run() }
             }
         }
-        // A service that returns would end the node.
+        // Returning from a service would shut down the node.
         try? await gracefulShutdown()
     }
 
@@ -97,7 +98,7 @@ package struct WebhookDispatcher: Service, HookDeliveries {
         return await send(again, entry.message.event, entry.message.content, to: recipient)
     }
 
-    /// At once, whatever waits. A request that is repeated sends nothing more.
+    /// Sends immediately, ahead of any queued events. Repeating the request does not send again.
     private func send(
         _ id: MessageID,
         _ event: String,
@@ -106,13 +107,13 @@ package struct WebhookDispatcher: Service, HookDeliveries {
     ) async -> HookDelivery? {
         let message = Message(id: id, recipient: recipient, event: event, content: content, isSecret: false)
         let expires = clock.now.adding(milliseconds: Self.testPeriod)
-        // Ends with the provider's patience: a client that goes away ends no delivery.
+        // Bounded by the provider's timeout. A client that disconnects does not cancel the delivery.
         Task { [sender] in await sender.sendNow(message, expires: expires) }
         return await sender.outcome(of: id, within: MessageDispatcher.testPatience).flatMap { HookDelivery($0) }
     }
 }
 
-/// What the registry knows of where events go.
+/// Looks up webhook destinations in the registry.
 private struct HookDirectory: WebhookDirectory {
     let hooks: Hooks
 

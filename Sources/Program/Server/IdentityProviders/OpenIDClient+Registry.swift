@@ -6,7 +6,7 @@ import RegistryAPI
 extension OpenIDClient: IdentityProviderAccess {}
 
 extension AddressGuard {
-    /// With what the operator's configuration allows.
+    /// Creates a client that may also reach the private networks that the operator allows.
     init(allowing networks: AddressNetworks) {
         if networks.isEmpty {
             self.init()

@@ -14,7 +14,7 @@ struct JSONLogHandler: LogHandler {
     var metadata: Logger.Metadata = [:]
     var metadataProvider: Logger.MetadataProvider?
 
-    /// `output`: an open file.
+    /// Creates a handler that writes to the open file `output`.
     init(label: String, output: Int32 = STDERR_FILENO) {
         self.label = label
         self.output = output
@@ -39,7 +39,7 @@ struct JSONLogHandler: LogHandler {
         writer.endObject()
         var line = writer.buffer
         line.writeString("\n")
-        // At once, so that lines of several threads don't mix. Nobody can be told of a log that can't be written.
+        // A single write keeps lines from different threads from interleaving. There is nowhere to report a failure.
         line.withUnsafeReadableBytes { bytes in _ = Glibc.write(output, bytes.baseAddress, bytes.count) }
     }
 

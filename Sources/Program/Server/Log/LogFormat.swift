@@ -2,12 +2,12 @@ import Logging
 
 /// How a node writes its log to standard error.
 public enum LogFormat: String, CaseIterable, Sendable {
-    /// For people: time, level, data, message.
+    /// Human-readable: time, level, metadata and message.
     case text
-    /// For programs: one object a line.
+    /// Machine-readable: one object per line.
     case json
 
-    /// Takes effect for all loggers that are made afterwards; once in a process.
+    /// Applies to all loggers created afterward. Call it once per process.
     func bootstrap() {
         switch self {
         case .text: LoggingSystem.bootstrap { TextLogHandler(label: $0) }

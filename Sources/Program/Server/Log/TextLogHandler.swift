@@ -1,8 +1,9 @@
 import Logging
 
-/// Writes each event as one line for people.
+/// Writes each event as one human-readable line.
 ///
-/// The library's handler puts its metadata into words whenever they change, so for every request. Few requests are logged.
+/// The library's handler formats its metadata on every change, which means on every request, although few requests are
+/// logged.
 struct TextLogHandler: LogHandler {
     private let handler: StreamLogHandler
     var logLevel = Logger.Level.info

@@ -3,16 +3,16 @@ import Numbering
 import Registry
 import Synchronization
 
-/// Keeps how far messages have come in replicated registers, so that a node that takes over knows what was sent.
+/// Replicates the delivery status of messages, so that a node that takes over knows what was sent.
 ///
-/// That a message is to be sent stands in the index already, written with the change that causes it; what is kept here is
-/// what became of it. Messages with codes are kept in memory only: no other node may have them.
+/// The index already records that a message is due, as part of the change that causes it. This store keeps only the
+/// outcome. Messages with codes stay in memory, because no other node may see them.
 final class MarkStore: MessageStore {
     struct NotKept: Error {}
 
     private let registry = Mutex<Registry?>(nil)
 
-    /// Nothing can be kept, and so nothing sent, before this.
+    /// Until this is called, nothing can be stored, so nothing is sent.
     func open(_ registry: Registry) {
         self.registry.withLock { $0 = registry }
     }
@@ -27,12 +27,12 @@ final class MarkStore: MessageStore {
 }
 
 extension QueuedMessage {
-    /// Whether nothing has been done about it, so that the change that caused it says all there is to say.
+    /// Whether no delivery has been attempted, so there is no status to store.
     fileprivate var isUntouched: Bool {
         if case .waiting = state { attempts == 0 } else { false }
     }
 
-    /// The same message as far as a mark says it has come.
+    /// This message with the delivery status from `mark`.
     func marked(_ mark: MessageMark) -> QueuedMessage {
         var entry = self
         entry.owner = mark.owner
@@ -52,7 +52,7 @@ extension QueuedMessage {
 
 extension MessageMark {
     init(_ entry: QueuedMessage) {
-        // Providers' names for messages to people are nobody's business; what a webhook's receiver answered is its carrier's.
+        // A provider's message IDs are private. A webhook receiver's response is visible to its carrier.
         var said = entry.problem
         if case .sent(_, let answer) = entry.state, case .webhook = entry.message.recipient { said = answer }
         let state: State =

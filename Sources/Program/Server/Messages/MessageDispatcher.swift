@@ -5,21 +5,21 @@ import Numbering
 import Registry
 import ServiceLifecycle
 
-/// A node's messages to people: the queue, its providers, and what fills it.
+/// Sends a node's email, SMS and voice messages: owns the queue, its providers and the feed that fills it.
 struct MessageDispatcher: Service, MessageDeliveries {
     private let sender: MessageSender
     private let writer: MessageWriter
     private let store: MarkStore
-    /// What the registry hands codes to.
+    /// The messenger that the registry uses to send codes.
     let messenger: any Messenger
     private let registry: Registry?
 
-    /// How long a test waits for what becomes of it. Clients give an answer 6 seconds.
+    /// How long a test waits for its outcome. Clients time out after 6 seconds.
     static let testPatience: Duration = .seconds(4)
 
-    /// `nil` where there is no way to send anything.
+    /// Returns `nil` if there is no way to send messages.
     ///
-    /// `outbox`: keeps messages for an administrator to read, where nothing is really sent.
+    /// `outbox` keeps messages for an administrator to read instead of sending them.
     init?(
         _ configuration: NodeConfiguration,
         outbox: DevelopmentOutbox?,
@@ -63,7 +63,7 @@ struct MessageDispatcher: Service, MessageDeliveries {
         self.registry = registry
     }
 
-    /// The same, for a registry that uses its messenger.
+    /// Connects the dispatcher to the registry that uses its messenger.
     func opened(_ registry: Registry) -> MessageDispatcher {
         store.open(registry)
         let post = MessageDispatcher(self, registry)
@@ -79,7 +79,7 @@ struct MessageDispatcher: Service, MessageDeliveries {
                 group.addTask { await NoticeFeed(registry: registry, sender: sender, writer: writer).run() }
             }
         }
-        // A service that returns would end the node.
+        // Returning from a service would shut down the node.
         try? await gracefulShutdown()
     }
 
@@ -105,7 +105,8 @@ struct MessageDispatcher: Service, MessageDeliveries {
 
     func test(_ address: ContactAddress) async -> MessageState? {
         var message = writer.message(.test, cause: IdentifierSource.system.gusi().base32, to: Recipient(address))
-        // Not for secrecy, but as codes go: from this node, and without a mark in the registers.
+        // The test is not secret. This sends it the way codes are sent: from this node, with no replicated delivery
+        // status.
         message.isSecret = true
         let expires = WallClock.now.adding(milliseconds: 600_000)
         guard (try? await sender.enqueue(message, expires: expires)) != nil else { return nil }

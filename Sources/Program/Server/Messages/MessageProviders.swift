@@ -3,10 +3,11 @@ import Node
 import Notification
 import Numbering
 
-/// The providers that a configuration names. Credentials come from it or from the environment, and go nowhere else.
+/// The configured providers. Credentials come from the configuration or the environment and are passed only to their
+/// provider.
 struct MessageProviders {
     private var providers: [Channel: any MessageProvider] = [:]
-    /// What administrators know them by.
+    /// The provider names shown to administrators.
     private(set) var names: [Channel: String] = [:]
 
     init(_ configuration: NodeConfiguration) throws {
@@ -93,7 +94,7 @@ struct MessageProviders {
         return credential
     }
 
-    /// A URL that credentials may go to: HTTPS, or this machine.
+    /// Validates that a URL is safe for credentials: it uses HTTPS or points to this machine.
     private static func url(_ text: String, _ key: String) throws -> String {
         guard NodeConfiguration.keepsSecrets(text) else {
             throw ConfigurationError("'\(key)' must begin with https://: credentials are sent with every request")

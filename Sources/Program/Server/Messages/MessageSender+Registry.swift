@@ -2,15 +2,15 @@ import Notification
 import Numbering
 import Registry
 
-/// What notices to people and events of webhooks have in common: each node makes the same messages of a change.
+/// Logic shared by notices and webhook events. Every node derives the same messages from a change.
 extension MessageSender {
-    /// Takes up what a change has to tell, with what became of it so far: this node's own to be sent, another's to be taken
-    /// over should that node stay away.
+    /// Queues a change's message with its delivery status so far. This node sends its own messages, and takes over
+    /// another node's if that node stays down.
     func take(_ message: Message, causedBy provenance: Provenance, _ registry: Registry) async {
         await take(message, owner: provenance.node, queuedAt: provenance.time, registry)
     }
 
-    /// The same of what time alone causes. `owner`: The node that is to send it.
+    /// Queues a message that is triggered by time instead of a change. `owner` is the node responsible for sending it.
     func take(_ message: Message, owner: UInt16, queuedAt time: Timestamp, _ registry: Registry) async {
         let entry = QueuedMessage(message: message, owner: owner, queuedAt: time)
         if let mark = registry.messages.mark(message.id.description) {
@@ -22,7 +22,7 @@ extension MessageSender {
         }
     }
 
-    /// What other nodes have sent meanwhile, messages of this node too, should it have been away.
+    /// Applies the deliveries that other nodes have recorded, including this node's messages if it was down.
     func takeMarks(_ registry: Registry) {
         for entry in unfinished {
             guard let mark = registry.messages.mark(entry.message.id.description) else { continue }
@@ -30,7 +30,7 @@ extension MessageSender {
         }
     }
 
-    /// What becomes of a message within some seconds; `nil` when it is not there.
+    /// Waits a few seconds for a message's outcome. Returns `nil` if the message is unknown.
     func outcome(of id: MessageID, within patience: Duration) async -> QueuedMessage? {
         let end = ContinuousClock.now + patience
         while true {

@@ -2,9 +2,9 @@ import Notification
 import Numbering
 import Registry
 
-/// Brings codes and notices of the registry to people, by the providers of the configuration.
+/// Delivers the registry's codes and notices through the configured providers.
 ///
-/// Messages with codes stay in this node's memory: when the node dies, the user requests a new code.
+/// Messages with codes exist only in this node's memory. If the node dies, the user must request a new code.
 final class NodeMessenger: Messenger {
     private let sender: MessageSender
     private let writer: MessageWriter
@@ -13,7 +13,7 @@ final class NodeMessenger: Messenger {
     /// Whether a number is a landline, which gets voice calls instead of SMS.
     private let isLandline: @Sendable (TelephoneNumber) -> Bool
     let deliversCodes: Bool
-    /// The ways that have a provider.
+    /// The channels that have a provider.
     private let channels: Set<Channel>
 
     init(
@@ -47,7 +47,7 @@ final class NodeMessenger: Messenger {
 
     func send(_ event: NotificationEvent, to recipient: MessageRecipient) {
         let address = address(of: recipient)
-        // Each call is a cause of its own.
+        // Each call counts as a separate event.
         let message = writer.message(event, cause: identifiers.gusi().base32, to: address)
         let sender = sender
         Task { try? await sender.enqueue(message, expires: event.expires) }

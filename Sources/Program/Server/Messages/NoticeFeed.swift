@@ -2,17 +2,17 @@ import Notification
 import Numbering
 import Registry
 
-/// Finds the versions that people are to be told about, writes the messages, and puts them into the queue: this node's
-/// own to be sent, the others' to be taken over should their node stay away. Likewise certificates that end soon.
+/// Finds changes that require a notice, builds the messages and queues them. This node sends its own, and takes over
+/// another node's if that node stays down. Also sends notices about expiring certificates.
 struct NoticeFeed: Sendable {
     let registry: Registry
     let sender: MessageSender
     let writer: MessageWriter
 
-    /// How often to look for new versions, and how often at those of the last days and at what others have sent.
+    /// How often to poll for new versions, and how often to recheck the last few days and what other nodes have sent.
     private static let interval: Duration = .milliseconds(250)
     private static let rounds = 40
-    /// How far a version can come late, in milliseconds: clocks differ, and nodes are away.
+    /// How late a version can arrive because of clock skew or outages, in milliseconds.
     private static let recent: Int64 = 600_000
 
     /// Runs until the task is canceled.
@@ -42,7 +42,7 @@ struct NoticeFeed: Sendable {
             for node in registry.messages.reachableNodes { await sender.heard(node) }
             if isFull {
                 await sender.takeMarks(registry)
-                // A day's room for clocks that differ: what is forgotten too early would be told by nobody.
+                // Allow a day for clock skew. A message that is forgotten too early would never be sent.
                 await registry.messages.forgetNotices(before: start.adding(days: -1))
             }
             guard (try? await Task.sleep(for: Self.interval)) != nil else { return }

@@ -4,7 +4,7 @@ import Registry
 import RegistryAPI
 
 extension NodeService {
-    /// What answers whois; `nil` where the configuration has none.
+    /// Creates the whois server, or returns `nil` if none is configured.
     func openWhois(_ registry: Registry, _ connections: ConnectionTable) -> WhoisServer? {
         guard let whois = configuration.whois else { return nil }
         let reading = APIConfiguration(parseNumber: { try PhoneNumberParser.parse($0) })

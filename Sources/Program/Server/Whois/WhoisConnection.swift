@@ -2,12 +2,12 @@ import NIOCore
 import Node
 import RegistryAPI
 
-/// One question of whois.
+/// Handles one whois query.
 final class WhoisConnection: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
 
-    /// The most bytes of a question: no number's name is longer.
+    /// The maximum query size in bytes, enough for any way of writing a number.
     private static let longestLine = 200
 
     private let answer: WhoisAnswer
@@ -30,7 +30,7 @@ final class WhoisConnection: ChannelInboundHandler {
             decoding: bytes.prefix(Self.longestLine).prefix { $0 != 0x0A && $0 != 0x0D },
             as: UTF8.self
         )
-        // What comes behind the first line is nothing that is asked.
+        // Anything after the first line is ignored.
         line = ByteBuffer(repeating: 0, count: Self.longestLine + 1)
         let address = ClientAddress.text(context.remoteAddress)
         let text = answer.text(question, from: address)

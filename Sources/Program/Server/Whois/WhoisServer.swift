@@ -5,14 +5,14 @@ import Node
 import RegistryAPI
 import ServiceLifecycle
 
-/// Answers whois: a line comes in, an answer goes out, and the connection ends.
+/// A whois server. Reads one line, sends the response and closes the connection.
 package struct WhoisServer: Service {
     let host: String
     let port: Int
     let answer: WhoisAnswer
     let connections: ConnectionTable
     let logger: Logger
-    /// Told the port once the server listens.
+    /// Called with the port once the server is listening.
     let onOpen: @Sendable (Int) -> Void
 
     package init(
