@@ -17,7 +17,7 @@ package struct LogLimiter: Sendable {
         return true
     }
 
-    /// What was wrong is over; the same reason would be news.
+    /// Call this when the problem is resolved, so that the same reason is logged if it recurs.
     package mutating func reset() {
         reason = nil
     }

@@ -1,7 +1,7 @@
 import Paxos
 import Synchronization
 
-/// The peers of the present membership with their gauges, and the epoch that this node knows: they change while it runs.
+/// The current membership's peers with their gauges, and the latest known epoch. Both change at runtime.
 final class PeerDirectory: Sendable {
     private struct Content {
         var epoch: UInt32
@@ -23,7 +23,7 @@ final class PeerDirectory: Sendable {
 
     var all: [NodeID: PeerGauges] { content.withLock { $0.gauges } }
 
-    /// Takes over a membership; peers that stay keep their counts.
+    /// Applies a new membership. Remaining peers keep their counters.
     func update(epoch: UInt32, peers: [NodeID: PeerAddress]) {
         content.withLock { content in
             content.epoch = max(content.epoch, epoch)

@@ -1,9 +1,8 @@
 public import Paxos
 
-/// Who a certificate speaks for: one node of one cluster, written `e164://<cluster>/node/<number>`.
+/// The node and cluster that a certificate identifies, written `e164://<cluster>/node/<number>`.
 ///
-/// Stands in the certificate as a URI among the subject's alternative names, so that a host name or an address proves
-/// nothing.
+/// It is stored as a URI among the subject alternative names, so hostnames and addresses prove nothing.
 public struct PeerIdentity: Hashable, Sendable, CustomStringConvertible {
     public static let longestClusterID = 64
 

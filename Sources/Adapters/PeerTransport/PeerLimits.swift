@@ -1,8 +1,8 @@
 public import NIOCore
 
-/// Every bound and every wait of the peer transport.
+/// The peer transport's limits and timeouts.
 public struct PeerLimits: Hashable, Sendable {
-    /// Messages that wait for one peer. New ones above it are dropped, which the protocol allows.
+    /// The maximum number of messages queued for one peer. Further messages are dropped, which the protocol allows.
     public var outboxMessages = 65_536
     /// Messages in one frame. Bounds how long the receiver waits before it can decode anything.
     public var frameMessages = 8192
@@ -14,7 +14,7 @@ public struct PeerLimits: Hashable, Sendable {
     public var hello = TimeAmount.seconds(5)
     /// The receiver closes a session without a byte for this long. Heartbeats come far more often.
     public var silence = TimeAmount.seconds(3)
-    /// The sender closes a link whose write or whose acknowledgement by the peer's kernel takes longer.
+    /// The sender closes a link if a write, or its acknowledgment by the peer's kernel, takes longer than this.
     public var write = TimeAmount.seconds(5)
     /// What queued for longer than this while the link was down is dropped when it comes up.
     public var staleOutbox = TimeAmount.seconds(2)

@@ -18,7 +18,7 @@ public final class PeerTransport: Service {
         case stopped
     }
 
-    /// The ways to the peers of the present membership.
+    /// The links to the current membership's peers.
     private struct Links {
         var links: [NodeID: PeerLink] = [:]
         /// Links that are made from now on are started at once.
@@ -110,7 +110,7 @@ public final class PeerTransport: Service {
         )
     }
 
-    /// Takes over the membership of a later epoch: dials who is new, and lets go of who is gone.
+    /// Applies a later epoch's membership: connects to new peers and disconnects from removed ones.
     public func update(epoch: UInt32, peers: [NodeID: PeerAddress]) {
         precondition(peers[configuration.node] == nil, "a node is not its own peer")
         directory.update(epoch: epoch, peers: peers)
@@ -136,7 +136,7 @@ public final class PeerTransport: Service {
     public func send(_ messages: [PeerMessage], to node: NodeID) {
         guard !messages.isEmpty else { return }
         guard let link = links.withLock({ $0.links[node] }) else {
-            // A peer of a configuration that is not this one's: to the protocol, a lost message.
+            // The peer is not in this configuration. The protocol treats this as a lost message.
             return receiver.messagesDropped(messages.count, to: node)
         }
         link.send(messages)
@@ -152,12 +152,12 @@ public final class PeerTransport: Service {
     /// The certificate that new connections use.
     public var certificate: CertificateSummary { credentials.current.summary }
 
-    /// The authorities whose certificates are believed.
+    /// The trusted CAs.
     public var authorities: [CertificateSummary] { credentials.current.authorities.map { CertificateSummary($0) } }
 
-    /// Reads the certificates again, for new connections; present ones stay. Blocks for as long as the disk does.
+    /// Reloads the certificates for new connections. Open connections are not affected. Blocks on disk I/O.
     ///
-    /// Throws and keeps what it has when the files can't be used.
+    /// If the files are invalid, throws and keeps the current certificates.
     public func reload() throws {
         try credentials.reload()
         logger.info("certificates reloaded", metadata: ["certificate.end": "\(certificate.notAfter)"])

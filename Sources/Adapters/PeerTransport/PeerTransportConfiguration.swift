@@ -5,7 +5,7 @@ public import Replication
 public struct PeerTransportConfiguration: Sendable {
     /// 1 to 64 letters, digits and hyphens; the same on every node.
     public var clusterID: String
-    /// The number of the membership that `peers` belong to. A stranger of an earlier epoch is refused.
+    /// The epoch of the membership that `peers` belong to. An unknown node from an earlier epoch is refused.
     public var epoch: UInt32
     public var node: NodeID
     public var store: StoreID
@@ -39,9 +39,9 @@ public struct PeerTransportConfiguration: Sendable {
     var identity: PeerIdentity { PeerIdentity(clusterID: clusterID, node: node) }
 }
 
-/// Paths of the PEM files that a node proves itself with.
+/// Paths of the PEM files that a node authenticates with.
 public struct PeerCredentialFiles: Hashable, Sendable {
-    /// The cluster's authority; more than one certificate while the authority is being changed.
+    /// The cluster's CA. Contains several certificates while the CA is being replaced.
     public var authority: String
     /// The node's certificate, then intermediate ones if there are any.
     public var certificate: String

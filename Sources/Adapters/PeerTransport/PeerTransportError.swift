@@ -1,13 +1,13 @@
-/// Why the transport can't start, or why new certificates are not taken.
+/// Why the transport can't start, or why new certificates were rejected.
 public struct PeerTransportError: Error, Hashable, Sendable, CustomStringConvertible {
     public enum Code: String, Hashable, Sendable {
         /// A PEM file can't be read or understood, or key and certificate don't belong together.
         case unusableCredentials
         /// The certificate belongs to another node or another cluster.
         case wrongIdentity
-        /// The address to listen at is taken or not ours.
+        /// The listen address is in use or does not belong to this machine.
         case cannotListen
-        /// A file that would be made is there already.
+        /// The file to create already exists.
         case fileExists
         /// The system refused to write a file.
         case cannotWrite

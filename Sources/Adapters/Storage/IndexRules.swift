@@ -1,16 +1,16 @@
 public import Paxos
 public import Replication
 
-/// Which index rows a version has, as opaque keys in byte order.
+/// Defines a version's index rows, as opaque keys in byte order.
 ///
-/// An index row is a hint: it appears with the acceptance, before the version is chosen, and goes when its successor is
-/// chosen; one of a version that never was chosen may stay. Readers must check the record itself.
+/// An index row is a hint. It appears with the acceptance, before the version is chosen, and is removed when its
+/// successor is chosen. A row for a version that was never chosen may remain. Readers must check the record itself.
 public struct IndexRules: Sendable {
     /// Depends on its arguments only: it must give the same rows when they are to be removed.
     public let rows: @Sendable (RegisterKey, Version) -> [[UInt8]]
 
-    /// Rows that stay until `Store.forgetIndex`, made of those that a version had when it was followed by another one without them, or when
-    /// it comes into the history of versions that this node had missed.
+    /// Rows that remain until `Store.forgetIndex`. They are derived from a version's rows when its successor lacks
+    /// them, or when a missed version is added to the history.
     public let lasting: @Sendable ([[UInt8]]) -> [[UInt8]]
 
     /// Whether the history keeps all versions of a register. Of others it keeps the last one that was chosen before an

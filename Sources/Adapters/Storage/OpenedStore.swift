@@ -11,10 +11,11 @@ struct OpenedStore {
     let lastPosition: UInt64
     let commitSequence: UInt64
     let witness: TailWitness
-    /// What the witness file next to the database saw of it, if the database lacks something of that now.
+    /// What the witness file recorded, if the database has since lost some of it.
     let lost: StoreWitness?
 
-    /// Cheap checks come first: nothing is opened, and so nothing changed, before the store is known to be ours.
+    /// Runs the cheap checks first, so that nothing is opened or changed until the store is known to belong to this
+    /// node.
     init(
         _ layout: StoreLayout,
         expecting expected: (clusterID: String, node: NodeID),
@@ -94,7 +95,7 @@ struct OpenedStore {
 }
 
 extension OpenDatabase {
-    /// Has it say whose it is.
+    /// Records the store's identity.
     func write(_ identity: StoreIdentity) throws(DatabaseError) {
         let batch = WriteBatch(self)
         batch.put(.meta, MetaKey.identity, [UInt8](identity.text.utf8))
@@ -106,8 +107,8 @@ extension OpenDatabase {
         try get(.meta, key) { row in try row.map(MetaKey.number) ?? 0 }
     }
 
-    /// The last position in the feed, 0 if it is empty. It is the last one that ever reached the disk: a feed row goes
-    /// only when one at a higher position comes.
+    /// The last position in the feed, or 0 if it is empty. This is the highest position ever written, because a feed
+    /// row is deleted only when a higher one is added.
     func lastFeedPosition() throws -> UInt64 {
         let rows = RowIterator(lastOf: .feed, self)
         guard rows.isValid else {

@@ -1,9 +1,9 @@
 public import Paxos
 
 extension Store {
-    /// Makes a new, empty store. The node that it is for has never had another one.
+    /// Creates an empty store for a node that has never had one.
     ///
-    /// `path` is a directory that is empty or does not exist; directories above it are made too.
+    /// `path` must be empty or not exist. Parent directories are created as needed.
     public static func format(at path: String, _ identity: StoreIdentity) throws(StoreError) {
         precondition(identity.formatVersion == StoreIdentity.currentFormat, "new stores have the current format")
         let layout = StoreLayout(path: path)
@@ -17,7 +17,7 @@ extension Store {
             throw OpenedStore.refusal(error, layout)
         }
         try Directory.sync(path)
-        // Last: a directory with this file is a whole store.
+        // Written last, because this file marks the store as complete.
         try DurableFile.write(identity.text, to: layout.identityFile)
     }
 
@@ -42,13 +42,13 @@ extension Store {
         return Store(opened, options: options, indexRules: indexRules, onFatal: onFatal)
     }
 
-    /// Why the store in this directory stays closed for good, without opening it; `nil` if it does not.
+    /// Why the store in this directory is permanently disabled, or `nil` if it is not. Does not open the store.
     public static func failure(at path: String) throws(StoreError) -> String? {
         guard let text = try DurableFile.read(StoreLayout(path: path).failureMarker) else { return nil }
         return text.split(separator: "\n").first.map(String.init) ?? "unknown"
     }
 
-    /// Whose store is in this directory, without opening it; `nil` if there is none.
+    /// The identity of the store in this directory, or `nil` if there is none. Does not open the store.
     public static func identity(at path: String) throws(StoreError) -> StoreIdentity? {
         let layout = StoreLayout(path: path)
         guard Directory.exists(layout.identityFile) else { return nil }

@@ -1,10 +1,10 @@
 import Replication
 
 extension Store {
-    /// Gives another node's new store all that this one holds, at the same positions and in no time: on one file system the two
-    /// share their table files. For measurements, before either node has run.
+    /// Copies this store into another node's new store at the same positions. On one file system this is instant,
+    /// because the two share their table files. For benchmarks, before either node has run.
     ///
-    /// `twin`: Is closed by this. It must never have held anything, for what it promised would be gone (safety rule 14).
+    /// This closes `twin`, which must never have held anything, because its promises would be lost (safety rule 14).
     package func copy(into twin: Store) throws(StoreError) {
         let held = twin.recover()
         guard held.feedSequence == 0, held.roundBound == 0 else { throw .notEmpty(twin.path, found: "records") }

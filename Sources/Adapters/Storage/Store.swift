@@ -14,8 +14,8 @@ public final class Store: StoreReader, Sendable {
     let overlay = ChosenOverlay()
     let tail: FeedTail
     let applied: AppliedPositions
-    /// What this store once held and lacks now, as the witness file next to the database knows; `nil` if it lacks nothing. Then
-    /// the log lost its end, and the node may not vote (safety rule 15).
+    /// What the witness file shows that this store has lost, or `nil` if nothing is missing. If set, the log lost its
+    /// tail and the node must not vote (safety rule 15).
     public let lost: StoreWitness?
     private let queue: StorageQueue
     private let space: DiskSpace
@@ -66,8 +66,8 @@ public final class Store: StoreReader, Sendable {
 
     public var path: String { layout.path }
 
-    /// The default answer to a failure: a line on standard error and exit status 70. Nothing is cleaned up, because
-    /// cleaning up might write.
+    /// The default failure handler: writes a line to standard error and exits with status 70. Skips cleanup, which
+    /// might write.
     public static let stopProcess: @Sendable (StoreError) -> Never = { error in
         let line = Array("e164: \(error.message)\n".utf8)
         _ = line.withUnsafeBytes { write(STDERR_FILENO, $0.baseAddress, $0.count) }
@@ -76,7 +76,7 @@ public final class Store: StoreReader, Sendable {
 
     // MARK: - Writing
 
-    /// Says whom to tell about durable commits. Once, before the first write.
+    /// Sets the callback for durable commits. Call it once, before the first write.
     ///
     /// - Parameter onDurable: Called on the storage thread after each batch, with the commit sequence of its last
     ///   write; by `enqueue` itself where that leaves nothing to write. Must return soon and must not close the store.
@@ -93,9 +93,9 @@ public final class Store: StoreReader, Sendable {
         queue.enqueue(writes, through: through)
     }
 
-    /// Deletes index rows that nobody will look for: lasting ones that have had their time. Blocks on the disk.
+    /// Deletes lasting index rows that have expired. Blocks on disk I/O.
     ///
-    /// Not synced: rows that come back after a crash are deleted again.
+    /// Not synced. Rows that reappear after a crash are deleted again.
     public func forgetIndex(_ rows: [[UInt8]]) {
         guard !rows.isEmpty else { return }
         do throws(DatabaseError) {
@@ -108,9 +108,9 @@ public final class Store: StoreReader, Sendable {
         }
     }
 
-    /// Writes the log's rows into table files, so that the next start need not read it again. For a node that stops.
+    /// Flushes the log to table files at shutdown, so that the next start need not replay it.
     ///
-    /// Does nothing where the disk may lack the room.
+    /// Does nothing if the disk may be too full.
     public func emptyLog() {
         guard !isDiskNearlyFull, DiskSpace.freeBytes(at: path) ?? 0 > 2 * options.writeBuffersBytes else { return }
         do throws(DatabaseError) { try database.open.flush() } catch { failWriting(error) }
@@ -123,9 +123,9 @@ public final class Store: StoreReader, Sendable {
     /// Writes that are not yet on disk.
     public var queuedWrites: Int { queue.count }
 
-    /// Whether the node may take new work: the queue is below its limit.
+    /// Whether the queue is below its limit, so that the node may accept new work.
     ///
-    /// What it has already taken it must go on writing; at four times the limit the process stops.
+    /// Work that was already accepted must still be written. At four times the limit, the process stops.
     public var hasRoom: Bool { queuedWrites < options.queueLimit }
 
     /// Whether new work should be refused because little space is left (safety rule 23). Cheap to ask.
@@ -134,12 +134,12 @@ public final class Store: StoreReader, Sendable {
     /// What was written since the store was opened.
     public var counters: StoreCounters { queue.counters }
 
-    /// Writes what is queued and closes the database; a second time does nothing.
+    /// Writes what is queued and closes the database. Idempotent.
     ///
-    /// Readers at work finish first, in their threads; to read or write afterwards is a programming error.
+    /// Reads in progress finish first, on their own threads. Reading or writing afterward is a programming error.
     public func close() {
         compactionPause.end()
-        // A write that fails would be the store's last one; on a full disk the next start settles the marks instead.
+        // A failed write would disable the store. On a full disk, the next start settles the marks instead.
         queue.close(writesMarks: !isDiskNearlyFull)
         database.close()
     }

@@ -3,7 +3,7 @@ public struct StoreError: Error, Hashable, Sendable, CustomStringConvertible {
     public enum Code: Hashable, Sendable {
         /// There is no directory, or nothing in it.
         case missing
-        /// Something is there, but not a whole store of ours.
+        /// The directory has contents but is not a complete store.
         case notAStore
         /// `format` found something in the directory.
         case notEmpty
@@ -27,7 +27,7 @@ public struct StoreError: Error, Hashable, Sendable, CustomStringConvertible {
 
     public let code: Code
     public let message: String
-    /// What the disk or the database said; empty where nothing failed but a rule.
+    /// The error from the disk or the database. Empty if only a rule was violated.
     public let cause: String
 
     public init(_ code: Code, _ message: String, cause: String = "") {

@@ -9,7 +9,7 @@ public struct StoreIdentity: Hashable, Sendable, CustomStringConvertible {
     /// The text that names the cluster, such as a UUID: 1 to 64 letters, digits and hyphens.
     public let clusterID: String
     public let node: NodeID
-    /// Drawn at random for this directory; votes and cursors belong to it.
+    /// Generated randomly for this directory. Votes and cursors belong to it.
     public let store: StoreID
     public let formatVersion: UInt32
 

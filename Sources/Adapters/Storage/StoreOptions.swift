@@ -1,17 +1,18 @@
-/// How much a store may use.
+/// A store's resource limits.
 public struct StoreOptions: Hashable, Sendable {
-    /// Memory for blocks read from disk, with their indexes and filters, in bytes. Taken as it is needed: a node with few
-    /// records stays small, and one with 10 million keeps all indexes and filters beside the blocks that are asked for.
+    /// Cache size in bytes for blocks read from disk, including their indexes and filters. Allocated on demand: a node
+    /// with few records stays small, and one with 10 million keeps all indexes and filters plus the blocks in use.
     public var blockCacheBytes: Int
     /// Memory for one column family's newest rows before they go to a file, in bytes.
     public var writeBufferBytes: Int
     /// Memory for the newest rows of all column families together, in bytes.
     public var writeBuffersBytes: Int
-    /// From this many queued writes on the node should refuse new work; see `Store.hasRoom`.
+    /// The number of queued writes at which the node should reject new work. See `Store.hasRoom`.
     public var queueLimit: Int
     /// How many acceptances may be known to be chosen without a row that says so; after a crash they are settled again.
     public var markLimit: Int
-    /// How many of the feed's newest positions are kept in memory too: what a full load brings between two pulls of a peer.
+    /// How many of the newest feed positions are also kept in memory: enough for the time between a peer's pulls at
+    /// full load.
     public var feedTail: Int
     /// Free space below which the disk counts as nearly full, in bytes.
     public var diskReserveBytes: UInt64
@@ -39,6 +40,6 @@ public struct StoreOptions: Hashable, Sendable {
         self.openFileLimit = openFileLimit
     }
 
-    /// Where `Store.enqueue` stops the process: nobody heeded `queueLimit`.
+    /// The queue length at which `Store.enqueue` stops the process because `queueLimit` was ignored.
     var queueOverflow: Int { queueLimit * 4 }
 }

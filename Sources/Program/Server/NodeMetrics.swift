@@ -30,7 +30,8 @@ struct NodeMetrics: Sendable {
                 }) ?? (nil, nil, nil, nil)
             let gauges: [(name: String, help: String, value: UInt64?)] = [
                 (
-                    "e164_history_missing_entries", "Records with missed versions that this node is fetching from peers.",
+                    "e164_history_missing_entries",
+                    "Records with missed versions that this node is fetching from peers.",
                     UInt64(replica.missingHistories)
                 ),
                 ("e164_disk_free_bytes", "Free space on the store's disk.", free),

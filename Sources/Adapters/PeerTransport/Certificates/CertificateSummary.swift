@@ -3,10 +3,10 @@ import NIOSSL
 import SwiftASN1
 import X509
 
-/// What an operator wants to know of a certificate.
+/// The details of a certificate that are shown to an operator.
 public struct CertificateSummary: Hashable, Sendable {
     public let subject: String
-    /// The node that it speaks for; `nil` for an authority or a foreign certificate.
+    /// The node that it identifies, or `nil` for a CA or a foreign certificate.
     public let identity: PeerIdentity?
     public let notBefore: Date
     public let notAfter: Date

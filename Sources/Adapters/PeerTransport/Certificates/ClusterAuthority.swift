@@ -14,7 +14,7 @@ public struct ClusterAuthority: Sendable {
 
     public let clusterID: String
     let certificate: Certificate
-    /// Authorities with other keys that the nodes are to trust beside this one.
+    /// Earlier CAs with other keys that the nodes should also trust.
     let earlier: [Certificate]
     private let privateKey: P256.Signing.PrivateKey
 
@@ -30,24 +30,24 @@ public struct ClusterAuthority: Sendable {
         self.privateKey = privateKey
     }
 
-    /// Makes a new authority, valid for ten years. It may certify nodes, but no further authorities.
+    /// Creates a CA that is valid for ten years. It can issue node certificates but not intermediate CAs.
     ///
-    /// `PeerIdentity.isValidClusterID` holds for the cluster id.
+    /// The cluster ID must satisfy `PeerIdentity.isValidClusterID`.
     public static func create(clusterID: String, now: Date) throws -> ClusterAuthority {
         precondition(PeerIdentity.isValidClusterID(clusterID), "a cluster ID is 1 to 64 letters, digits and hyphens")
         return try make(clusterID: clusterID, privateKey: P256.Signing.PrivateKey(), earlier: [], now: now)
     }
 
-    /// The same authority for another ten years. With its key everything that it certified stays good, and those who still
-    /// have the old certificate trust what it certifies from now on. Earlier authorities are forgotten.
+    /// Renews the CA for ten years with the same key. Its existing certificates stay valid, and holders of the old CA
+    /// certificate trust the new ones. Earlier CAs are dropped.
     public func renewed(now: Date) throws -> ClusterAuthority {
         try ClusterAuthority.make(clusterID: clusterID, privateKey: privateKey, earlier: [], now: now)
     }
 
-    /// An authority with a new key, for when the old one is lost or was seen by others. Who trusts it trusts the old one,
-    /// too, so that nodes can get their new certificates one after the other.
+    /// Creates a CA with a new key, for when the old key is lost or exposed. Its bundle includes the old CA, so nodes
+    /// can get new certificates one at a time.
     ///
-    /// `certificatePEM`: The old one's.
+    /// `certificatePEM` is the old CA's certificate.
     public static func successor(of certificatePEM: String, now: Date) throws -> ClusterAuthority {
         let earlier = try certificates(in: certificatePEM)
         guard let clusterID = earlier.first.flatMap({ ClusterAuthority.clusterID(of: $0) }) else {
@@ -92,7 +92,7 @@ public struct ClusterAuthority: Sendable {
         )
     }
 
-    /// Takes up an authority from its files.
+    /// Loads a CA from its files.
     public init(certificatePEM: String, privateKeyPEM: String) throws {
         let certificates = try ClusterAuthority.certificates(in: certificatePEM)
         let privateKey = try P256.Signing.PrivateKey(pemRepresentation: privateKeyPEM)
@@ -115,7 +115,7 @@ public struct ClusterAuthority: Sendable {
         try PEMDocument.parseMultiple(pemString: pem).map { try Certificate(pemDocument: $0) }
     }
 
-    /// What nodes and clients trust: its certificate, and those of earlier authorities that are still good.
+    /// The trust bundle for nodes and clients: this CA's certificate and those of earlier CAs that are still valid.
     public var certificatePEM: String {
         get throws { try ([certificate] + earlier).map { try $0.serializeAsPEM().pemString + "\n" }.joined() }
     }
@@ -124,10 +124,10 @@ public struct ClusterAuthority: Sendable {
 
     public var privateKeyPEM: String { privateKey.pemRepresentation + "\n" }
 
-    /// Makes a key and a certificate for a node.
+    /// Creates a key and a certificate for a node.
     ///
-    /// The hosts are DNS names and IP addresses, for tools that check them; peers go by the identity alone. The
-    /// validity is cut off at the authority's own end.
+    /// The hosts are DNS names and IP addresses for tools that check them. Peers check only the identity. The
+    /// certificate expires no later than the CA.
     public func issueNodeCertificate(
         node: NodeID,
         hosts: [String],
@@ -150,8 +150,8 @@ public struct ClusterAuthority: Sendable {
         )
     }
 
-    /// A new certificate in the place of a node's old one, for the same key and the same names: the key never has to leave
-    /// the node. It does not matter whether the old one has ended.
+    /// Renews a node's certificate with the same key and names, so the key never has to leave the node. The old
+    /// certificate may have expired.
     ///
     /// - Throws: `PeerTransportError` when it is of no node of this cluster.
     public func renew(_ certificatePEM: String, now: Date, validity: Duration) throws -> String {
@@ -159,7 +159,10 @@ public struct ClusterAuthority: Sendable {
             let names = try old.extensions.subjectAlternativeNames
         else { throw PeerTransportError(.wrongIdentity, "this is not a node's certificate") }
         guard identity.clusterID == clusterID else {
-            throw PeerTransportError(.wrongIdentity, "this certificate belongs to another cluster, \(identity.clusterID)")
+            throw PeerTransportError(
+                .wrongIdentity,
+                "this certificate belongs to another cluster, \(identity.clusterID)"
+            )
         }
         return try certify(old.publicKey, of: identity.node, names: Array(names), now: now, validity: validity)
             .serializeAsPEM().pemString + "\n"
@@ -201,7 +204,7 @@ public struct ClusterAuthority: Sendable {
         )
     }
 
-    /// The organizational unit of an authority's subject.
+    /// The organizational unit of a CA's subject.
     private static func clusterID(of certificate: Certificate) -> String? {
         guard case .isCertificateAuthority? = try? certificate.extensions.basicConstraints else { return nil }
         for name in certificate.subject {

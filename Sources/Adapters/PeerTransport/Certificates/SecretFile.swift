@@ -1,13 +1,13 @@
 import Glibc
 
-/// Writes the files of the cluster's authority and of a node. Blocks; for tools, not for event loops.
+/// Writes the CA's and the nodes' files. Blocks, so do not call it on an event loop.
 public enum SecretFile {
-    /// Makes a new file that only its owner can read, durably; throws when the name is taken.
+    /// Durably creates a file that only its owner can read. Throws if the file exists.
     public static func create(_ text: String, at path: String) throws {
         try create(text, at: path, mode: 0o600)
     }
 
-    /// Makes a new file that everybody may read, durably; throws when the name is taken.
+    /// Durably creates a world-readable file. Throws if the file exists.
     public static func createPublic(_ text: String, at path: String) throws {
         try create(text, at: path, mode: 0o644)
     }
@@ -20,7 +20,7 @@ public enum SecretFile {
         let fresh = path + ".new"
         unlink(fresh)
         try create(text, at: fresh, mode: old.st_mode & 0o777)
-        // Fails for who is not root, to whom the file belongs then.
+        // This fails unless the caller is root, and the caller then owns the file.
         _ = chown(fresh, old.st_uid, old.st_gid)
         guard rename(fresh, path) == 0 else { throw failure(path) }
         try syncDirectory(of: path)
@@ -38,7 +38,7 @@ public enum SecretFile {
             try write(Array(text.utf8), to: file, path)
             guard fsync(file) == 0 else { throw failure(path) }
         } catch {
-            // Half a key is worse than none, and its name would be taken.
+            // A partial key is useless and would block the file name.
             unlink(path)
             throw error
         }

@@ -14,7 +14,7 @@ final class CredentialStore: Sendable {
 
     var current: PeerCredentials { loaded.withLock { $0 } }
 
-    /// Reads the files again. Throws and keeps what it has when they can't be used.
+    /// Reloads the files. If they are invalid, throws and keeps the current credentials.
     func reload() throws {
         let fresh = try PeerCredentials(files, identity: identity)
         loaded.withLock { $0 = fresh }

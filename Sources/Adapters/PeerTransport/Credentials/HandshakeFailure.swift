@@ -4,9 +4,9 @@ import NIOSSL
 import SwiftASN1
 import X509
 
-/// Says in words why TLS failed: the TLS library names no more than "certificate verify failed".
+/// Explains why TLS failed, because the TLS library reports only "certificate verify failed".
 enum HandshakeFailure {
-    /// The certificate is what the peer showed, if it came that far. It is not verified: this is for the log alone.
+    /// The certificate is the one the peer presented, if any. It is unverified and used only for logging.
     static func describe(
         _ error: any Error,
         certificate: NIOSSLCertificate?,

@@ -4,9 +4,9 @@ import NIOSSL
 import SwiftASN1
 import X509
 
-/// What a node proves itself with and whom it believes, ready for new connections.
+/// A node's certificate, key and trusted CAs, ready for new connections.
 struct PeerCredentials: Sendable {
-    /// A peer gets this long to answer the end of TLS; then the connection is closed anyway.
+    /// How long a peer has to respond to the TLS shutdown before the connection is closed anyway.
     static let farewell = TimeAmount.milliseconds(250)
 
     let serverContext: NIOSSLContext
@@ -48,8 +48,8 @@ struct PeerCredentials: Sendable {
         }
     }
 
-    /// Both sides demand a certificate of the cluster's authority. Whose it is, the hello settles: host names may
-    /// change and prove nothing.
+    /// Both sides require a certificate from the cluster's CA. The hello establishes the identity, because hostnames
+    /// can change and prove nothing.
     private static func demandCertificates(_ configuration: inout TLSConfiguration, from roots: [NIOSSLCertificate]) {
         configuration.minimumTLSVersion = .tlsv13
         configuration.certificateVerification = .noHostnameVerification

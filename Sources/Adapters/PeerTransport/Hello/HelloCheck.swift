@@ -1,13 +1,13 @@
 import Paxos
 import Replication
 
-/// What a receiver demands of a hello, apart from the store, which `SessionTable` remembers.
+/// Validates a hello, except for its store, which `SessionTable` checks.
 package struct HelloCheck: Sendable {
     package let clusterID: String
     package let node: NodeID
     /// The latest epoch whose membership this node knows.
     package let epoch: @Sendable () -> UInt32
-    /// Whether a node belongs to that membership, or to one that it still has to do with.
+    /// Whether a node belongs to that membership or to another one that this node still communicates with.
     package let isPeer: @Sendable (NodeID) -> Bool
 
     package init(
@@ -22,18 +22,18 @@ package struct HelloCheck: Sendable {
         self.isPeer = isPeer
     }
 
-    /// The identity is what the sender's certificate says, which TLS has verified against the authority.
+    /// The identity comes from the sender's certificate, which TLS has verified against the CA.
     package func check(_ hello: Hello, certificate identity: PeerIdentity?) throws(PeerRefusal) {
         guard hello.clusterID == clusterID else { throw .wrongCluster }
-        // The certificate comes before everything that another member may know, such as the epoch.
+        // Check the certificate before revealing anything that only members may know, such as the epoch.
         guard let identity, identity == PeerIdentity(clusterID: clusterID, node: hello.node) else {
             throw .wrongCertificate(identity: identity)
         }
         guard hello.addressee == node else { throw .wrongAddressee }
         guard hello.node != node else { throw .notAPeer }
         guard !isPeer(hello.node) else { return }
-        // A stranger with a certificate of the cluster: a member of a later epoch, who will tell of it; or one of an earlier
-        // epoch, who is told that time has passed.
+        // An unknown node with a cluster certificate is either from a later epoch, which it will announce, or from an
+        // earlier one, and is then told the current epoch.
         let epoch = epoch()
         guard hello.epoch >= epoch else { throw .wrongEpoch(current: epoch) }
         guard hello.epoch > epoch else { throw .notAPeer }

@@ -1,7 +1,7 @@
 import FoundationEssentials
 import NIOHTTP1
 
-/// A refusal or the reason of a session's end as it travels: an RFC 9457 problem.
+/// The wire format of a refusal or of the reason that a session ended: an RFC 9457 problem.
 package struct PeerProblem: Codable, Hashable, Sendable, CustomStringConvertible {
     package var type: String
     package var title: String

@@ -17,7 +17,7 @@ package enum PeerRefusal: Error, Hashable, Sendable {
     case notAPeer
     /// The hello is meant for another node: an address is wrong. HTTP 421.
     case wrongAddressee
-    /// The certificate belongs to somebody else, or for no node at all. HTTP 403.
+    /// The certificate belongs to another node, or to no node at all. HTTP 403.
     case wrongCertificate(identity: PeerIdentity?)
     /// Another store speaks for the node than before (rule 12): a lost or copied disk. HTTP 409.
     case foreignStore

@@ -1,6 +1,6 @@
 import NIOCore
 
-/// How long to wait before the next connection: doubling up to a limit, with jitter so that nodes don't march in step.
+/// The delay before reconnecting. It doubles up to a limit, with jitter so that nodes don't retry in lockstep.
 package struct BackOff: Sendable {
     private let shortest: TimeAmount
     private let longest: TimeAmount

@@ -12,7 +12,7 @@ import Replication
 ///             |___________________^
 /// ```
 final class LinkDriver {
-    /// So many batches in a row without a look at the event loop's other work.
+    /// The number of consecutive batches before yielding to the event loop's other work.
     private static let batchesPerTurn = 4
 
     private enum Phase {
@@ -41,7 +41,7 @@ final class LinkDriver {
     private var logLimiter: LogLimiter
     private var isWriting = false
     private var isPumping = false
-    /// Memory of the batch before, to be used again.
+    /// The previous batch's storage, kept for reuse.
     private var batch: [PeerMessage] = []
 
     init(
@@ -132,7 +132,8 @@ final class LinkDriver {
         channel = nil
         switch phase {
         case .up(_, let since):
-            // A peer that accepts and then hangs up at once is not worth a storm of connections and log lines.
+            // Keep backing off from a peer that accepts and immediately disconnects, to avoid a storm of connections
+            // and logs.
             if now - since >= limits.longestBackOff {
                 backOff.reset()
                 logLimiter.reset()
@@ -156,7 +157,7 @@ final class LinkDriver {
 
     // MARK: - Writing
 
-    /// Writes everything that is in the outbox, unless a write is under way: then its end calls again.
+    /// Writes everything in the outbox. If a write is in progress, its completion calls this again.
     func pump() {
         guard case .up(let handler, _) = phase, !isPumping else { return }
         isPumping = true
@@ -219,9 +220,9 @@ final class LinkDriver {
 }
 
 extension ChannelOption where Self == ChannelOptions.Types.SocketOption {
-    /// How long the kernel waits for the peer's acknowledgement, in milliseconds (Linux `TCP_USER_TIMEOUT`).
+    /// How long the kernel waits for the peer's acknowledgment, in milliseconds (Linux `TCP_USER_TIMEOUT`).
     ///
-    /// Without it a write to a vanished host "succeeds" for a quarter of an hour: the kernel buffers it.
+    /// Without it, writes to a vanished host appear to succeed for 15 minutes because the kernel buffers them.
     fileprivate static var tcpUserTimeout: ChannelOptions.Types.SocketOption {
         ChannelOptions.Types.SocketOption(level: .tcp, name: NIOBSDSocket.Option(rawValue: 18))
     }

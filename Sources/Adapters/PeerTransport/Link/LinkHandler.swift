@@ -20,7 +20,7 @@ final class LinkHandler: ChannelInboundHandler {
     private enum Phase {
         case handshaking
         case greeting
-        /// The peer said no; its reason is still arriving.
+        /// The peer refused the hello, and its reason is still arriving.
         case refused(HTTPResponseStatus)
         case streaming
         case ended

@@ -2,16 +2,16 @@ import NIOCore
 import Replication
 import Synchronization
 
-/// Messages that wait for one peer, in order, up to a limit.
+/// A bounded, ordered queue of messages for one peer.
 ///
-/// Appending to an empty outbox wakes the writer; the writer then takes everything, again and again, until it
-/// finds nothing. So a busy peer costs no wake-ups at all, and a quiet one no delay.
+/// Appending to an empty outbox wakes the writer, which then drains it repeatedly until it is empty. A busy peer
+/// therefore costs no wakeups, and a quiet one adds no delay.
 package final class Outbox: Sendable {
-    /// What an append calls for.
+    /// What the caller must do after an append.
     package struct Duties: Equatable {
         /// The writer sleeps: wake it.
         package var wakeWriter = false
-        /// Messages were lost, and nobody has been told to report it yet.
+        /// Messages were dropped, and no report has been requested yet.
         package var reportDrops = false
     }
 

@@ -3,7 +3,7 @@ import NIOCore
 import Paxos
 import Replication
 
-/// This node's way to one peer: an outbox for everybody, and a driver on one event loop that empties it.
+/// The outbound link to one peer: an outbox for any thread, and a driver on one event loop that drains it.
 final class PeerLink: Sendable {
     let peer: NodeID
     let gauges: PeerGauges

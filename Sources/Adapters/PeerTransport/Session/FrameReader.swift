@@ -14,7 +14,7 @@ package struct FrameReader: Sendable {
         }
     }
 
-    /// Memory set aside on the word of a length alone. The rest is taken as the bytes arrive.
+    /// The most memory to reserve based on the declared length alone. The rest is allocated as bytes arrive.
     private static let trustedBytes = 64 << 10
 
     private let limit: Int

@@ -3,7 +3,7 @@ import NIOHTTP1
 import NIOPosix
 import NIOSSL
 
-/// Takes the connections of the peers.
+/// Accepts connections from peers.
 struct PeerListener: Sendable {
     /// Connections that the kernel holds for us.
     private static let backlog: CInt = 128

@@ -6,7 +6,7 @@ import NIOTLS
 import Paxos
 import Replication
 
-/// What the transport tells a connection, as an event of its channel.
+/// A command from the transport to a connection, delivered as a channel event.
 enum SessionOrder: Sendable {
     /// The node is shutting down.
     case stop
@@ -141,7 +141,7 @@ final class SessionHandler: ChannelInboundHandler {
             replaced?.channel.pipeline.fireUserInboundEventTriggered(SessionOrder.replaced)
         } catch {
             phase = .ended
-            // Only a proven name goes into a peer's own log and status.
+            // Attribute the refusal to a peer only if its identity is authenticated.
             log.refused(error, node: identity?.node, address: context.remoteAddress)
             answer(error.status, PeerProblem(error), context)
         }

@@ -7,10 +7,10 @@ import Synchronization
 final class SessionLog: Sendable {
     private let logger: Logger
     private let gauges: PeerDirectory
-    /// One for each peer, and one (`nil`) for all that have not proved who they are: so there is a bound.
+    /// One per peer, plus one (`nil`) for all unauthenticated connections, so the number is bounded.
     private let limiters: Mutex<[NodeID?: LogLimiter]>
     private let interval: TimeAmount
-    /// A session that lived for longer was a good one: how it ends is news.
+    /// A session that lasted longer than this was healthy, so its end is worth logging.
     private let goodSession: TimeAmount
 
     init(logger: Logger, gauges: PeerDirectory, limits: PeerLimits) {
@@ -41,7 +41,7 @@ final class SessionLog: Sendable {
         logger.warning("peer connection failed", metadata: metadata(nil, address, ["reason": "\(reason)"]))
     }
 
-    /// Orderly is when the peer ended the stream, or its newer session took over.
+    /// An end is orderly if the peer closed the stream or replaced it with a newer session.
     func ended(_ session: SessionTable.Session, reason: String, isOrderly: Bool) {
         let metadata = metadata(session.node, nil, ["reason": "\(reason)"])
         if NIODeadline.now() - session.since >= goodSession { limiters.withLock { $0[session.node] = nil } }

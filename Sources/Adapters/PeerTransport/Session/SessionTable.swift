@@ -4,7 +4,7 @@ import Paxos
 import Replication
 import Synchronization
 
-/// Which peer speaks to this node through which connection: at most one each, and always for the same store.
+/// Tracks each peer's inbound connection: at most one per peer, and always for the same store.
 final class SessionTable: Sendable {
     /// One accepted hello. Compared by identity: a replaced session doesn't end its successor.
     final class Session: Sendable {
@@ -37,8 +37,8 @@ final class SessionTable: Sendable {
     private let isKnownStore: @Sendable (NodeID, StoreID) -> Bool
     private let connectionLimit: Int
     private let content = Mutex(Content())
-    /// Held over a change of `content` and the event that tells it, so that events come in the order of the changes
-    /// though each connection has its own event loop. Not held by anything that a receiver calls.
+    /// Held while changing `content` and reporting the change, so that events stay in order across event loops. Nothing
+    /// that a receiver calls takes this lock.
     private let events = Mutex(())
 
     init(

@@ -1,6 +1,6 @@
 /// The store's tables. The numbers are positions in the list of handles, not on disk; the names are on disk.
 enum ColumnFamily: Int, CaseIterable, Sendable {
-    /// RocksDB wants it; empty.
+    /// Required by RocksDB, and empty.
     case `default`
     /// A few rows about the store itself: `MetaKey`.
     case meta

@@ -1,16 +1,17 @@
 import Dispatch
 import Synchronization
 
-/// Keeps RocksDB from merging files while a merge could fill the disk.
+/// Pauses RocksDB compaction while it could fill the disk.
 ///
-/// A merge writes its result before it deletes what it read, and Debian's RocksDB ends the process when it finds no room for that
-/// (an assertion of its own). Paused, files add up and reads get a little slower; the merges come when there is room.
+/// A compaction writes its output before deleting its input, and Debian's RocksDB aborts on an assertion if it runs out
+/// of space. While paused, files accumulate and reads slow down a little. Compaction resumes when there is enough
+/// space.
 package final class CompactionPause: Sendable {
-    /// What one merge writes at most: the files of the first level, and those of the next that they overlap.
+    /// The most that one compaction writes: the first level's files and the overlapping files of the next level.
     private static let largestMerge: UInt64 = 512 << 20
-    /// For what else is written meanwhile.
+    /// Allows for other writes in the meantime.
     private static let margin: UInt64 = 64 << 20
-    /// Pausing writes a file itself; with less than this it would do what it is to prevent.
+    /// Pausing writes a file itself. With less free space than this, it would cause the failure it is meant to prevent.
     private static let least: UInt64 = 8 << 20
 
     private let path: String
@@ -18,9 +19,7 @@ package final class CompactionPause: Sendable {
     private let state: Mutex<(isPaused: Bool, hasEnded: Bool)>
     private let queue = DispatchQueue(label: "space.e164.disk", qos: .utility)
 
-    /// Looks once a second until `end()`.
-    ///
-    /// `isPaused`: as the database was opened.
+    /// Checks free space once per second until `end()`. `isPaused` is the state in which the database was opened.
     init(path: String, database: Database, isPaused: Bool) {
         self.path = path
         self.database = database
@@ -28,15 +27,16 @@ package final class CompactionPause: Sendable {
         lookAgain()
     }
 
-    /// Waits for a look that is under way, so that the database can be closed.
+    /// Waits for any check in progress, so that the database can be closed.
     func end() {
         state.withLock { $0.hasEnded = true }
         queue.sync {}
     }
 
-    /// Whether merges have to wait.
+    /// Whether compaction must pause.
     ///
-    /// `stored`: the size of all files that could be merged. `isPaused`: a pause ends a little later than it begins.
+    /// `stored` is the size of all files that could be compacted. If `isPaused`, resuming needs a little more free
+    /// space than pausing did.
     package static func isDue(free: UInt64, stored: UInt64, isPaused: Bool) -> Bool {
         let needed = min(stored, largestMerge) + margin
         return free < (isPaused ? needed + needed / 4 : needed)
@@ -55,7 +55,7 @@ package final class CompactionPause: Sendable {
         let open = database.open
         let wasPaused = state.withLock { $0.isPaused }
         let isDue = Self.isDue(free: free, stored: open.fileBytes, isPaused: wasPaused)
-        // Only when it changes: RocksDB writes its settings down each time.
+        // Apply only changes, because RocksDB writes its settings to disk each time.
         guard isDue != wasPaused else { return }
         state.withLock { $0.isPaused = isDue }
         open.pauseCompactions(isDue)

@@ -1,8 +1,8 @@
 import Synchronization
 
-/// The way to the database while it is open.
+/// Provides access to the database while it is open.
 ///
-/// Each reader holds its own reference, so the database is never closed during a read: the last one
+/// Each reader holds its own reference, so the database is never closed during a read. Releasing the last reference
 /// closes it.
 final class Database: Sendable {
     private let current: Mutex<OpenDatabase?>

@@ -1,6 +1,6 @@
 import CRocksDB
 
-/// What RocksDB says went wrong, in its words.
+/// An error message from RocksDB.
 struct DatabaseError: Error {
     let text: String
 
@@ -8,17 +8,16 @@ struct DatabaseError: Error {
         self.text = text
     }
 
-    /// Somebody else, or another part of this process, holds the lock.
+    /// Another process, or another part of this one, holds the lock.
     var isLockConflict: Bool {
         text.contains("lock hold by current process")
             || text.contains("lock file") && text.contains("Resource temporarily unavailable")
     }
 
-    /// The system refused something, so it says nothing about the data: permissions, limits. A file that is gone is
-    /// another matter.
+    /// A system error such as a permission or limit, which says nothing about the data. A missing file does not count.
     var isSystemRefusal: Bool { text.hasPrefix("IO error") && !text.contains("No such file") }
 
-    /// Runs a call that reports its error through a `char **`, and takes that error over.
+    /// Runs a call that reports its error through a `char **`, and takes ownership of that error.
     static func checked<Result>(
         _ call: (UnsafeMutablePointer<UnsafeMutablePointer<CChar>?>) -> Result
     ) throws(DatabaseError) -> Result {

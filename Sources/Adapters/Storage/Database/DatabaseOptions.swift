@@ -2,7 +2,7 @@ import CRocksDB
 
 /// RocksDB's settings, with the reason for each. Lives while the database is being opened; RocksDB copies it.
 struct DatabaseOptions: ~Copyable {
-    /// For the database and for the column families without points of their own.
+    /// For the database and for column families without special settings.
     let general: OpaquePointer
     /// For `register`: with a filter, and files of one kind of key.
     let register: OpaquePointer
@@ -46,7 +46,7 @@ struct DatabaseOptions: ~Copyable {
         rocksdb_options_set_memtable_whole_key_filtering(register, 1)
         rocksdb_options_set_memtable_prefix_bloom_size_ratio(register, 1.0 / 16)
         guard let feed = rocksdb_options_create_copy(general) else { throw DatabaseError("out of memory") }
-        // Its rows take some ten bytes on disk, and one that is deleted far back has a merge rewrite that whole level.
+        // Feed rows take about ten bytes on disk, and deleting an old one makes a compaction rewrite its whole level.
         rocksdb_options_set_max_bytes_for_level_base(feed, 8 << 20)
         self.feed = feed
         self.general = general
@@ -94,20 +94,22 @@ struct DatabaseOptions: ~Copyable {
         rocksdb_options_set_max_background_jobs(options, 2)
         // Levels sized from the last one: about 1.1 times the data on disk instead of up to twice.
         rocksdb_options_set_level_compaction_dynamic_level_bytes(options, 1)
-        // The first level is as large as what level 0 gathers, and its files are small. New rows lie all over the keys, so each
-        // merge rewrites that level: at RocksDB's 256 MB that is the whole index of ten million records.
+        // The first level matches the size of level 0 and has small files. New rows are spread across all keys, so each
+        // compaction rewrites that level. At RocksDB's default of 256 MB, that is the whole index of ten million
+        // records.
         rocksdb_options_set_max_bytes_for_level_base(options, 32 << 20)
         rocksdb_options_set_target_file_size_base(options, 8 << 20)
         // Further down they are larger, because each open file takes a descriptor.
         rocksdb_options_set_target_file_size_multiplier(options, 2)
-        // LZ4 costs little and halves records. At every level, for only then does a file that overlaps no other go down a level
-        // as it is, instead of being rewritten: those of the feed, and of imports and copies in the order of their numbers.
+        // LZ4 is cheap and halves the size of records. Use it at every level, because only then can a file that
+        // overlaps no other move down without being rewritten. That applies to the feed and to imports and copies in
+        // number order.
         rocksdb_options_set_compression(options, Int32(rocksdb_lz4_compression))
         // The system writes files out as they grow, so that the sync at the end of one does not hold up the log's.
         rocksdb_options_set_bytes_per_sync(options, 1 << 20)
         // The system may read ahead: the records of one page of a search lie near each other, and each would wait for the disk.
         rocksdb_options_set_advise_random_on_open(options, 0)
-        // Old log files go in time: a restart replays at most this much, at some 70 MB a second.
+        // Limits the write-ahead log, so a restart replays at most this much, at about 70 MB per second.
         rocksdb_options_set_max_total_wal_size(options, 64 << 20)
         // Forked children (there should be none) must not keep the files.
         rocksdb_options_set_is_fd_close_on_exec(options, 1)
@@ -129,10 +131,10 @@ struct DatabaseOptions: ~Copyable {
         rocksdb_block_based_options_set_block_cache(table, cache)
         rocksdb_block_based_options_set_cache_index_and_filter_blocks(table, 1)
         rocksdb_block_based_options_set_cache_index_and_filter_blocks_with_high_priority(table, 1)
-        // Level 0 is asked on every read; its indexes stay.
+        // Level 0 is searched on every read, so pin its indexes.
         rocksdb_block_based_options_set_pin_l0_filter_and_index_blocks_in_cache(table, 1)
-        // In parts of a block's size. Those of a whole file have a megabyte, which one look would have to read when the cache
-        // has no room for all.
+        // Partition them into block-sized parts. A whole file's take a megabyte, which one lookup would have to read if
+        // the cache can't hold them all.
         rocksdb_block_based_options_set_index_type(
             table,
             Int32(rocksdb_block_based_table_index_type_two_level_index_search)
@@ -144,7 +146,7 @@ struct DatabaseOptions: ~Copyable {
         // XXH3: as Debian builds it, RocksDB computes CRC32C without the processor's instruction for it.
         rocksdb_block_based_options_set_checksum(table, 4)
         if let filterBitsPerKey {
-            // 1 % of reads of absent keys touch the disk for nothing. The table takes the policy over.
+            // 1% of reads of absent keys go to disk unnecessarily. The table takes ownership of the policy.
             let filter = rocksdb_filterpolicy_create_bloom_full(filterBitsPerKey)
             rocksdb_block_based_options_set_filter_policy(table, filter)
         }
@@ -155,11 +157,11 @@ struct DatabaseOptions: ~Copyable {
 
     /// RocksDB never resumes by itself after an error (safety rule 22).
     private static let noResume = "max_bgerror_resume_count=0"
-    /// A merge takes no further files along beyond 200 MB, 25 of the first level. Else one can rewrite most of a store,
-    /// holds up all others for minutes, and needs more room than `CompactionPause` keeps for it.
+    /// Limits a compaction's expansion to 200 MB, or 25 first-level files. Otherwise one compaction can rewrite most of
+    /// a store, block all others for minutes and need more space than `CompactionPause` reserves.
     private static let boundedMerges = "ignore_max_compaction_bytes_for_input=false"
-    /// A file ends where the keys' first letter changes. One with a block and a carrier would span all numbers between them, and
-    /// none of their files could pass it without being rewritten.
+    /// Ends a file where the keys' first letter changes. A file with both a block and a carrier would span all the
+    /// numbers between them, and no file of numbers could move past it without being rewritten.
     private static let filesOfOneKind = "sst_partitioner_factory={id=SstPartitionerFixedPrefixFactory;length=1}"
 
     private static func copy(_ options: OpaquePointer, with settings: [String]) throws(DatabaseError) -> OpaquePointer {

@@ -9,9 +9,9 @@ struct RowIterator: ~Copyable {
     /// Keeps the database open.
     private let database: OpenDatabase
 
-    /// Begins at the first row that is not before `first`, and stops before `end`, if there is one.
+    /// Starts at the first row at or after `first` and stops before `end`, if given.
     ///
-    /// `isPassing`: what is read won't be asked for again soon, and must not push other blocks out of the cache.
+    /// Set `isPassing` for rows that won't be read again soon, so that they don't evict other blocks from the cache.
     init(
         _ database: OpenDatabase,
         _ family: ColumnFamily,
@@ -37,7 +37,7 @@ struct RowIterator: ~Copyable {
         }
     }
 
-    /// Stands nowhere before the first `seek`.
+    /// Has no position until the first `seek`.
     init(_ database: OpenDatabase, _ family: ColumnFamily, to end: [UInt8]?, isPassing: Bool = false) {
         self.database = database
         options = OpenDatabase.makeReadOptions()
@@ -89,7 +89,7 @@ struct RowIterator: ~Copyable {
         }
     }
 
-    /// A walk that ended early because of an error must not look like a short one.
+    /// Throws if iteration ended early because of an error, so that it is not mistaken for the end of the rows.
     func check() throws(DatabaseError) {
         let iterator = iterator
         try DatabaseError.checked { rocksdb_iter_get_error(iterator, $0) }

@@ -1,12 +1,12 @@
 import CRocksDB
 import Glibc
 
-/// The C library's memory of a process that may open a store.
+/// Configures the C library's heaps for a process that may open a store.
 public enum SharedHeaps {
-    /// Lets the threads share heaps, one for two processors. Has no effect on heaps that there are already, so it comes first.
+    /// Makes threads share heaps, one for every two processors. Call it first, because existing heaps are not affected.
     ///
-    /// Many threads read the store, some for a short time only. With a heap for each, blocks that the cache drops stay where no
-    /// other reader can use them: a node that had given a copy to another held a third more than it used.
+    /// Many threads read the store, some only briefly. With a heap per thread, blocks evicted from the cache can't be
+    /// reused by other readers. A node that had sent a full copy to a peer held a third more memory than it used.
     public static func use() {
         _ = mallopt(M_ARENA_MAX, Int32(max(1, sysconf(Int32(_SC_NPROCESSORS_ONLN)) / 2)))
     }

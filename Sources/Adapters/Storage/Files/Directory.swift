@@ -1,8 +1,8 @@
 import Glibc
 
-/// What a store needs to know and do about directories.
+/// Directory operations for a store.
 package enum Directory {
-    /// Makes an entry that was created or renamed last after a crash (safety rule 25).
+    /// Makes a created or renamed entry survive a crash (safety rule 25).
     static func sync(_ path: String) throws(StoreError) {
         let directory = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
         guard directory >= 0 else { throw .system(path, "open the directory", errno: errno) }
@@ -33,7 +33,7 @@ package enum Directory {
         return nil
     }
 
-    /// The size of a directory's files with names that end so; 0 if it can't be read.
+    /// The total size of a directory's files with this suffix, or 0 if it can't be read.
     static func bytes(in path: String, suffix: String) -> UInt64 {
         guard let directory = opendir(path) else { return 0 }
         defer { closedir(directory) }

@@ -3,7 +3,7 @@ import Synchronization
 
 /// Watches the free space of a file system, so that new work is refused before a write fails (safety rule 23).
 public final class DiskSpace: Sendable {
-    /// How old an answer may be, in milliseconds.
+    /// How long a measurement is cached, in milliseconds.
     public static let refreshMilliseconds: UInt64 = 1_000
 
     private struct Reading {
@@ -37,8 +37,7 @@ public final class DiskSpace: Sendable {
         self.nowMilliseconds = nowMilliseconds
     }
 
-    /// Whether less than the reserve is free. Asks the system at most once per second; a system that gives no answer
-    /// counts as nearly full.
+    /// Whether less than the reserve is free. Checks at most once per second. A failed check counts as nearly full.
     public var isNearlyFull: Bool {
         reading.withLock { reading in
             let now = nowMilliseconds()

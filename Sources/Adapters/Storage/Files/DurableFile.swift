@@ -1,6 +1,6 @@
 import Glibc
 
-/// Small files that are whole after a crash: either the old content or the new one (safety rule 25).
+/// Small files that have either their old or their new content after a crash (safety rule 25).
 package enum DurableFile {
     /// Writes to a temporary name, syncs, renames, syncs the directory.
     package static func write(_ text: String, to path: String) throws(StoreError) {

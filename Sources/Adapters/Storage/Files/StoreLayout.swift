@@ -3,20 +3,20 @@ struct StoreLayout: Sendable {
     /// The directory itself.
     let path: String
 
-    /// Says whose store it is; written last when formatting, so a directory without it is not a store.
+    /// Identifies the store's owner. Written last when formatting, so a directory without it is not a store.
     var identityFile: String { path + "/identity" }
 
     /// How far the database got, see `TailWitness`.
     var witnessFile: String { path + "/witness" }
 
-    /// Stands here after a write failed; its text is the reason (safety rule 22).
+    /// Created after a failed write, and contains the reason (safety rule 22).
     var failureMarker: String { path + "/failed" }
 
     /// RocksDB's own directory.
     var database: String { path + "/rocksdb" }
 
-    /// Refuses a disk on which RocksDB would find no room for what it writes first: the rows of its log as a table, and some
-    /// small files. It would end the process in the middle of that.
+    /// Fails if the disk lacks space for what RocksDB writes on opening: its log's rows as a table, and some small
+    /// files. RocksDB would otherwise abort the process.
     func checkRoom() throws(StoreError) {
         let needed = Directory.bytes(in: database, suffix: ".log") + StoreLayout.openingBytes
         guard let free = DiskSpace.freeBytes(at: path), free < needed else { return }

@@ -1,6 +1,6 @@
 import Glibc
 
-/// The system's words for an error number.
+/// The system's description of an error number.
 enum SystemError {
     static func text(_ code: Int32) -> String {
         guard let text = strerror(code) else { return "error \(code)" }

@@ -1,15 +1,16 @@
 import Glibc
 import Replication
 
-/// A small file beside the database that says how far the database got, so that a log whose end can't be read does not
-/// pass for one that ends there (safety rule 15).
+/// A small file next to the database that records how far the database got, so that a log with an unreadable tail is
+/// not mistaken for a complete one (safety rule 15).
 ///
-/// Written after each synced batch, so it is never ahead of a whole database, and synced once a second. A killed process
-/// leaves it exact; a power failure may leave it up to a second behind, which hides a loss, and never makes one up.
+/// It is written after each synced batch, so it is never ahead of an intact database, and it is synced once per second.
+/// It is exact after a killed process. After a power failure it may be up to a second behind, which can hide a loss but
+/// never reports a false one. Writes alternate between two slots:
 ///
 ///     slot 0 | slot 1      each: feed position, round bound, check; 8 bytes each, big-endian
 ///
-/// Writes take turns, so that a torn one leaves the other. Used on the storage thread only.
+/// A torn write therefore leaves the other slot intact. Used only on the storage thread.
 final class TailWitness {
     private static let slotBytes = 24
     /// Between two syncs, in seconds.
@@ -76,7 +77,7 @@ final class TailWitness {
         return word(2) == check(witness) ? witness : nil
     }
 
-    /// Not the same for two numbers next to each other, and not 0 for an empty slot.
+    /// A checksum that differs for adjacent numbers and is not 0 for an empty slot.
     private static func check(_ witness: StoreWitness) -> UInt64 {
         var random = SplitMix64(seed: witness.feedSequence)
         var other = SplitMix64(seed: random.next() ^ witness.roundBound)

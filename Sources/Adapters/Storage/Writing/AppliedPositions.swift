@@ -1,8 +1,8 @@
 import Synchronization
 
-/// How far the feed on disk is, as of the last batch that was written.
+/// The feed's positions on disk as of the last written batch.
 ///
-/// A reader takes these numbers *before* it reads rows: they only rise, so rows read later are at least as new.
+/// A reader takes these *before* it reads rows. They only increase, so rows read later are at least as new.
 final class AppliedPositions: Sendable {
     private let settled: Atomic<UInt64>
     private let last: Atomic<UInt64>

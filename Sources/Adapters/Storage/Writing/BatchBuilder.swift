@@ -3,8 +3,8 @@ import Replication
 
 /// Turns store writes into the rows of one batch (safety rule 24).
 ///
-/// Registers and index rows go in the order of their keys: RocksDB finds the place behind the row before at once, and any other
-/// by a search. What is about the same row keeps the order of the writes.
+/// Registers and index rows are sorted by key, because RocksDB inserts right after the previous row without a search.
+/// Writes to the same row keep their order.
 struct BatchBuilder {
     private let rules: IndexRules
     private var registers: [(key: RegisterKey, write: Int)] = []
@@ -82,7 +82,7 @@ struct BatchBuilder {
         }
     }
 
-    /// Has a feed row that is on disk say that its acceptance is chosen.
+    /// Marks a feed row on disk as chosen.
     mutating func mark(_ row: FeedRow, at position: UInt64, in batch: borrowing WriteBatch) {
         putFeed(row.key, row.ballot, at: position, isChosen: true, to: batch)
     }

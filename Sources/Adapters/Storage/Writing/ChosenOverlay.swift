@@ -1,13 +1,13 @@
 import Synchronization
 
-/// Feed positions that are known to be chosen although neither the settled position nor their row says so yet, so that a
-/// change that was acknowledged shows in the next local read.
+/// Feed positions that are known to be chosen although neither the settled position nor their row shows it yet. This
+/// makes an acknowledged change visible in the next local read.
 ///
-/// The settled position says the same of nearly all of them a moment later, so most feed rows are written once instead
-/// of twice. A reader asks here *before* it reads the feed row: if the mark is written in between, the row says so. And it
-/// looks at the settled position once more after it: that is raised before positions go from here.
+/// The settled position covers nearly all of them a moment later, so most feed rows are written once instead of twice.
+/// A reader checks here *before* it reads the feed row, so a mark written in between shows in the row. It then rechecks
+/// the settled position, which is raised before positions are removed from here.
 final class ChosenOverlay: Sendable {
-    /// A bit for each position, 64 in a word: they come in rows.
+    /// One bit per position, 64 per word, because positions tend to be consecutive.
     private let words = Mutex<[UInt64: UInt64]>([:])
 
     func insert(_ positions: [UInt64]) {

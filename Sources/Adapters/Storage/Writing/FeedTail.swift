@@ -2,9 +2,10 @@ import Paxos
 import Replication
 import Synchronization
 
-/// The newest rows of the feed, as they are on disk: every peer asks for each of them a moment after it was written.
+/// The newest feed rows, cached because every peer requests each one shortly after it is written.
 ///
-/// It hears of a batch before `AppliedPositions` does, so that it is as new as the database for a reader that read those first.
+/// It is updated before `AppliedPositions`, so it is as current as the database for a reader that read the positions
+/// first.
 final class FeedTail: Sendable {
     private struct State {
         /// The position that the ring began with.

@@ -12,7 +12,7 @@ final class StorageQueue: Sendable {
         var writes: [StoreWrite] = []
         /// The commit sequence of the last write in `writes`; `nil` when nothing is to be reported.
         var through: UInt64?
-        /// Writes handed to the database and not yet done.
+        /// Writes that were passed to the database and have not completed.
         var inHand = 0
         var isWoken = false
         /// A batch is being written, and has not been reported.
@@ -27,7 +27,7 @@ final class StorageQueue: Sendable {
     private let overlay: ChosenOverlay
     private let tail: FeedTail
     private let applied: AppliedPositions
-    // Touched on `thread` only, and so needs no lock.
+    // Accessed only on `thread`, so it needs no lock.
     private nonisolated(unsafe) let witness: TailWitness
     private let markLimit: Int
     private let overflow: Int
@@ -74,7 +74,7 @@ final class StorageQueue: Sendable {
         for write in writes {
             if case .chosen(_, let row, let previous) = write {
                 marks.append(row.feedSequence)
-                // Without a version before there are no index rows to take away.
+                // Without a previous version, there are no index rows to remove.
                 if previous == nil { continue }
             }
             if rows.isEmpty { rows.reserveCapacity(writes.count) }
@@ -106,9 +106,9 @@ final class StorageQueue: Sendable {
 
     var counters: StoreCounters { state.withLock { $0.counters } }
 
-    /// Writes what is queued and takes no more; a second time does nothing. Not to be called from `onDurable`.
+    /// Writes what is queued and stops accepting writes. Idempotent. Do not call it from `onDurable`.
     ///
-    /// `writesMarks`: whether to write down what is chosen too, so that the next start has nothing to settle.
+    /// With `writesMarks`, also records what is chosen, so that the next start has nothing to settle.
     func close(writesMarks: Bool) {
         let wasClosed = state.withLock { state in
             defer { state.isClosed = true }
@@ -145,7 +145,7 @@ final class StorageQueue: Sendable {
             state.counters.add(writes: writes.count, wasSynced: synced != nil)
         }
         onDurable?(through)
-        // After the answers have left: nobody waits for it.
+        // This runs after the responses are sent, so no request waits for it.
         guard let synced else { return }
         if !witness.note(feedSequence: synced.feedSequence, roundBound: synced.roundBound) {
             fail(.write("the witness file next to the database can't be written"))
@@ -163,11 +163,11 @@ final class StorageQueue: Sendable {
             do throws(DatabaseError) {
                 if !batch.isEmpty { try database.write(batch, synced: builder.mustSync) }
             } catch {
-                // Never a second try (safety rule 22).
+                // Never retry (safety rule 22).
                 fail(.write(error.text))
             }
         }
-        // In this order: who does not find a position in the overlay any more looks at the settled one again.
+        // The order matters: a reader that no longer finds a position in the overlay rechecks the settled position.
         tail.note(writes)
         applied.raise(settledThrough: builder.settledThrough, last: builder.lastPosition)
         if builder.settledThrough > 0 { overlay.remove(through: builder.settledThrough) }
@@ -175,8 +175,8 @@ final class StorageQueue: Sendable {
         return StoreWitness(feedSequence: builder.lastPosition, roundBound: builder.roundBound)
     }
 
-    /// Has the feed rows say what only the overlay knows, when that is too much: an older acceptance stays open, so that the
-    /// settled position stands still. That bounds the overlay, and what a restart has to settle again.
+    /// Writes the overlay's marks to the feed rows when there are too many, which happens when an older open acceptance
+    /// holds back the settled position. This bounds both the overlay and the work to settle after a restart.
     private func writeMarks(beyond limit: Int) {
         guard overlay.count > limit else { return }
         let positions = overlay.positions(through: applied.lastPosition)
@@ -185,7 +185,7 @@ final class StorageQueue: Sendable {
         let batch = WriteBatch(database)
         var builder = BatchBuilder(rules: rules)
         do {
-            // A row that is gone was superseded, and stays gone: nobody else writes meanwhile.
+            // A missing row was superseded and stays missing, because there is no other writer.
             try database.get(.feed, positions.map { [UInt8](ordered: $0) }) { index, row in
                 if let row { builder.mark(try FeedRow(row), at: positions[index], in: batch) }
             }

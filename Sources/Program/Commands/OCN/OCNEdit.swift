@@ -10,7 +10,12 @@ struct OCNDetails: ParsableArguments {
     @Option(help: ArgumentHelp("The carrier type, such as CLEC or WIRELESS.", valueName: "type"))
     var companyType: String?
 
-    @Option(help: ArgumentHelp("active or inactive. An inactive OCN keeps its numbers but can't get more.", valueName: "status"))
+    @Option(
+        help: ArgumentHelp(
+            "active or inactive. An inactive OCN keeps its numbers but can't get more.",
+            valueName: "status"
+        )
+    )
     var status: String?
 }
 
@@ -89,7 +94,7 @@ struct OCNEdit: AsyncParsableCommand {
 
     @Option(help: ArgumentHelp("The carrier's default LRN. Pass an empty value to clear it.", valueName: "number"))
     var lrn: String?
-    
+
     @Option(name: .customLong("routing-number"), help: .hidden)
     var oldLRN: String?
 

@@ -45,7 +45,9 @@ public struct ClusterCertificates {
     public func list() throws -> [Entry] {
         let files = present([authorityFile, directory + "/node.pem"]) + nodeFiles
         guard !files.isEmpty else {
-            throw ConfigurationError("\(directory) contains no certificates: use the directory that `e164 cluster create` wrote")
+            throw ConfigurationError(
+                "\(directory) contains no certificates: use the directory that `e164 cluster create` wrote"
+            )
         }
         return try files.map { try entry($0, try read($0)) }
     }

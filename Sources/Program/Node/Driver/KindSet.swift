@@ -11,7 +11,9 @@ struct KindSet {
     /// - Parameter kinds: Lowercase letters.
     init(_ kinds: Set<Character>) {
         bits = kinds.reduce(0) { bits, kind in
-            guard kind.isLowercase, let letter = kind.asciiValue else { preconditionFailure("a kind must be a lowercase letter") }
+            guard kind.isLowercase, let letter = kind.asciiValue else {
+                preconditionFailure("a kind must be a lowercase letter")
+            }
             return bits | KindSet.bit(letter)
         }
     }
