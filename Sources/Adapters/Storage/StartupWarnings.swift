@@ -12,7 +12,7 @@ public enum StartupWarnings {
         guard swaps.split(separator: "\n").count > 1 else { return [] }
         return [
             """
-            Swap is on. A node that is swapped out responds slowly and looks down to its peers. Turn swap off (swapoff -a, \
+            Swap is on. A node that is swapped out responds slowly and appears dead. Turn swap off (swapoff -a, \
             and remove it from /etc/fstab), or lock the node's memory.
             """
         ]

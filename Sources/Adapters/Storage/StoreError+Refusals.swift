@@ -155,7 +155,7 @@ extension StoreError {
             .overflow,
             """
             \(path): more than \(limit) writes are waiting for the disk, far beyond the point where the node rejects \
-            new work. The node stops; nothing that was acknowledged is lost. Check the speed of the disk and start again.
+            new work. The node stops. No acknowledged change is lost. Check the disk's speed and start again.
             """
         )
     }

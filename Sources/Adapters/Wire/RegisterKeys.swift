@@ -52,7 +52,7 @@ public enum RegisterKeys {
 
     public static func key(_ ocn: OCN) -> RegisterKey { RegisterKey("o" + ocn.description) }
 
-    /// `nil` when `id` is no API key's: 4 to 32 small letters and digits.
+    /// `nil` unless `id` is a valid API key ID: 4 to 32 lowercase letters and digits.
     public static func key(apiKey id: String) -> RegisterKey? {
         isAPIKey(id) ? RegisterKey("k" + id) : nil
     }
@@ -61,14 +61,14 @@ public enum RegisterKeys {
 
     public static func key(session id: Identifier) -> RegisterKey { RegisterKey("s" + id.base32.lowercased()) }
 
-    /// `nil` when `id` is no webhook's: as an API key's.
+    /// `nil` unless `id` is a valid webhook ID, which has the same form as an API key ID.
     public static func key(hook id: String) -> RegisterKey? {
         isAPIKey(id) ? RegisterKey("w" + id) : nil
     }
 
     public static let secretSeal = RegisterKey("w-seal")
 
-    /// `fingerprint`: as `NumberCertificate.fingerprintText` has it.
+    /// `fingerprint` has the format of `NumberCertificate.fingerprintText`.
     public static func key(certificate fingerprint: String, of ocn: OCN) -> RegisterKey? {
         isFingerprint(fingerprint) ? RegisterKey("c\(ocn)-\(fingerprint)") : nil
     }
@@ -85,59 +85,59 @@ public enum RegisterKeys {
 
     // MARK: - From keys
 
-    /// `nil` for a key whose first letter stands for nothing here. The rest of the key is not looked at.
+    /// `nil` if the key's first letter is unknown. The rest of the key is not checked.
     public static func kind(of key: RegisterKey) -> RegisterKind? {
         kinds[Int(key.kindByte)]
     }
 
-    /// By their letters as bytes: every node asks this of every change.
+    /// Indexed by the letter's byte, because every node looks this up for every change.
     private static let kinds = (0...UInt8.max).map { RegisterKind(rawValue: Character(Unicode.Scalar($0))) }
 
-    /// `nil` for a key that is no number's.
+    /// `nil` for any other kind of key.
     public static func number(_ key: RegisterKey) -> TelephoneNumber? {
         guard kind(of: key) == .number else { return nil }
         return key.withBytes { TelephoneNumber(utf8: $0.dropFirst()) }
     }
 
-    /// `nil` for a key that is no block's.
+    /// `nil` for any other kind of key.
     public static func block(_ key: RegisterKey) -> BlockPrefix? {
         guard kind(of: key) == .block else { return nil }
         return key.withBytes { BlockPrefix(utf8: $0.dropFirst()) }
     }
 
-    /// `nil` for a key that is no area code's.
+    /// `nil` for any other kind of key.
     public static func areaCode(_ key: RegisterKey) -> AreaCode? {
         read(key, .areaCode, AreaCode.init(_:), RegisterKeys.key)
     }
 
-    /// `nil` for a key that is no OCN's.
+    /// `nil` for any other kind of key.
     public static func ocn(_ key: RegisterKey) -> OCN? {
         read(key, .ocn, OCN.init(_:)) { RegisterKeys.key($0) }
     }
 
-    /// The id of an API key; `nil` for a key that is none's.
+    /// The API key's ID, or `nil` for any other kind of key.
     public static func apiKey(_ key: RegisterKey) -> String? {
         let id = String(key.text.dropFirst())
         return kind(of: key) == .apiKey && isAPIKey(id) ? id : nil
     }
 
-    /// `nil` for a key that is no account's.
+    /// `nil` for any other kind of key.
     public static func account(_ key: RegisterKey) -> MailAddress? {
         read(key, .account, MailAddress.init(_:), RegisterKeys.key)
     }
 
-    /// The id of a session; `nil` for a key that is none's.
+    /// The session's ID, or `nil` for any other kind of key.
     public static func session(_ key: RegisterKey) -> Identifier? {
         read(key, .session, { Identifier(base32: $0) }, { RegisterKeys.key(session: $0) })
     }
 
-    /// The id of a webhook; `nil` for a key that is none's.
+    /// The webhook's ID, or `nil` for any other kind of key.
     public static func hook(_ key: RegisterKey) -> String? {
         let id = String(key.text.dropFirst())
         return kind(of: key) == .hook && isAPIKey(id) ? id : nil
     }
 
-    /// The id of a port order; `nil` for a key that is none's.
+    /// The port order's ID, or `nil` for any other kind of key.
     public static func portOrder(_ key: RegisterKey) -> Identifier? {
         guard key.text.hasPrefix(portOrderPrefix),
             let id = Identifier(base32: key.text.dropFirst(portOrderPrefix.count)), self.key(portOrder: id) == key
@@ -145,31 +145,31 @@ public enum RegisterKeys {
         return id
     }
 
-    /// `nil` for a key that is no customer's.
+    /// `nil` for any other kind of key.
     public static func customer(_ key: RegisterKey) -> CustomerID? {
         read(key, .customer, CustomerID.init(_:), RegisterKeys.key)
     }
 
     // MARK: - Prefixes, for scans
 
-    /// What the keys of all port orders begin with.
+    /// The key prefix of all port orders.
     public static let portOrderPrefix = "qp"
 
-    /// What the keys of all records of a kind begin with.
+    /// The key prefix of all records of a kind.
     public static func prefix(_ kind: RegisterKind) -> String { String(kind.rawValue) }
 
-    /// What the keys of all numbers begin with whose digits begin with these, country code first.
+    /// The key prefix of all numbers that start with these digits, country code first.
     public static func numberPrefix(_ digits: some StringProtocol) -> String { "n" + digits }
 
-    /// What the keys of all blocks begin with whose code begins with these digits, country code first.
+    /// The key prefix of all blocks whose code starts with these digits, country code first.
     public static func blockPrefix(_ digits: some StringProtocol) -> String { "b" + digits }
 
-    /// What the keys of all area codes of a country begin with.
+    /// The key prefix of all area codes in a country.
     public static func areaCodePrefix(countryCode: UInt16) -> String { "a\(countryCode)-" }
 
     // MARK: - Details
 
-    /// Reads what follows the letter, and checks that it has no second spelling.
+    /// Parses the text after the letter and checks that it is in canonical form.
     private static func read<Value>(
         _ key: RegisterKey,
         _ kind: RegisterKind,

@@ -70,7 +70,7 @@ final class OpenDatabase: @unchecked Sendable {
 
     static func makeReadOptions() -> OpaquePointer {
         guard let options = rocksdb_readoptions_create() else { preconditionFailure("out of memory") }
-        // Damage must be seen, not handed on (safety rule 20).
+        // Detect corruption instead of passing it on (safety rule 20).
         rocksdb_readoptions_set_verify_checksums(options, 1)
         return options
     }
@@ -205,7 +205,7 @@ final class OpenDatabase: @unchecked Sendable {
         return iterator
     }
 
-    /// Puts a copy in the place of a database that is closed. Table files are linked where they can be.
+    /// Replaces a closed database with a copy of this one. Table files are hard-linked where possible.
     func copy(over path: String) throws(DatabaseError) {
         let options = rocksdb_options_create()
         defer { rocksdb_options_destroy(options) }

@@ -1,9 +1,10 @@
 public import Paxos
 public import Replication
 
-/// What this node shows for a register: the latest version that it knows to be chosen.
+/// The latest version of a register that this node knows to be chosen.
 ///
-/// A local view. Other nodes may know a later version; nobody may conclude that a number is free or taken from it.
+/// This is a local view. Other nodes may know a later version, so never use it to conclude that a number is free or
+/// taken.
 public struct ChosenVersion: Hashable, Sendable {
     public let key: RegisterKey
     /// `nil`: the register was touched, but no chosen version of it is known here.

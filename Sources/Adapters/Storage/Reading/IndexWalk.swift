@@ -1,4 +1,4 @@
-/// Walks index rows that begin alike, in byte order, as they were when the walk began. Hints: see `IndexRules`.
+/// Iterates over a snapshot of the index rows with a prefix, in byte order. The rows are hints: see `IndexRules`.
 public final class IndexWalk {
     /// What it costs to seek to a row, measured in rows, when the seek has to read from disk.
     private static let jump = 200
@@ -7,9 +7,9 @@ public final class IndexWalk {
 
     private let store: Store
     private let rows: RowIterator
-    /// The first row behind those that begin so.
+    /// The first key after the prefix.
     private let end: [UInt8]?
-    /// Whether the walk was sent behind its last row.
+    /// Whether the walk has moved past its last row.
     private var isOver = false
     /// How many rows to step through before the next seek. Fewer after a long gap, because more tend to follow.
     private var patience = IndexWalk.steps
@@ -22,7 +22,7 @@ public final class IndexWalk {
         find(first.lexicographicallyPrecedes(prefix) ? prefix : first)
     }
 
-    /// The row here; `nil` behind the last one.
+    /// The current row, or `nil` after the last one.
     public var row: [UInt8]? { isValid ? [UInt8](rows.key) : nil }
 
     /// Goes on to the next row.
@@ -35,7 +35,7 @@ public final class IndexWalk {
     ///
     /// - Returns: What it cost, in rows that could have been looked at meanwhile.
     public func advance(to row: [UInt8]) -> Int {
-        // A row that is near is found sooner step by step.
+        // Stepping is faster than seeking for a nearby row.
         for steps in 0...patience {
             guard isValid, rows.key.lexicographicallyPrecedes(row) else {
                 patience = Self.steps
@@ -58,7 +58,7 @@ public final class IndexWalk {
         check()
     }
 
-    /// A walk that ended early because of an error must not look like a short one.
+    /// Fails if iteration ended early because of an error, so that it is not mistaken for the end of the rows.
     private func check() {
         if !rows.isValid { store.reading { _ in try rows.check() } }
     }

@@ -4,7 +4,7 @@ public import Replication
 extension Store {
     /// What an entry counts besides its content, in bytes, roughly its size in a message.
     private static let entryBytes = 64
-    /// How many versions are read in one look: more than that many may not fit into the page.
+    /// The number of versions per read. More than that may not fit in the page.
     private static let versionsAtOnce = 256
 
     /// The last position on disk, 0 if there is none.
@@ -26,7 +26,7 @@ extension Store {
         limit: Int,
         limitBytes: Int
     ) -> (entries: [FeedEntry], next: UInt64) {
-        // Both before the rows: they show at least that much.
+        // Read both positions before the rows, so that the rows are at least as new.
         let through = min(range.through, applied.lastPosition)
         let settledThrough = applied.settledThrough
         guard range.after < through else { return ([], range.after) }
@@ -69,7 +69,7 @@ extension Store {
         try tail.rows(at: positions, limit: limit) ?? storedFeedRows(at: positions, limit: limit, database).found
     }
 
-    /// The first rows at these positions as the database has them, and whether it has none behind them.
+    /// The first stored rows at these positions, and whether no more rows follow.
     private func storedFeedRows(
         at positions: ClosedRange<UInt64>,
         limit: Int,
@@ -87,9 +87,9 @@ extension Store {
         return (found, !rows.isValid)
     }
 
-    /// What `make` makes of the registers at these places, as far as it fits.
+    /// Applies `make` to the registers at these positions until the page is full.
     ///
-    /// `end`: the last position that was looked at, if not all were.
+    /// `end` is the last position examined, if the page filled up early.
     private func versions(
         at places: [FeedEntry],
         limitBytes: Int,

@@ -12,7 +12,7 @@ extension Store {
     ) -> [Version] {
         guard first <= last else { return [] }
         return reading { database in
-            // First the present version: should it move into the history meanwhile, it is found there.
+            // Read the current version first. If it moves into the history meanwhile, it is found there.
             let latest = try chosenVersion(key, database)?.version
             var versions: [Version] = []
             let end = HistoryRow.key(key, last) + [0]

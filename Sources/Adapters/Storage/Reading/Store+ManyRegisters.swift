@@ -1,6 +1,6 @@
 public import Replication
 
-/// Many registers in one look, as pages of a feed and of a search name them.
+/// Batch reads of registers, for pages of a feed or a search.
 extension Store {
     /// With at least this many adjacent registers, iterating costs less than looking up each one.
     private static let shortestWalk = 16
@@ -17,7 +17,7 @@ extension Store {
         return found
     }
 
-    /// Lends the rows that there are to `body`, in any order, each with the index of its key.
+    /// Lends each existing row to `body` with the index of its key, in any order.
     func rows(
         of keys: [RegisterKey],
         isPassing: Bool,

@@ -2,9 +2,9 @@ import Paxos
 public import Replication
 
 extension Store {
-    /// What the node knows about itself. Before the first write.
+    /// Recovers the node's state. Call it before the first write.
     ///
-    /// Reads the feed after the settled position only, so it is quick however many records there are.
+    /// Reads the feed only after the settled position, so it is fast regardless of the number of records.
     public func recover() -> RecoveredState {
         reading { database in
             RecoveredState(

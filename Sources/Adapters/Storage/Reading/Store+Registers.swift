@@ -32,7 +32,7 @@ extension Store {
         reading { database in try chosenVersion(key, database) }
     }
 
-    /// The same of many registers, in the order of the keys.
+    /// The local views of many registers, in the order of the keys.
     public func chosenVersions(_ keys: [RegisterKey]) -> [ChosenVersion?] {
         guard keys.count > 1 else { return keys.map(chosenVersion) }
         return reading { database in
@@ -49,8 +49,8 @@ extension Store {
     }
 
     func chosenVersion(_ key: RegisterKey, _ database: OpenDatabase) throws -> ChosenVersion? {
-        // Between two reads a batch may have moved the register on; then look again. Each time it has been accepted
-        // again, so this ends.
+        // A batch may update the register between the two reads. If so, retry. Each retry follows a new acceptance, so
+        // the loop ends.
         var missing: UInt64?
         while true {
             let settledThrough = applied.settledThrough
@@ -63,8 +63,8 @@ extension Store {
             case nil: return nil
             case .version(let version): return version
             case .movedOn(let position):
-                // The same register row twice, and no feed row for it: they are written together. (One that was settled
-                // meanwhile is not seen twice: the position is taken again.)
+                // The same register row twice without a feed row means corruption, because they are written together. A
+                // row that was settled meanwhile is not seen twice, because the position is read again.
                 if position == missing { throw MalformedRow(what: "feed") }
                 missing = position
             }
@@ -90,7 +90,7 @@ extension Store {
 
     /// How the acceptance at this position stands; `settledThrough` was taken before its row was read.
     func standing(at position: UInt64, settledThrough: UInt64, _ database: OpenDatabase) throws -> Standing {
-        // Nearly always this; the feed is asked for the newest acceptances only.
+        // The common case. Only the newest acceptances need a feed lookup.
         if position <= settledThrough || overlay.contains(position) { return .chosen }
         if position <= applied.settledThrough { return .settledMeanwhile }
         return try database.get(.feed, [UInt8](ordered: position)) { bytes in

@@ -1,7 +1,7 @@
 import Paxos
 public import Replication
 
-/// A register that a scan has come to. Lent for the time of one call.
+/// A register visited by a scan. Valid only during the callback.
 public struct ScannedRegister: ~Copyable {
     public let key: RegisterKey
     private let row: RegisterRow
@@ -113,7 +113,7 @@ extension Store {
 }
 
 extension UnsafeRawBufferPointer {
-    /// Whether these bytes stand together somewhere. The standard library's `contains` is ten times slower.
+    /// Whether these bytes occur consecutively. The standard library's `contains` is ten times slower.
     fileprivate func contains(_ text: [UInt8]) -> Bool {
         guard let first = text.first else { return true }
         guard count >= text.count else { return false }

@@ -18,7 +18,7 @@ extension Store {
     /// Table files on disk, in bytes, without logs.
     public var diskUse: UInt64 { database.open.fileBytes }
 
-    /// RocksDB's own account of its writes, syncs and stalls, for somebody who looks into a slow disk.
+    /// RocksDB's statistics on writes, syncs and stalls, for diagnosing a slow disk.
     public var diagnosis: String { database.open.text("rocksdb.dbstats") ?? "" }
 
     private func estimatedRows(_ family: ColumnFamily) -> UInt64 {

@@ -1,12 +1,12 @@
 import Paxos
 
-/// A row that passed its checksum and still makes no sense.
+/// A row that passed its checksum but can't be decoded.
 package struct MalformedRow: Error {
     /// Which kind of row.
     let what: String
 }
 
-/// Takes a row apart, front to back.
+/// Decodes a row from front to back.
 package struct RowReader {
     private var rest: UnsafeRawBufferPointer
     private let what: String

@@ -95,7 +95,7 @@ struct ProtobufReader {
         ProtobufReader(try bytes())
     }
 
-    /// Passes over a field that nobody here knows.
+    /// Skips an unknown field.
     mutating func skip(_ tag: ProtobufTag) throws(WireError) {
         switch tag.rawValue & 7 {
         case 0: _ = try varint()

@@ -1,7 +1,7 @@
-/// Appends protobuf fields to bytes. Fields in ascending order give the bytes that generated code would.
+/// Appends protobuf fields to a buffer. Fields written in ascending order produce the same bytes as generated code.
 ///
-/// Without a note, a field with its default value is left out. Memory of its own instead of an array: room is made
-/// once for each field, not for each byte.
+/// Unless noted, a field with its default value is omitted. The writer manages its own memory, so it checks capacity
+/// once per field instead of once per byte.
 struct ProtobufWriter: ~Copyable {
     private var memory: UnsafeMutablePointer<UInt8>
     private var capacity: Int

@@ -1,19 +1,20 @@
 public import Numbering
 
-/// The part of a block's record by which the block is found, and which says whose it is.
+/// The indexed fields of a block's record, including its holder.
 ///
-/// Every node reads it of every version that it accepts or learns of, so it is read without the rest of the record.
+/// Every node reads these from every version that it accepts or learns, so they are decoded without the rest of the
+/// record.
 public struct BlockListing: Hashable, Sendable {
     public let prefix: BlockPrefix
     /// `nil`: in the open pool.
     public let holder: OCN?
-    /// Whether the block changes hands, so that nobody gets a number of it for the moment.
+    /// Whether the block is changing holders, during which none of its numbers can be assigned.
     public let isChanging: Bool
     public let rateCentre: RateCentre?
 }
 
 extension BlockListing {
-    /// Of a record that was read as a whole.
+    /// Extracts the listing from a fully decoded record.
     public init(_ record: BlockRecord) {
         self.init(
             prefix: record.prefix,
@@ -25,7 +26,7 @@ extension BlockListing {
 }
 
 extension RecordCodec {
-    /// What stands in a block's record about how it is found. The rest of the record is not looked at.
+    /// Decodes only the record's indexed fields.
     public static func decodeBlockListing(_ bytes: [UInt8]) throws(WireError) -> BlockListing {
         try decode(bytes, "block") { (reader) throws(WireError) in try reader.blockListing() }
     }

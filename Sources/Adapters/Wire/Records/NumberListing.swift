@@ -1,8 +1,8 @@
 public import Numbering
 
-/// The part of a number's record by which the number is found: what the index rows of a version are made of.
+/// The fields of a number's record from which its index rows are built.
 ///
-/// Every node makes these rows of every version that it accepts, so they are read without the rest of the record.
+/// Every node builds these rows for every version that it accepts, so they are decoded without the rest of the record.
 public struct NumberListing: Hashable, Sendable {
     public let number: TelephoneNumber
     public let state: NumberState
@@ -15,13 +15,13 @@ public struct NumberListing: Hashable, Sendable {
     public let customer: CustomerID?
     public let port: NumberPort?
     public let certificate: NumberCertificate?
-    /// Whether the record says anything about PINs, ports, contacts or locks, or lost its last lock just now, so that a look
-    /// at all of it is worth while.
+    /// Whether the record has PINs, ports, contacts or locks, or just lost its last lock, so that it needs a full
+    /// decode.
     public let hasProtection: Bool
 }
 
 extension NumberListing {
-    /// Of a record that was read as a whole.
+    /// Extracts the listing from a fully decoded record.
     public init(_ record: NumberRecord) {
         self.init(
             number: record.number,
@@ -43,7 +43,7 @@ extension NumberListing {
 }
 
 extension RecordCodec {
-    /// What stands in a number's record about how it is found. The rest of the record is not looked at.
+    /// Decodes only the record's indexed fields.
     public static func decodeListing(_ bytes: [UInt8]) throws(WireError) -> NumberListing {
         try decode(bytes, "number") { (reader) throws(WireError) in try reader.numberListing() }
     }
@@ -52,7 +52,7 @@ extension RecordCodec {
 extension ProtobufReader {
     fileprivate mutating func numberListing() throws(WireError) -> NumberListing {
         var number: TelephoneNumber?
-        // As `numberRecord` has it when nothing is said.
+        // The default when the field is absent.
         var state = NumberState.assigned
         var ocn: OCN?
         var type: LineType?

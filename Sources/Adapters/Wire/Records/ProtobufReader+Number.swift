@@ -13,7 +13,7 @@ extension ProtobufReader {
     }
 
     mutating func numberStanding() throws(WireError) -> (state: NumberState, until: Timestamp?) {
-        // As `NumberFields` has it when nothing is said.
+        // The default when the field is absent.
         var state = NumberState.assigned
         var until: Timestamp?
         while let tag = try tag() {
@@ -75,7 +75,7 @@ private struct NumberFields {
     var createdAt: Timestamp?
     var ocn: OCN?
     var portedFrom: OCN?
-    /// `.some(nil)` when it was said that there is none; `nil` when nothing was said, which means `ocn`.
+    /// `.some(nil)` if explicitly empty. `nil` if absent, which means `ocn`.
     var originalOCN: OCN??
     var allocatedByPlace: UInt64 = 0
     var allocatedBy: RequestMark?

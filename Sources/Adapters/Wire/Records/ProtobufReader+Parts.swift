@@ -54,7 +54,7 @@ struct RecordHead {
     }
 }
 
-/// Provenance as it travels: without a request id when the request is the last of the ring, as is the operation then.
+/// Provenance as encoded. The request ID and the operation are omitted if the request is the last one in the ring.
 struct ReadProvenance {
     var time = Timestamp.epoch
     var actor = ""
@@ -66,7 +66,7 @@ struct ReadProvenance {
     var trailingAttempts: UInt64 = 0
 }
 
-/// A request as it travels, in the ring or alone.
+/// A request as encoded, in the ring or alone.
 struct ReadRequest {
     var mark: RequestMark
     var operation: Operation

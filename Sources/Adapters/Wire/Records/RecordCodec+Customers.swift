@@ -46,7 +46,7 @@ extension ProtobufReader {
 
     mutating func customerID(_ name: String) throws(WireError) -> CustomerID {
         let text = try string()
-        // One customer has one spelling here.
+        // Accept only the canonical form of the ID.
         guard let id = CustomerID(text), id.description == text else { throw .invalid(name) }
         return id
     }
@@ -55,7 +55,7 @@ extension ProtobufReader {
 extension RecordCodec {
     // MARK: - Customers
 
-    /// As for numbers.
+    /// Encodes the record, keeping fields from newer versions as for number records.
     public static func encode(_ record: CustomerRecord, over base: [UInt8]? = nil) -> [UInt8] {
         var writer = ProtobufWriter(capacity: 192)
         writer.write(record)

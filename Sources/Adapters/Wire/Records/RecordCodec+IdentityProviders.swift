@@ -1,7 +1,7 @@
 import Numbering
 
 extension RecordCodec {
-    /// As for numbers.
+    /// Encodes the record, keeping fields from newer versions as for number records.
     public static func encode(_ record: IdentityProviderRecord, over base: [UInt8]? = nil) -> [UInt8] {
         var writer = ProtobufWriter(capacity: 256)
         writer.write(record)

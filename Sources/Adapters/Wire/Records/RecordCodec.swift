@@ -30,7 +30,7 @@ public enum RecordCodec {
         try decode(bytes, "number") { (reader) throws(WireError) in try reader.numberRecord() }
     }
 
-    /// The state of a number and until when it lasts, as stored, without a look at the rest.
+    /// Decodes only a number's stored state and its end time.
     public static func decodeStanding(
         _ bytes: [UInt8]
     ) throws(WireError) -> (state: NumberState, until: Timestamp?) {
@@ -39,7 +39,7 @@ public enum RecordCodec {
 
     // MARK: - Blocks
 
-    /// As for numbers.
+    /// Encodes the record, keeping fields from newer versions as for number records.
     public static func encode(_ record: BlockRecord, over base: [UInt8]? = nil) -> [UInt8] {
         var writer = ProtobufWriter(capacity: 128)
         writer.write(record)
@@ -52,7 +52,7 @@ public enum RecordCodec {
 
     // MARK: - Area codes
 
-    /// As for numbers.
+    /// Encodes the record, keeping fields from newer versions as for number records.
     public static func encode(_ record: AreaCodeRecord, over base: [UInt8]? = nil) -> [UInt8] {
         var writer = ProtobufWriter(capacity: 192)
         writer.write(record)
@@ -65,7 +65,7 @@ public enum RecordCodec {
 
     // MARK: - OCNs
 
-    /// As for numbers.
+    /// Encodes the record, keeping fields from newer versions as for number records.
     public static func encode(_ record: OCNRecord, over base: [UInt8]? = nil) -> [UInt8] {
         var writer = ProtobufWriter(capacity: 192)
         writer.write(record)
@@ -78,7 +78,7 @@ public enum RecordCodec {
 
     // MARK: - Port orders
 
-    /// As for numbers.
+    /// Encodes the record, keeping fields from newer versions as for number records.
     public static func encode(_ record: PortOrderRecord, over base: [UInt8]? = nil) -> [UInt8] {
         var writer = ProtobufWriter(capacity: 256 + 2 * record.count)
         writer.write(record)
@@ -91,7 +91,7 @@ public enum RecordCodec {
 
     // MARK: - API keys
 
-    /// As for numbers.
+    /// Encodes the record, keeping fields from newer versions as for number records.
     public static func encode(_ record: APIKeyRecord, over base: [UInt8]? = nil) -> [UInt8] {
         var writer = ProtobufWriter(capacity: 256)
         writer.write(record)
@@ -104,7 +104,7 @@ public enum RecordCodec {
 
     // MARK: - Certificates of carriers
 
-    /// As for numbers.
+    /// Encodes the record, keeping fields from newer versions as for number records.
     public static func encode(_ record: CarrierCertificate, over base: [UInt8]? = nil) -> [UInt8] {
         var writer = ProtobufWriter(capacity: 2_048)
         writer.write(record)
@@ -117,7 +117,7 @@ public enum RecordCodec {
 
     // MARK: - Accounts
 
-    /// As for numbers.
+    /// Encodes the record, keeping fields from newer versions as for number records.
     public static func encode(_ record: AccountRecord, over base: [UInt8]? = nil) -> [UInt8] {
         var writer = ProtobufWriter(capacity: 256)
         writer.write(record)
@@ -130,7 +130,7 @@ public enum RecordCodec {
 
     // MARK: - Sessions
 
-    /// As for numbers.
+    /// Encodes the record, keeping fields from newer versions as for number records.
     public static func encode(_ record: SessionRecord, over base: [UInt8]? = nil) -> [UInt8] {
         var writer = ProtobufWriter(capacity: 224)
         writer.write(record)
@@ -143,7 +143,7 @@ public enum RecordCodec {
 
     // MARK: - Webhooks
 
-    /// As for numbers.
+    /// Encodes the record, keeping fields from newer versions as for number records.
     public static func encode(_ record: HookRecord, over base: [UInt8]? = nil) -> [UInt8] {
         var writer = ProtobufWriter(capacity: 256)
         writer.write(record)

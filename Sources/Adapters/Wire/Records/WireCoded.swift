@@ -1,8 +1,8 @@
 import Numbering
 
-/// An enumeration's values by the numbers that `proto/records.proto` gives them.
+/// Maps an enumeration's cases to their numbers in `proto/records.proto`.
 ///
-/// Numbers are for ever, whatever becomes of a case's name or place.
+/// The numbers never change, even if a case is renamed or reordered.
 protocol WireCoded {
     var wireCode: UInt64 { get }
     /// `nil` for a number that only newer nodes know.

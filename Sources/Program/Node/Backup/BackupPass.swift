@@ -66,7 +66,8 @@ struct BackupPass {
             }
             if let conflict = found.first(where: { $0.kind == .conflict }) {
                 throw BackupError(
-                    "\(conflict.key) has two values under one ballot, here and at node \(neighbour): run e164 cluster verify"
+                    "\(conflict.key) has two values under one ballot, here and at node \(neighbour): "
+                        + "run e164 cluster verify"
                 )
             }
             keys.formUnion(found.filter { $0.kind == .behindHere }.map(\.key))

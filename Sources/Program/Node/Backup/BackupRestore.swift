@@ -107,7 +107,7 @@ public enum BackupRestore {
         }
         guard let free = DiskSpace.freeBytes(at: folder.path), free < needed else { return }
         throw BackupError(
-            "\(directory): the new cluster needs about \(needed >> 20 + 1) MB, and the disk has \(free >> 20) MB free. \(advice)"
+            "\(directory): the new cluster needs about \(needed >> 20 + 1) MB; \(free >> 20) MB are free. \(advice)"
         )
     }
 

@@ -108,7 +108,7 @@ public struct ClusterCertificates {
     private func authority() throws -> ClusterAuthority {
         guard FileManager.default.isReadableFile(atPath: keyFile) else {
             throw ConfigurationError(
-                "\(keyFile) can't be read: look where you ran `e164 cluster create`. If it is lost, use --authority --new-key"
+                "\(keyFile) can't be read: look where you ran `e164 cluster create`. If lost, use --authority --new-key"
             )
         }
         return try ClusterAuthority(certificatePEM: read(authorityFile), privateKeyPEM: read(keyFile))

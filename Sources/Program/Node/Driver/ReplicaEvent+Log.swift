@@ -62,7 +62,7 @@ extension ReplicaEvent {
             }
             logger.error(
                 """
-                this node's clock is off: correct it, preferably with NTP. Until then, the node uses its peers' time and \
+                this node's clock is off: correct it, preferably with NTP. Until then, it uses its peers' time and \
                 leaves them to complete due ports and to release numbers whose reservation or aging period has ended
                 """,
                 metadata: ["clock.offset.seconds": "\(offset)"]

@@ -39,7 +39,7 @@ struct ENUMSettings {
         let text = String(decoding: bytes.prefix(8_192), as: UTF8.self)
         guard let start = text.range(of: "Private-key-format: v1")?.lowerBound, text.contains("\nPrivateKey: ") else {
             throw ConfigurationError(
-                "'enum.dnssecKey': \(path) contains no private key; create one with: pdnsutil generate-zone-key ksk ecdsa256"
+                "'enum.dnssecKey': \(path) has no private key; run: pdnsutil generate-zone-key ksk ecdsa256"
             )
         }
         return String(text[start...])
