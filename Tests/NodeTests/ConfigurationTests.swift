@@ -69,18 +69,18 @@ struct ConfigurationTests {
         arguments: [
             (
                 "logLevel: notice\nmessages: {smtp: {password: hunter2}}\nlogLevel: info",
-                "'logLevel' is there twice, in lines 1 and 3"
+                "'logLevel' appears twice, in lines 1 and 3"
             ),
             (
                 "messages:\n  smtp:\n    port: 25\n    password: hunter2\n    port: 26",
-                "'port' is there twice, in lines 3 and 5"
+                "'port' appears twice, in lines 3 and 5"
             ),
-            ("messages: {smtp: {password: hunter2, password: hunter2}}", "'password' is there twice, in line 1"),
+            ("messages: {smtp: {password: hunter2, password: hunter2}}", "'password' appears twice, in line 1"),
             ("api:\n\thost: localhost", "line 2 begins with a tab"),
             ("node: 1\nlogLevel:\u{A0}info\n", "line 2 has a no-break space"),
             ("messages: {smtp: {password: 'hunter2}}", "line "),
             ("messages: {smtp: {password: [hunter2]}}", "'cluster' is missing"),
-            ("hunter2", "not a list of keys"),
+            ("hunter2", "not a YAML mapping of keys"),
         ]
     )
     func secrets(text: String, says: String) throws {

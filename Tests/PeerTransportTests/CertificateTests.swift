@@ -98,7 +98,7 @@ import Testing
         try SecretFile.create("secret\n", at: path)
         var status = stat()
         #expect(stat(path, &status) == 0 && status.st_mode & 0o777 == 0o600)
-        let refusal = PeerTransportError(.fileExists, "\(path) is there already")
+        let refusal = PeerTransportError(.fileExists, "\(path) already exists")
         #expect(throws: refusal) { try SecretFile.create("other\n", at: path) }
         #expect(try String(contentsOfFile: path, encoding: .utf8) == "secret\n")
         #expect(throws: PeerTransportError.self) { try SecretFile.create("x", at: "\(folder)/none/node.key") }

@@ -24,7 +24,7 @@ struct LifeTests {
                 end = .now
             }
             #expect(ContinuousClock.now - end < .seconds(30))
-            await nodes[0].log.waitForLog("session down", "the peer said goodbye")
+            await nodes[0].log.waitForLog("session down", "the peer ended the stream")
             await nodes[0].log.waitForLog("link down", "ended by the peer: shutting down")
             await nodes[0].log.wait(for: .sessionDown(NodeID(2)))
             #expect(nodes[1].log.events.contains(.linkDown(NodeID(1), reason: "shutting down")))

@@ -79,7 +79,7 @@ struct RefusalTests {
             return try cluster.issue(NodeID(2), name: "other", by: other)
         }
         #expect(!answer.contains("HTTP/1.1"))
-        await node.log.waitForLog("peer connection failed", "node/2 is not from this cluster's authority")
+        await node.log.waitForLog("peer connection failed", "node/2 was not issued by this cluster's CA")
     }
 
     @Test("An expired certificate ends the handshake")
@@ -117,7 +117,7 @@ struct RefusalTests {
         try await one.dial(NodeID(2), port: three.transport.bind())
         try await three.running {
             try await one.running {
-                await one.log.waitForLog("link down", "the certificate at this address speaks for", "node/3")
+                await one.log.waitForLog("link down", "the certificate at this address belongs to", "node/3")
             }
         }
         #expect(!three.log.events.contains { if case .sessionUp = $0 { true } else { false } })

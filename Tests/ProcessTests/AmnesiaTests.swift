@@ -40,7 +40,7 @@ struct AmnesiaTests {
             let answer = try? await cluster.call(.GET, 3, "/v1/cluster")
             return answer?.json["quorum.standing"] == "quarantined"
         }
-        #expect(cluster.log(3).contains("never start a node from a backup"))
+        #expect(cluster.log(3).contains("Never start a node from a backup"))
         #expect(try await cluster.call(.GET, 3, "/readyz").status == 503)
         let refused = try await cluster.call(
             .POST,
@@ -79,7 +79,7 @@ struct AmnesiaTests {
         try FileManager.default.createDirectory(atPath: data, withIntermediateDirectories: false)
         try cluster.start(3)
         try await cluster.wait("node 3 to refuse") {
-            cluster.log(3).contains("never starts on an empty directory by itself")
+            cluster.log(3).contains("never starts on an empty directory, because")
         }
     }
 

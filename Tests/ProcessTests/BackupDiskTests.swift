@@ -74,7 +74,7 @@ struct BackupDiskTests {
             let (status, text) = try await cluster.run(["cluster", "backup"], at: [1])
             #expect(status == 1 && text.contains("The backup failed"), "\(text)")
             #expect(text.contains(reason), "\(text)")
-            #expect(text.contains("Make room, or let `backups` in node.yaml name another disk."), "\(text)")
+            #expect(text.contains("Free up space, or set `backups` in node.yaml to a directory on another disk."), "\(text)")
             #expect(Self.content(folder) == [others])
             #expect(cluster.log(1).contains("the backup failed"))
             try await Self.fill(cluster, room == "0" ? 30..<31 : 31..<32)
@@ -132,10 +132,10 @@ struct BackupDiskTests {
             isMade = ended == 0
             guard !isMade else { break }
             #expect(ended == 1, "\(room): \(words)")
-            let ways = ["the new cluster takes about", "No space left on device"].filter(words.contains)
+            let ways = ["the new cluster needs about", "No space left on device"].filter(words.contains)
             #expect(ways.count == 1, "\(room): \(words)")
             found.formUnion(ways)
-            #expect(words.contains("Nothing was made of the backup. Make room, or name"), "\(room): \(words)")
+            #expect(words.contains("Nothing was restored. Free up space, or use"), "\(room): \(words)")
             #expect(!words.contains("replace this node"), "\(room): \(words)")
             #expect(Self.files.fileExists(atPath: target) == isThere, "\(room)")
             #expect(Self.content(target).isEmpty, "\(room): \(Self.content(target))")

@@ -130,8 +130,8 @@ struct BackupTests {
         let content = [UInt8](try #require(FileManager.default.contents(atPath: file)))
         let copy = file + ".damaged"
         var damages: [(String, [UInt8])] = [
-            ("cut off", Array(content.dropLast(1))), ("cut off", Array(content.prefix(content.count / 2))),
-            ("something follows", content + [0]), ("no backup of e164", Array("nonsense".utf8)),
+            ("truncated", Array(content.dropLast(1))), ("truncated", Array(content.prefix(content.count / 2))),
+            ("extra data after", content + [0]), ("not an e164 backup", Array("nonsense".utf8)),
             ("a later version", Array("e164.space backup 2\n".utf8) + content.dropFirst(20)),
         ]
         for place in stride(from: 25, to: content.count, by: content.count / 40) {

@@ -99,7 +99,7 @@ struct ClockFaultTests {
             try await cluster.call(.GET, 1, "/v1/numbers/\(moving)?consistency=local").json["ocn"] == "073H"
         }
         try await cluster.wait("node 3 to be right again") {
-            cluster.log(3).contains("this node's clock is right again")
+            cluster.log(3).contains("this node's clock is correct again")
         }
         #expect(try await Self.claim(reserved, for: "073H", at: 3, cluster).status == 201)
     }

@@ -123,7 +123,7 @@ struct DiskFaultTests {
             return ready?.status == 200
         }
         cluster.end(.room, at: 3)
-        try await cluster.wait("node 3 to notice") { cluster.log(3).contains("the disk has room again") }
+        try await cluster.wait("node 3 to notice") { cluster.log(3).contains("the disk has enough free space again") }
         // It has to find out first what became of what it had accepted before.
         try await cluster.waitUntilReady(3)
         #expect(try await Self.claim(Self.number(0, 90), at: 3, cluster).status == 201)

@@ -67,7 +67,7 @@ struct MembershipTests {
         // The one that was replaced is told so, and decides nothing any more.
         try cluster.start(3)
         try await cluster.wait("node 3 to be told") {
-            cluster.log(3).contains("does not belong to the cluster any more")
+            cluster.log(3).contains("is no longer a member of the cluster")
         }
         #expect(try await cluster.call(.GET, 3, "/readyz").status == 503)
     }

@@ -98,7 +98,7 @@ struct UpkeepTests {
         try FileManager.default.setAttributes([.posixPermissions: 0o644], ofItemAtPath: keyFile)
         let (second, sick) = try await cluster.run(arguments, at: [1])
         #expect(second == 1 && sick.contains("2 problems found"), "\(sick)")
-        #expect(sick.contains("everybody on this machine can read \(keyFile)") && sick.contains("chmod o= "), "\(sick)")
+        #expect(sick.contains("every user on this machine can read \(keyFile)") && sick.contains("chmod o= "), "\(sick)")
         #expect(sick.contains("Check that it is running."), "\(sick)")
     }
 }

@@ -117,7 +117,7 @@ struct CarrierCertificateTests {
                 again
             )
         else { throw Unexpected() }
-        #expect(error.rule.contains("must be a new one"))
+        #expect(error.rule.contains("must be new; this one was removed"))
 
         fixture.clock.advance(days: 1)
         let first = try #require(await registry.certificates.revocationList())

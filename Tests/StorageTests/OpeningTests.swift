@@ -67,7 +67,7 @@ struct OpeningTests {
         let error = refusal()
         #expect(error?.code == .missing)
         #expect(error?.message.contains("this node has no store") == true)
-        #expect(error?.message.contains("never starts on an empty directory by itself") == true)
+        #expect(error?.message.contains("never starts on an empty directory, because") == true)
         #expect(FileManager.default.fileExists(atPath: path) == exists, "nothing was made")
     }
 
