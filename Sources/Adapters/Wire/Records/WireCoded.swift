@@ -71,7 +71,7 @@ extension Operation: WireCoded {
         case .requestBlock: 104
         case .manageIdentityProvider: 120
         case .assignMailDomains: 121
-        case .eraseData: 140
+        case .eraseData: 122
         }
     }
 
@@ -136,7 +136,7 @@ extension Operation: WireCoded {
         case 104: self = .requestBlock
         case 120: self = .manageIdentityProvider
         case 121: self = .assignMailDomains
-        case 140: self = .eraseData
+        case 122: self = .eraseData
         default: return nil
         }
     }
