@@ -85,7 +85,8 @@ struct KeyLimitTests {
         var caller = api.core.administrator
         caller.scopes?.removeAll { $0 == .manageHooks }
         var draft = AccountDraft()
-        (draft.name, draft.role) = ("Root", .systemAdministrator)
+        draft.name = "Root"
+        draft.role = .systemAdministrator
         let mail = try #require(MailAddress("root@registry.example"))
         guard case .done = await api.core.registry.accounts.make(mail, draft, RegistryFixture.request("1", caller))
         else {

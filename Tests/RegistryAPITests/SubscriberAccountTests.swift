@@ -136,7 +136,8 @@ struct SubscriberAccountTests {
         #expect(answers.count == 1)
         let message = try #require(api.core.outbox.entries.first)
         #expect(message.event == .addressInUse(carrier: "Telnyx LLC"))
-        #expect(message.recipient == .mail(try #require(MailAddress("ann@acme.example")), name: "Ann"))
+        let address = try #require(MailAddress("ann@acme.example"))
+        #expect(message.recipient == .mail(address, name: "Ann"))
         for verb in ["invite", "disable", "enable"] {
             let foreign = try await api.ask(.post, "\(ann)/\(verb)", as: telnyx)
             let missing = try await api.ask(.post, "/v1/accounts/nobody@acme.example/\(verb)", as: telnyx)

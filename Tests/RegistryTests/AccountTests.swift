@@ -33,17 +33,17 @@ struct AccountTests {
         else { throw Unexpected() }
         #expect(made.record.ocn == RegistryFixture.verizon)
         let again = RegistryFixture.request("again", Self.manager())
-        #expect(Self.refusal(await registry.accounts.make(Self.jane, Self.draft(), again)) == .exists)
+        #expect(Self.refusal(await registry.accounts.make(Self.jane, Self.draft(), again)) == .addressInUse)
         // Another carrier's manager learns nothing about it.
         let foreign = RegistryFixture.request("foreign", Self.manager(RegistryFixture.telnyx))
         #expect(
             Self.refusal(await registry.accounts.make(Self.jane, Self.draft(.carrier, RegistryFixture.telnyx), foreign))
-                == .denied(.otherOCN)
+                == .addressInUse
         )
         #expect(Self.refusal(registry.accounts.show(Self.jane, visibleTo: foreign.caller)) == .notFound)
         var rename = AccountDraft()
         rename.name = "Janet Doe"
-        #expect(Self.refusal(await registry.accounts.change(Self.jane, rename, foreign)) == .denied(.otherOCN))
+        #expect(Self.refusal(await registry.accounts.change(Self.jane, rename, foreign)) == .notFound)
         guard case .done(let renamed, _) = await registry.accounts.change(Self.jane, rename, again) else {
             throw Unexpected()
         }
@@ -59,8 +59,8 @@ struct AccountTests {
         #expect(Self.refusal(registry.accounts.show(Self.jane, visibleTo: carrier)) == .notFound)
         let request = RegistryFixture.request("carrier", carrier)
         #expect(Self.refusal(await registry.accounts.make(Self.jane, Self.draft(), request)) == denied)
-        #expect(Self.refusal(await registry.accounts.change(Self.jane, rename, request)) == denied)
-        #expect(Self.refusal(await registry.accounts.invite(Self.jane, request)) == denied)
+        #expect(Self.refusal(await registry.accounts.change(Self.jane, rename, request)) == .notFound)
+        #expect(Self.refusal(await registry.accounts.invite(Self.jane, request)) == .notFound)
     }
 
     @Test("An invitation is sent, and shown to whoever invites as nobody delivers it here")

@@ -149,6 +149,18 @@ struct ContactTests {
     @Test("A forgotten password's code goes to the contact that was asked for, or nowhere; the answer is the same")
     func forgotten() async throws {
         let registry = fixture.registry
+        let invited = try done(
+            await registry.accounts.inviteSubscriber(of: number, request("invite", fixture.verizonCaller))
+        )
+        let first = try #require(invited.code?.text)
+        try done(
+            await registry.accounts.setPassword(
+                of: .number(number),
+                code: first,
+                to: "an earlier password",
+                from: RequestOrigin()
+            )
+        )
         try await verified(.mail(mail), "mail")
         try await verified(.voice(mobile), "mobile")
         let ways: [(ContactKind?, MessageRecipient)] = [
