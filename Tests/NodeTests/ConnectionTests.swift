@@ -130,18 +130,18 @@ struct ConnectionTests {
         client.channel.close(promise: nil)
     }
 
-    @Test("Cancelling a response ends a write that waits for a stalled reader")
-    func cancelledWrite() async throws {
+    @Test("Canceling a response ends a write that waits for a stalled reader")
+    func canceledWrite() async throws {
         let table = Self.table()
         let (ends, ended) = AsyncStream.makeStream(of: Void.self)
         let answer: ClientChannel.RequestHandler = { [endless] request, channel in
             let body = await endless(request, channel).body
-            let cancelled = ResponseBody { writer in
+            let canceled = ResponseBody { writer in
                 withUnsafeCurrentTask { $0?.cancel() }
                 defer { ended.finish() }
                 try await body.write(writer)
             }
-            return Response(status: .ok, body: cancelled)
+            return Response(status: .ok, body: canceled)
         }
         try await serving(answer, connections: table) { listener in
             let client = try await Client(listener, sending: Self.get, reads: false)
