@@ -262,7 +262,8 @@ struct ErasureTests {
         api.core.clock.advance(days: 20)
         async let first = own.applyRetention(days: 30)
         async let second = other.applyRetention(days: 30)
-        #expect(await [first, second] == [true, true])
+        let outcomes = await [first, second]
+        #expect(outcomes == [true, true])
         #expect(await marked() == [])
         #expect(try await versions(number, as: root).count == 3)
     }

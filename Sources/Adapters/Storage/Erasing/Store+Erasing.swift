@@ -13,7 +13,8 @@ extension Store {
     ///
     /// `rewrite` returns `nil` to keep a row. A change removes the register's purge mark.
     public func rewriteHistory(of key: RegisterKey, through last: UInt64, _ rewrite: (Version) -> Version?) -> Bool {
-        reading { database in
+        guard last > 0 else { return false }
+        return reading { database in
             var isChanged = false
             let end = HistoryRow.key(key, last) + [0]
             let rows = RowIterator(database, .history, from: HistoryRow.key(key, 1), to: end, isPassing: true)

@@ -45,13 +45,12 @@ extension NumberRecord: ErasableRecord {
         case .formerSubscribers:
             if rule.carrier == nil || rule.carrier == ocn { self = publicFacts }
         case .portDetails:
-            if rule.carrier.map(isPortParty) ?? true { port?.details = .none }
+            let isParty = rule.carrier == nil || rule.carrier == port?.gaining || rule.carrier == port?.losing
+            if isParty { port?.details = PortDetails.none }
         case .customer, .portOrder, .account, .emailAddress:
             break
         }
     }
-
-    func isPortParty(_ carrier: OCN) -> Bool { port?.gaining == carrier || port?.losing == carrier }
 
     /// Copies what stays, so that a field added later is erased unless it is listed here.
     private var publicFacts: NumberRecord {
@@ -68,7 +67,7 @@ extension NumberRecord: ErasableRecord {
         record.certificate = certificate
         record.sessionGeneration = sessionGeneration
         record.port = port
-        record.port?.details = .none
+        record.port?.details = PortDetails.none
         if provenance.role == .customer { record.provenance.actor = MailAddress.erased.text }
         return record
     }

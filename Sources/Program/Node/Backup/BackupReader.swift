@@ -120,8 +120,8 @@ struct BackupReader {
         let base = ValueHash(high: try number(8), low: try number(8))
         let hash = ValueHash(high: try number(8), low: try number(8))
         let content = [UInt8](try take(Int(number(4))))
-        let version = position > 0 ? Version(number: position, base: base, content: content, hash: hash) : nil
-        guard let version, version.matchesHash(erasedThrough: .max) else {
+        let read = position > 0 ? Version(number: position, base: base, content: content, hash: hash) : nil
+        guard let version = read, version.matchesHash(erasedThrough: .max) else {
             throw BackupError.damaged(path, "version \(position) of \(key) does not match its hash")
         }
         return (key, version)

@@ -209,10 +209,10 @@ package final class ReplicaDriver: Sendable {
             replica.step(.read(request: waiters.add(waiter), key, deadline: deadline), now: now)
         case .fence(let round, let waiter, let deadline):
             replica.step(.fence(request: waiters.add(waiter), round: round, deadline: deadline), now: now)
-        case .historyFound(let key, let versions):
+        case .historyFound(let key, let found):
             guard !isStopping, !isFull else { return }
             // The peer may not have carried out an erasure yet.
-            let versions = redaction(of: key).applied(to: versions)
+            let versions = redaction(of: key).applied(to: found)
             // Queued alongside the core's writes, and reported as durable together with the preceding ones.
             store.enqueue(versions.map { .history(key, $0) }, through: enqueuedThrough)
         case .drainStopped(let continuation):
