@@ -38,6 +38,7 @@ struct ReleaseNumberTests {
         expected.gusi = Fixture.gusi
         expected.pin = nil
         expected.password = nil
+        expected.sessionGeneration += 1
         expected.accessCode = nil
         expected.reachability = []
         expected.reference = nil

@@ -27,7 +27,7 @@ struct AccessTests {
             let reply = try await api.ask(.get, path, as: view.token)
             #expect(reply.status == 200)
             #expect(reply["cnam"] == .string("JANE"))
-            #expect((reply["location_zip"] != nil) == view.semi)
+            #expect((reply["location_zip"] != nil) == view.restricted)
             #expect((reply["gusi"] != nil) == view.semi)
             #expect((reply["notes"] != nil) == view.restricted)
             #expect((reply["tags"] != nil) == view.restricted)
