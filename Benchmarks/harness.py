@@ -19,7 +19,7 @@ import urllib.request
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 LUA = ROOT / "Benchmarks" / "wrk"
 SQL = ROOT / "Benchmarks" / "sysbench"
-DOCUMENT = ROOT / "docs" / "PERFORMANCE.md"
+DOCUMENT = ROOT / "docs" / "operating" / "PERFORMANCE.md"
 # What a script writes into the document stands between its own mark and the next end.
 MARK, END = "<!-- Benchmarks/{} --write{} -->\n", "<!-- end -->\n"
 # Records in one request. etcd's largest transaction has 128 operations.

@@ -108,7 +108,7 @@ struct ConfigurationTests {
         let known = NodeConfiguration.keys.values.keys.sorted()
         try #require(known.count > 40)
         let root = URL(fileURLWithPath: #filePath).appendingPathComponent("../../..").standardized
-        let file = root.appendingPathComponent("docs/CONFIGURATION.md")
+        let file = root.appendingPathComponent("docs/reference/CONFIGURATION.md")
         let page = try String(contentsOf: file, encoding: .utf8)
         let rows = page.matches(of: /(?m)^\| `([a-z][\w.]*)` \|/).map { String($0.1) }
         #expect(Set(known).subtracting(rows).sorted() == [], "without a row")

@@ -73,7 +73,7 @@ struct ClassificationTests {
 
     @Test("The manual's tables are those of the code; E164_WRITE_DOCS=1 rewrites them")
     func manual() throws {
-        let file = Self.root.appendingPathComponent("docs/PRIVACY.md")
+        let file = Self.root.appendingPathComponent("docs/concepts/PRIVACY.md")
         let page = try String(contentsOf: file, encoding: .utf8)
         var expected = page
         for (name, table) in PrivacyTables.all {

@@ -1,6 +1,6 @@
 import Numbering
 
-/// The tables of `docs/PRIVACY.md`, as Markdown.
+/// The tables of `docs/concepts/PRIVACY.md`, as Markdown.
 enum PrivacyTables {
     struct Record {
         let title: String

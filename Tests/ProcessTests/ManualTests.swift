@@ -18,15 +18,15 @@ struct ManualTests {
 
     static let pages = [
         Page(file: "README.md"),
-        Page(file: "docs/GUIDE.md", hasDemo: true),
-        Page(file: "docs/OPERATIONS.md"),
-        Page(file: "docs/CONFIGURATION.md"),
-        Page(file: "docs/API.md", hasDemo: true),
-        Page(file: "docs/ACCOUNTS.md", hasDemo: true),
-        Page(file: "docs/ERASURE.md", hasDemo: true),
-        Page(file: "docs/CONSOLE.md"),
-        Page(file: "docs/SWITCHES.md", hasDemo: true),
-        Page(file: "docs/PERFORMANCE.md"),
+        Page(file: "docs/start/GUIDE.md", hasDemo: true),
+        Page(file: "docs/operating/OPERATIONS.md"),
+        Page(file: "docs/reference/CONFIGURATION.md"),
+        Page(file: "docs/guides/API.md", hasDemo: true),
+        Page(file: "docs/concepts/ACCOUNTS.md", hasDemo: true),
+        Page(file: "docs/guides/ERASURE.md", hasDemo: true),
+        Page(file: "docs/start/CONSOLE.md"),
+        Page(file: "docs/guides/SWITCHES.md", hasDemo: true),
+        Page(file: "docs/operating/PERFORMANCE.md"),
     ]
 
     /// How commands begin that are not typed here, and why.

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// What the prototype of 2015 got wrong (`docs/TESTING.md`, "The prototype"), as far as it takes several nodes to show.
+/// What the prototype of 2015 got wrong (`docs/internals/TESTING.md`, "The prototype"), as far as it takes several nodes to show.
 @Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
 struct PrototypeDefectTests {
     @Test("P3: what becomes of a number is decided by a majority, and each node shows it", .timeLimit(.minutes(3)))

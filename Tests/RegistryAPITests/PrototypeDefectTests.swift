@@ -6,7 +6,7 @@ import RegistryAPI
 import RegistryTestSupport
 import Testing
 
-/// What the prototype of 2015 got wrong (`docs/TESTING.md`, "The prototype"), as far as the API shows it. The others of the
+/// What the prototype of 2015 got wrong (`docs/internals/TESTING.md`, "The prototype"), as far as the API shows it. The others of the
 /// twelve are among the tests of the layers that they are about: search for "P1:" to "P12:".
 @Suite("Defects of the prototype")
 struct PrototypeDefectTests {

@@ -35,7 +35,7 @@ struct ExampleTests {
 
     @Test("The page about the API shows the example as it is")
     func page() throws {
-        let page = try String(contentsOfFile: Self.root + "/docs/API.md", encoding: .utf8)
+        let page = try String(contentsOfFile: Self.root + "/docs/guides/API.md", encoding: .utf8)
         #expect(page.contains("```swift\n" + (try String(contentsOfFile: Self.example, encoding: .utf8)) + "```"))
     }
 

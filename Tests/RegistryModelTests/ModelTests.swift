@@ -3,7 +3,7 @@ import Testing
 
 /// Drives the API with random requests from every role, and checks each answer against `Oracle`.
 ///
-/// docs/TESTING.md lists the rules and explains how to add a feature.
+/// docs/internals/TESTING.md lists the rules and explains how to add a feature.
 @Suite("The registry against a model of its rules")
 struct ModelTests {
     private static let environment = ProcessInfo.processInfo.environment

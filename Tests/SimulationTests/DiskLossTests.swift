@@ -90,7 +90,7 @@ struct DiskLossTests {
         #expect(report.counterexample != nil, "not found in \(report.states) states")
     }
 
-    /// Demonstrates a limitation documented in `docs/PROTOCOL.md`. If it is ever removed, update that page.
+    /// Demonstrates a limitation documented in `docs/internals/PROTOCOL.md`. If it is ever removed, update that page.
     @Test("A restored copy goes undetected if no peer has seen a later state")
     func limit() {
         var check = EpochCheck(

@@ -4,7 +4,8 @@ import Testing
 /// What comments, messages and pages name has to be there for a reader: rules by their numbers, pages, headings, files.
 struct CitationTests {
     /// The pages that explain numbered rules. There a row of a table or an item of a list begins with the number.
-    static let explaining = ["PROTOCOL", "RULES", "PORTING", "TESTING"].map { "docs/\($0).md" }
+    static let explaining = ["internals/PROTOCOL", "concepts/RULES", "concepts/PORTING", "internals/TESTING"]
+        .map { "docs/\($0).md" }
 
     /// 211, 311 and so on, and no rule.
     static let notations: Set<String> = ["N11"]
@@ -16,7 +17,7 @@ struct CitationTests {
             for line in try Tree.text(page).split(separator: "\n") {
                 if let match = line.prefixMatch(of: /[|*] ([A-Z][0-9]{1,2})(?: \||:)/) {
                     explained.append(String(match.1))
-                } else if page == "docs/PROTOCOL.md", let match = line.prefixMatch(of: /\| ([0-9]{1,2}) \|/) {
+                } else if page == "docs/internals/PROTOCOL.md", let match = line.prefixMatch(of: /\| ([0-9]{1,2}) \|/) {
                     explained.append("rule \(match.1)")
                 }
             }
@@ -33,7 +34,7 @@ struct CitationTests {
     @Test("Pages, their headings and decisions are there where somebody names them")
     func pagesExist() throws {
         let others = ["scripts", "Benchmarks", "proto"].flatMap { Tree.files($0, ending: "") }
-        let decisions = Tree.files("docs/decisions", ending: ".md")
+        let decisions = Tree.files("docs/internals/decisions", ending: ".md")
         for file in Tree.sources + Tree.pages + others {
             guard let text = try? Tree.text(file) else { continue }
             for match in try CitationTests.matches(of: #"([\w/.+-]+\.md)\b(?:`?, "([^"]+)")?"#, in: text) {
@@ -46,7 +47,7 @@ struct CitationTests {
                 #expect(isThere, "\(file) names \"\(match[2])\" in \(page), which has no such heading")
             }
             for match in try CitationTests.matches(of: #"\b[Dd]ecision ([0-9]+)"#, in: text) {
-                let start = "docs/decisions/" + String(10_000 + (Int(match[1]) ?? 0)).dropFirst() + "-"
+                let start = "docs/internals/decisions/" + String(10_000 + (Int(match[1]) ?? 0)).dropFirst() + "-"
                 let isThere = decisions.contains { $0.hasPrefix(start) }
                 #expect(isThere, "\(file) names decision \(match[1])")
             }
@@ -99,7 +100,8 @@ struct CitationTests {
     /// The page that a file means: from the root, beside the file, or among the docs.
     private static func page(_ name: String, from file: String) -> String? {
         let folder = (file as NSString).deletingLastPathComponent
-        return [name, "\(folder)/\(name)", "docs/\(name)"].first { path in
+        let docs = Tree.files("docs", ending: "/" + name)
+        return ([name, "\(folder)/\(name)"] + docs).first { path in
             FileManager.default.fileExists(atPath: Tree.root.appendingPathComponent(path).path)
         }
     }

@@ -1,6 +1,6 @@
 import Testing
 
-/// Who may import whom. The table is that of docs/ARCHITECTURE.md.
+/// Who may import whom. The table is that of docs/internals/ARCHITECTURE.md.
 struct ImportTests {
     /// Standard library only, and these of our own.
     static let core: [(module: String, may: Set<String>)] = [

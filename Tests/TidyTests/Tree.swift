@@ -12,6 +12,7 @@ enum Tree {
         guard let walk = FileManager.default.enumerator(atPath: base.path) else { return [] }
         return walk.compactMap { $0 as? String }
             .filter { $0.hasSuffix(ending) && !$0.contains(".build") }
+            .filter { !base.appendingPathComponent($0).hasDirectoryPath }
             .map { folder == "." ? $0 : "\(folder)/\($0)" }
             .sorted()
     }

@@ -13,7 +13,7 @@
 /// A change is computed only on a base that is known to be chosen, so every version in the chain was chosen by a
 /// quorum. An "unchanged" result requires the same evidence (safety rule 9).
 ///
-/// Source: Rystsov, "CASPaxos", sections 2.2 and 2.3. The settling step is our addition; see `docs/PROTOCOL.md`.
+/// Source: Rystsov, "CASPaxos", sections 2.2 and 2.3. The settling step is our addition; see `docs/internals/PROTOCOL.md`.
 public struct Proposer: Hashable, Sendable {
     /// The state of the current attempt.
     public enum Phase: Hashable, Sendable {

@@ -6,7 +6,7 @@
 /// reports *no* acceptance also counts as agreement. If the replies disagree, the highest ballot among them proves
 /// nothing.
 ///
-/// See `docs/PROTOCOL.md`, "Reads".
+/// See `docs/internals/PROTOCOL.md`, "Reads".
 public struct QuorumRead: Hashable, Sendable {
     public enum Action: Hashable, Sendable {
         case wait

@@ -3,7 +3,7 @@ import Paxos
 /// The members of the cluster in one epoch: voters, and learners that replicate all data but do not vote.
 ///
 /// The membership of epoch e+1 is the value of an ordinary register, chosen by the voters of epoch e
-/// (`docs/PROTOCOL.md`, "Membership"). A node ID is permanently bound to one store.
+/// (`docs/internals/PROTOCOL.md`, "Membership"). A node ID is permanently bound to one store.
 public struct Membership: Hashable, Sendable {
     public struct Member: Hashable, Sendable {
         public let node: NodeID

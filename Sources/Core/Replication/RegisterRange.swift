@@ -1,7 +1,7 @@
 /// The 10,000 registers whose keys differ only in their last four digits: the numbers of one CO code, or the
 /// thousands-blocks of one area code. An area code's range also contains its 1,000 whole CO codes, after the blocks.
 ///
-/// A single promise can cover a whole range (`docs/PROTOCOL.md`, "Ranges").
+/// A single promise can cover a whole range (`docs/internals/PROTOCOL.md`, "Ranges").
 public struct RegisterRange: Hashable, Sendable, CustomStringConvertible {
     /// The number of registers that are indexed by four digits.
     public static let size = 10_000

@@ -3,7 +3,7 @@ import Paxos
 /// Fencing off in-flight proposals. Once every voter has raised a fence, no proposal at or below the fence's round can
 /// be chosen, no matter how late its messages arrive.
 ///
-/// See docs/decisions/0006-closing.md for the safety argument.
+/// See docs/internals/decisions/0006-closing.md for the safety argument.
 extension Replica {
     /// A fence request that has not completed yet.
     struct Fence {

@@ -1,6 +1,6 @@
 import Paxos
 
-/// Reconfiguration from one epoch to the next (`docs/PROTOCOL.md`, "Membership").
+/// Reconfiguration from one epoch to the next (`docs/internals/PROTOCOL.md`, "Membership").
 ///
 ///     seal      on learning that a later membership is chosen, durably stop voting in the current epoch
 ///     merge     adopt the acceptances of a sealed majority of the previous voters, or of one node in the new epoch

@@ -64,7 +64,7 @@ extension Replica {
     /// shortcut is disabled.
     ///
     /// This applies only to numbers. Two-phase deactivation relies on a fresh round for each confirmation
-    /// (docs/decisions/0006-closing.md).
+    /// (docs/internals/decisions/0006-closing.md).
     ///
     /// - Returns: Whether an attempt was started. A no-op never starts one, because another node may have changed the
     ///   register since.

@@ -5,7 +5,7 @@ import Paxos
 ///
 /// PREPARE-RANGE(r, b) is equivalent to PREPARE(k, b) for every register k in r. PROMISE-RANGE combines the replies,
 /// except for registers that are already in use. Each register therefore sees a valid run of the single-register
-/// protocol. Comments cite rules R1 to R6 of `docs/PROTOCOL.md` where they are enforced.
+/// protocol. Comments cite rules R1 to R6 of `docs/internals/PROTOCOL.md` where they are enforced.
 extension Replica {
     // MARK: - Acceptor
 

@@ -153,7 +153,7 @@ extension Accounts {
         return taken
     }
 
-    /// Whether this node knows of a number whose subscriber has verified this email address. Rule A2 of `docs/RULES.md`.
+    /// Whether this node knows of a number whose subscriber has verified this email address. Rule A2 of `docs/concepts/RULES.md`.
     private func hasNumber(_ mail: MailAddress, besides wanted: TelephoneNumber) async -> Bool {
         let start = RegistryIndex.numbers(byContact: mail)
         let rows = await records.registers.scanIndex(prefix: start, after: nil, limit: 100)

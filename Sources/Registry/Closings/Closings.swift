@@ -16,7 +16,7 @@ private struct OpenClosing {
 }
 
 /// Drives two-phase deactivations. Each node performs its steps when the record calls for them, regardless of which
-/// node started the deactivation, and resumes after a restart. docs/decisions/0006-closing.md explains why this is
+/// node started the deactivation, and resumes after a restart. docs/internals/decisions/0006-closing.md explains why this is
 /// sufficient.
 public final class Closings: Sendable {
     let records: Records

@@ -7,7 +7,7 @@ import Wire
 /// Erases the personal data of former subscribers, finished ports, removed customers and closed accounts.
 ///
 /// Each erasure is an ordinary write to the record. Every node then removes the data from its own history, index and files.
-/// See `docs/ERASURE.md`.
+/// See `docs/guides/ERASURE.md`.
 public final class Erasures: Sendable {
     let records: Records
     let customers: Customers

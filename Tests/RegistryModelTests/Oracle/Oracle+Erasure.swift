@@ -64,7 +64,7 @@ extension Oracle {
         }
     }
 
-    /// No stored version and no index row has an erased value, apart from the exceptions in docs/ERASURE.md.
+    /// No stored version and no index row has an erased value, apart from the exceptions in docs/guides/ERASURE.md.
     func checkStore(_ rows: [StoredRow], for values: [String]) {
         let all = Data(rows.flatMap(\.bytes))
         for text in values where all.range(of: Data(text.utf8)) != nil {

@@ -2,7 +2,7 @@
 ///
 /// A code is valid for ten minutes, one use and five attempts, which are counted in the record. It has only 40 bits,
 /// and every carrier's node stores its hash. The hash is therefore a slow one, so that trying every code takes
-/// thousands of years instead of ten minutes. See `docs/ACCOUNTS.md`.
+/// thousands of years instead of ten minutes. See `docs/concepts/ACCOUNTS.md`.
 public struct OneTimeCode: Hashable, Sendable {
     /// What the code is for.
     public enum Purpose: String, CaseIterable, Sendable {

@@ -57,7 +57,7 @@ public struct SubscriberContact: Hashable, Sendable {
 ///
 /// Notifications go to these contacts as well as to the number, and so does a password reset code on request. The
 /// contacts belong to the subscriber, so a port keeps them and a release removes them. The history shows that they
-/// changed but not their values. See `docs/PORTING.md`, "Contacts and notices".
+/// changed but not their values. See `docs/concepts/PORTING.md`, "Contacts and notices".
 public struct SubscriberContacts: Hashable, Sendable {
     public var mail: SubscriberContact?
     public var telephone: SubscriberContact?

@@ -2,7 +2,7 @@
 /// result is known.
 ///
 /// This is not a client request, so the record does not remember it. An attempt that never reports a result, for
-/// example because its node crashed, counts as in progress until the hour ends. Rule K2 of `docs/PORTING.md` allows 20
+/// example because its node crashed, counts as in progress until the hour ends. Rule K2 of `docs/concepts/PORTING.md` allows 20
 /// per gaining OCN per hour.
 public struct CountPortAttempt: Sendable {
     /// The stage of the attempt to count.

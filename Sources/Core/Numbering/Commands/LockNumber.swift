@@ -2,7 +2,7 @@
 ///
 /// Each lock belongs to one party: the subscriber, the carrier or the registry. Only that party or a system
 /// administrator can set or remove it, so deceiving a carrier cannot remove the subscriber's lock, and vice versa. Rule
-/// T3 of `docs/PORTING.md`.
+/// T3 of `docs/concepts/PORTING.md`.
 public struct LockNumber: Sendable {
     public var context: CommandContext
     public var number: TelephoneNumber

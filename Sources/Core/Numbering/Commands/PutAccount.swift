@@ -1,7 +1,7 @@
 /// Creates an account, or updates its name, role, OCN and status.
 ///
 /// System administrators manage all accounts, OCN managers manage their OCN's administrators, and each carrier manages
-/// its customers' accounts. See `docs/ACCOUNTS.md`.
+/// its customers' accounts. See `docs/concepts/ACCOUNTS.md`.
 public struct PutAccount: Sendable {
     public var context: CommandContext
     public var mail: MailAddress

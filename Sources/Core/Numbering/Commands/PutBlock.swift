@@ -58,7 +58,7 @@ public struct PutBlock: Sendable {
 
     /// The maximum count of numbers that can be in use in a donated block: 10%.
     ///
-    /// Source: 47 CFR 52.20; rule B1 of `docs/RULES.md`.
+    /// Source: 47 CFR 52.20; rule B1 of `docs/concepts/RULES.md`.
     public static func contaminationLimit(of prefix: BlockPrefix) -> Int {
         (prefix.thousandsDigit == nil ? 10_000 : 1_000) / 10
     }

@@ -1,7 +1,7 @@
 /// Quarantines a number in any state, for example after fraud. Its data is kept, and any reservation ends.
 ///
 /// `ResumeNumber` returns it to its carrier, and `ReleaseNumber` makes it available after aging. Rule S1 of
-/// `docs/RULES.md`.
+/// `docs/concepts/RULES.md`.
 public struct QuarantineNumber: Sendable {
     public var context: CommandContext
     public var number: TelephoneNumber

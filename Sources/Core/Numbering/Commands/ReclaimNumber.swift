@@ -1,7 +1,7 @@
 /// Returns an aging number to the carrier that released it.
 ///
 /// Data that the release removed is not restored. The holder must set the PIN, password, certificate and reachability
-/// again. Source: FCC 18-177; rule S4 of `docs/RULES.md`.
+/// again. Source: FCC 18-177; rule S4 of `docs/concepts/RULES.md`.
 public struct ReclaimNumber: Sendable {
     public var context: CommandContext
     /// The number and the carrier that is reclaiming it. The current holder of the number's block does not matter.

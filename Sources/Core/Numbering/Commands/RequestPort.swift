@@ -6,7 +6,7 @@
 ///
 /// A request ID that was used with a wrong PIN keeps that result whatever PIN is sent later, so a client cannot try
 /// many PINs as one request. A wrong PIN is recorded and reported the same way whether or not the number has a PIN.
-/// Source: RFC 9154; rules K1 to K3, T1, T3 and T5 of `docs/PORTING.md`.
+/// Source: RFC 9154; rules K1 to K3, T1, T3 and T5 of `docs/concepts/PORTING.md`.
 public struct RequestPort: Sendable {
     /// The result of comparing the submitted PIN.
     public struct Proof: Hashable, Sendable {

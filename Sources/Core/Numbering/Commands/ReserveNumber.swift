@@ -1,7 +1,7 @@
 /// Reserves an available number for a carrier.
 ///
 /// A reservation ends when the number is allocated to that carrier, when it is released, or when it expires. It cannot
-/// be extended. Source: 47 CFR 52.15(f)(1) and 52.103(b); rule S3 of `docs/RULES.md`.
+/// be extended. Source: 47 CFR 52.15(f)(1) and 52.103(b); rule S3 of `docs/concepts/RULES.md`.
 public struct ReserveNumber: Sendable {
     public var context: CommandContext
     /// The number and the carrier it is reserved for.

@@ -1,7 +1,7 @@
 /// Records that a number was delegated to another carrier or a reseller, which provides it to end users.
 ///
 /// The holder remains responsible for the number. `ResumeNumber` ends the delegation. Source: 47 CFR 52.15(f)(1); rule
-/// S6 of `docs/RULES.md`.
+/// S6 of `docs/concepts/RULES.md`.
 public struct SetIntermediate: Sendable {
     public var context: CommandContext
     public var number: TelephoneNumber

@@ -1,6 +1,6 @@
 /// Stores a porting PIN in a number's record, replacing any earlier one.
 ///
-/// The PIN is generated or validated, and hashed, before the command runs. Rules K1 to K3 of `docs/PORTING.md`.
+/// The PIN is generated or validated, and hashed, before the command runs. Rules K1 to K3 of `docs/concepts/PORTING.md`.
 public struct SetPIN: Sendable {
     public var context: CommandContext
     public var number: TelephoneNumber

@@ -1,7 +1,7 @@
 /// Cancels a port whose gaining carrier was deactivated, with the cause `gaining-carrier-inactive`.
 ///
 /// Nodes run this command while deactivating an OCN; after the first, it has no effect. It is not added to the record's
-/// client requests. Rule A3 of `docs/RULES.md`: an inactive OCN cannot receive numbers.
+/// client requests. Rule A3 of `docs/concepts/RULES.md`: an inactive OCN cannot receive numbers.
 public struct StopPort: Sendable {
     public var context: CommandContext
     /// The deactivated carrier.

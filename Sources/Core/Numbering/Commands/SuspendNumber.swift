@@ -1,6 +1,6 @@
 /// Takes a number out of service. Its holder keeps it.
 ///
-/// Rule S1 of `docs/RULES.md`.
+/// Rule S1 of `docs/concepts/RULES.md`.
 public struct SuspendNumber: Sendable {
     public var context: CommandContext
     public var number: TelephoneNumber

@@ -2,7 +2,7 @@
 ///
 /// It never overwrites changes made in this registry. A held number is left unchanged unless it came from the same
 /// carrier's inventory and has not changed since. An inventory can therefore be migrated again, unchanged or corrected.
-/// Rule S7 of `docs/RULES.md`.
+/// Rule S7 of `docs/concepts/RULES.md`.
 public struct TakeOverNumber: Sendable {
     public var context: CommandContext
     /// The number and its carrier in the source system. Numbers that the registry uses or quarantines have no carrier.

@@ -4,7 +4,7 @@
 /// or an aging period expires, the number becomes available (`NumberRecord.effectiveState(at:)`), and the next write to
 /// the record persists that. A port changes the carrier and keeps the state.
 ///
-/// The last column cites a rule of `docs/RULES.md` or `docs/PORTING.md`, or the original source.
+/// The last column cites a rule of `docs/concepts/RULES.md` or `docs/concepts/PORTING.md`, or the original source.
 public enum LifeCycle {
     // swift-format-ignore
     /// All transitions. When two rows have the same operation and state, `held` and `unheld` select between them.

@@ -1,7 +1,7 @@
 /// The facts needed to decide whether a carrier can get a number, other than the number's own record: the registry's
 /// tables and the numbering plan.
 ///
-/// Rules N1 to N9, B1 and A3 of `docs/RULES.md`.
+/// Rules N1 to N9, B1 and A3 of `docs/concepts/RULES.md`.
 public struct NumberClaim: Sendable {
     public var number: TelephoneNumber
     /// The carrier, or `nil` when the registry itself takes a number for administrative use.

@@ -1,6 +1,6 @@
 /// The use of an area code under +1, as determined by its digits.
 ///
-/// Source: NANPA, NPA Database report; rule N5 of `docs/RULES.md`.
+/// Source: NANPA, NPA Database report; rule N5 of `docs/concepts/RULES.md`.
 public enum AreaCodePool: String, CaseIterable, Sendable {
     /// Every code that is not in another pool. Most are geographic.
     case general

@@ -1,6 +1,6 @@
 /// A rule of the North American Numbering Plan that a number under +1 can break.
 ///
-/// `docs/RULES.md` lists the rules and their sources.
+/// `docs/concepts/RULES.md` lists the rules and their sources.
 public enum NumberingPlanRule: String, CaseIterable, Sendable {
     /// `NXX NXX XXXX`, N = 2...9, X = 0...9: ten digits after the country code.
     case form = "N1"

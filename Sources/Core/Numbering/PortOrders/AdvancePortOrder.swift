@@ -10,7 +10,7 @@ public struct AdvancePortOrder: Sendable {
         case ask(without: [String: [TelephoneNumber]])
         /// The records of all numbers that this version of the order ported or removed have been updated.
         case tidy(version: UInt64)
-        /// The gaining carrier was deactivated and cannot receive numbers. Rule A3 of `docs/RULES.md`.
+        /// The gaining carrier was deactivated and cannot receive numbers. Rule A3 of `docs/concepts/RULES.md`.
         case stop
     }
 

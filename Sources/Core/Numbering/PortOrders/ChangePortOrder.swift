@@ -168,7 +168,7 @@ public struct ChangePortOrder: Sendable {
         }
     }
 
-    /// Source: rules T2 and T4 of `docs/PORTING.md`.
+    /// Source: rules T2 and T4 of `docs/concepts/PORTING.md`.
     private func check(
         _ cause: PortCause,
         for chosen: [TelephoneNumber],

@@ -1,6 +1,6 @@
 /// A PIN submitted with an order. Its numbers need no response from the losing carrier.
 ///
-/// Source: rules K2 and K3 of `docs/PORTING.md`, which apply to orders as they do to single ports.
+/// Source: rules K2 and K3 of `docs/concepts/PORTING.md`, which apply to orders as they do to single ports.
 public struct PortOrderPIN: Hashable, Sendable {
     /// The hash shared by the numbers' PINs, or `nil` once the numbers are bound, which consumes their PINs.
     public var hash: [UInt8]?

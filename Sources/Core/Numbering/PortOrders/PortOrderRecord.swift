@@ -4,7 +4,7 @@
 /// The order is authoritative for its numbers. They are bound to it (`NumberPort.order`), and their ports never advance
 /// on their own, so every change to the order is a single write to one record and applies to all numbers or none. A
 /// removed number never rejoins the order, and a closed order never changes, so acting on a stale read is safe. See
-/// `docs/PORTING.md`, "Orders", and rule 30 of `docs/PROTOCOL.md`.
+/// `docs/concepts/PORTING.md`, "Orders", and rule 30 of `docs/internals/PROTOCOL.md`.
 public struct PortOrderRecord: RegistryRecord {
     public let id: Identifier
     /// The carrier that receives the numbers.

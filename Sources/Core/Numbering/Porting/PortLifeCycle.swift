@@ -2,7 +2,7 @@
 ///
 /// Any transition that is not in the table is refused. Time-driven transitions are listed under `completePort`. No user
 /// performs them; the next node to write the record does (`NumberRecord.settled(at:)`). Sources: EPP (RFC 5730), NPAC
-/// and kazoo (github.com/2600hz/kazoo); rules T1 to T5 and K1 to K3 of `docs/PORTING.md`.
+/// and kazoo (github.com/2600hz/kazoo); rules T1 to T5 and K1 to K3 of `docs/concepts/PORTING.md`.
 public enum PortLifeCycle {
     /// The states in which a new port can be requested.
     static let free: [PortState] = [.idle, .completed, .rejected, .cancelled, .expired]

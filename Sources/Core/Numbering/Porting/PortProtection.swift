@@ -41,7 +41,7 @@ public struct PortProtection: Hashable, Sendable {
 ///
 /// An attempt is counted as in progress before the PIN is compared, so concurrent attempts on any nodes cannot exceed
 /// the limit. The count is part of the OCN's record, so switching nodes does not reset it. Rule K2 of
-/// `docs/PORTING.md`.
+/// `docs/concepts/PORTING.md`.
 public struct PortAttempts: Hashable, Sendable {
     /// Wrong PINs since `since`.
     public var failures: UInt32

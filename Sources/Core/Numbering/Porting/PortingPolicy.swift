@@ -1,6 +1,6 @@
 /// The registry's porting policy, which must be the same on all nodes. Times are in milliseconds unless noted.
 ///
-/// Source: rules K1 to K3 and T1 to T4 of `docs/PORTING.md`.
+/// Source: rules K1 to K3 and T1 to T4 of `docs/concepts/PORTING.md`.
 public struct PortingPolicy: Hashable, Sendable {
     /// How long a PIN is good for, in days, 1...30.
     public var pinDays = 7

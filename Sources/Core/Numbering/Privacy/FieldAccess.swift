@@ -1,4 +1,4 @@
-/// Who can see a field of a record. Every output asks this; `docs/PRIVACY.md` is generated from it.
+/// Who can see a field of a record. Every output asks this; `docs/concepts/PRIVACY.md` is generated from it.
 ///
 /// Source: RFC 8396, section 2.2.
 public enum FieldAccess: String, CaseIterable, Sendable {

@@ -3,7 +3,7 @@
 ///
 /// First, every voter confirms that it has seen the change and has no older operation in flight. Then every voter
 /// fences off older messages that may still be in transit between nodes. Only then is the deactivation guaranteed. See
-/// `docs/decisions/0006-closing.md` for the reasoning.
+/// `docs/internals/decisions/0006-closing.md` for the reasoning.
 public struct Closing: Hashable, Sendable {
     /// The record version that started the deactivation, which distinguishes it from later ones.
     public let began: UInt64

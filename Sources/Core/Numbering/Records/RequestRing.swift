@@ -32,7 +32,7 @@ public struct RequestMark: Hashable, Sendable {
 /// Attempts (see `Provenance.trailingAttempts`) use spare room only, so strangers can't push a change out or crowd the
 /// ring.
 ///
-/// Rule 27 of `docs/PROTOCOL.md`.
+/// Rule 27 of `docs/internals/PROTOCOL.md`.
 public struct RequestRing: Hashable, Sendable {
     /// The number of requests that are kept regardless of age.
     public static let capacity = 8

@@ -1,6 +1,6 @@
 /// The single authorization table for the console, API and CLI.
 ///
-/// `docs/ACCOUNTS.md` describes the roles.
+/// `docs/concepts/ACCOUNTS.md` describes the roles.
 public enum AuthorisationTable {
     /// The target of an operation: the OCN that holds or will hold it, the number and the account.
     public struct Resource: Hashable, Sendable {

@@ -1,6 +1,6 @@
 /// A caller's role in the registry.
 ///
-/// See `docs/ACCOUNTS.md`.
+/// See `docs/concepts/ACCOUNTS.md`.
 public enum Role: String, CaseIterable, Sendable {
     /// Responsible for one number; logs in with number and password.
     case subscriber

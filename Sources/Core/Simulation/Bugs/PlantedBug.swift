@@ -55,7 +55,7 @@ public enum PlantedBug: String, Hashable, Sendable, CaseIterable {
 
     /// Rules 2 and 18: every write is reported durable before it is synced.
     case writeNotSynced
-    /// R2 of `docs/PROTOCOL.md`: a range promise also covers registers that already have a row on disk.
+    /// R2 of `docs/internals/PROTOCOL.md`: a range promise also covers registers that already have a row on disk.
     case rangeExceptionsForgotten
     /// Rules 14 and 15: a store that is empty or restored from an older copy votes under its old identity.
     case rollbackUnnoticed
@@ -86,7 +86,7 @@ public enum PlantedBug: String, Hashable, Sendable, CaseIterable {
 
     /// Rule 15: heartbeats report a witness that includes unsynced writes.
     case witnessNotSynced
-    /// R1 of `docs/PROTOCOL.md`: ACCEPT is checked against the register's own promise but not against its range's.
+    /// R1 of `docs/internals/PROTOCOL.md`: ACCEPT is checked against the register's own promise but not against its range's.
     case rangePromiseForgotten
     /// Rule 28: after a request ends with an unknown outcome, the node reports that it did not take effect.
     case unknownTakenForRefused
@@ -103,7 +103,7 @@ public enum PlantedBug: String, Hashable, Sendable, CaseIterable {
     case mergeBeforeSeal
     /// Rule 14: a node merges from one sealed voter instead of from a majority.
     case mergeFromOne
-    /// M3 of `docs/PROTOCOL.md`: a ballot counts as chosen because a quorum merged it from an earlier epoch.
+    /// M3 of `docs/internals/PROTOCOL.md`: a ballot counts as chosen because a quorum merged it from an earlier epoch.
     case oldAgreementTrusted
 
     /// Whether the bug shows only during a membership change.

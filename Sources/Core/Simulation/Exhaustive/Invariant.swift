@@ -1,4 +1,4 @@
-/// A property that must hold in every reachable state. The numbers refer to `docs/PROTOCOL.md`, "Invariants".
+/// A property that must hold in every reachable state. The numbers refer to `docs/internals/PROTOCOL.md`, "Invariants".
 public enum Invariant: String, Hashable, Sendable {
     /// I1: a ballot carries one version, across all messages and voters.
     case oneVersionPerBallot

@@ -1,4 +1,4 @@
-/// The faults that the simulator injects. The numbers refer to `docs/TESTING.md`, "Faults".
+/// The faults that the simulator injects. The numbers refer to `docs/internals/TESTING.md`, "Faults".
 public enum FaultKind: String, Hashable, Sendable, CaseIterable {
     /// F1: a message is lost.
     case loss

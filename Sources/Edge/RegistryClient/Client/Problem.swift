@@ -2,7 +2,7 @@ import Formats
 
 /// Why a node rejected a request.
 ///
-/// Source: RFC 9457. See `docs/API.md` for the extension members.
+/// Source: RFC 9457. See `docs/guides/API.md` for the extension members.
 public struct Problem: Error, Hashable, Sendable {
     public var status: Int
     /// A stable, machine-readable code. Empty if the response didn't come from a node.

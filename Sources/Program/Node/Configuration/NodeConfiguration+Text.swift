@@ -77,7 +77,7 @@ extension NodeConfiguration {
               \(policy.monthlyFromPool.map { "monthlyFromPool: \($0)" } ?? "#monthlyFromPool: 10000")
               # ^ each carrier's monthly limit on numbers outside blocks (default: none); same on every node
 
-            # Porting rules. Use the same values on every node. See docs/PORTING.md.
+            # Porting rules. Use the same values on every node. See docs/concepts/PORTING.md.
             \(Self.section("porting", porting) ?? "#porting:")
             #  pinDays: 7
             #  chosenPINs: false           # let subscribers choose a PIN of 6 to 12 digits
@@ -86,13 +86,13 @@ extension NodeConfiguration {
             #  silence: approves           # or refuses: the outcome if the losing carrier does not respond
             #  holidays: ["2026-12-24"]
 
-            # Login settings. Use the same values on every node. See docs/ACCOUNTS.md.
+            # Login settings. Use the same values on every node. See docs/concepts/ACCOUNTS.md.
             \(Self.section("logIn", logIn) ?? "#logIn:")
             #  passkeysFor: [systemAdministrator, ocnManager]
             #  domain: example.net         # the passkey domain, if each node has its own hostname under it
             #  privateNetworks: ["10.1.0.0/16"]    # private networks allowed for identity providers
 
-            # Erases personal data this many days after it becomes erasable, on all nodes; see docs/ERASURE.md.
+            # Erases personal data this many days after it becomes erasable, on all nodes; see docs/guides/ERASURE.md.
             \(Self.section("erasure", erasure) ?? "#erasure:")
             #  afterDays: 730
 
@@ -123,7 +123,7 @@ extension NodeConfiguration {
             # The OCN of the carrier that runs this node. New subscribers can get a number from it in the console.
             \(registrar.map { "registrar: \"\($0)\"" } ?? "#registrar: \"9104\"")
 
-            # The Unix socket where PowerDNS sends ENUM queries. See docs/SWITCHES.md.
+            # The Unix socket where PowerDNS sends ENUM queries. See docs/guides/SWITCHES.md.
             \(self.enum.map { "enum: {socket: \"\($0.socket)\"}" } ?? "#enum: {socket: /run/e164/enum.sock}")
 
             # A public whois service that reports which carrier holds a number.
