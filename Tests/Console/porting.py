@@ -21,7 +21,7 @@ def porting_tests(demo, person, pages):
     def subscribe(number, **options):
         """Somebody gets a number from the carrier of the first node, and stays logged in."""
         page = person(**options)
-        page.open("/numbers/" + number).fill(mail="ann@home.example").press("Get this number")
+        page.open("/numbers/" + number).fill(mail=f"ann{number[-4:]}@home.example").press("Get this number")
         page.fill(code=page.find("#trial-code").text, cnam="ANN", password="plain words here", again="plain words here")
         return page.press("Claim number").shows("The number is yours")
 

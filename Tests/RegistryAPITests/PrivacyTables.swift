@@ -37,7 +37,7 @@ enum PrivacyTables {
             ("Other carrier", caller(.carrier), Stake()), ("Auditor", caller(.auditor), Stake()),
             ("System administrator", caller(.systemAdministrator), Stake()),
         ]
-        return table(
+        return GeneratedDocs.table(
             ["Class"] + readers.map(\.title),
             FieldAccess.allCases.map { access in
                 [title(access)] + readers.map { access.admits($0.caller, with: $0.stake) ? "yes" : "no" }
@@ -53,14 +53,14 @@ enum PrivacyTables {
                 + NumberTransition.allCases.map { "\(property.fate(on: $0))" }
         }
         let details = ["`port` details", title(NumberPort.detailsAccess)] + Array(repeating: "as `port`", count: 4)
-        return table(
+        return GeneratedDocs.table(
             ["Field", "Class", "On a port", "On a release", "On a customer change", "On a subscriber change"],
             rows + [details]
         )
     }
 
     private static var others: String {
-        table(
+        GeneratedDocs.table(
             ["Record", "Class", "Stored fields"],
             records.flatMap { record in record.classes.map { [record.title, title($0.access), code($0.names)] } }
         )
@@ -82,8 +82,4 @@ enum PrivacyTables {
     }
 
     private static func code(_ names: [String]) -> String { names.map { "`\($0)`" }.joined(separator: ", ") }
-
-    private static func table(_ head: [String], _ rows: [[String]]) -> String {
-        ([head, head.map { _ in "---" }] + rows).map { "| " + $0.joined(separator: " | ") + " |\n" }.joined()
-    }
 }

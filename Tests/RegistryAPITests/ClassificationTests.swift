@@ -4,12 +4,9 @@ import Testing
 
 @Suite("The classification of fields")
 struct ClassificationTests {
-    private static let root = URL(fileURLWithPath: #filePath)
-        .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
-
     /// The stored properties of every record type in the module's source, by type name.
     private static func storedProperties() throws -> [String: Set<String>] {
-        let folder = root.appendingPathComponent("Sources/Core/Numbering")
+        let folder = GeneratedDocs.root.appendingPathComponent("Sources/Core/Numbering")
         var types: [String: Set<String>] = [:]
         for path in try FileManager.default.subpathsOfDirectory(atPath: folder.path) where path.hasSuffix(".swift") {
             var type: String?
@@ -69,22 +66,5 @@ struct ClassificationTests {
                 #expect(permission == .denied || isAdmitted, "\(role) may \(operation)")
             }
         }
-    }
-
-    @Test("The manual's tables are those of the code; E164_WRITE_DOCS=1 rewrites them")
-    func manual() throws {
-        let file = Self.root.appendingPathComponent("docs/concepts/PRIVACY.md")
-        let page = try String(contentsOf: file, encoding: .utf8)
-        var expected = page
-        for (name, table) in PrivacyTables.all {
-            let start = try #require(expected.range(of: "<!-- generated: \(name) -->\n"))
-            let end = try #require(expected.range(of: "<!-- end -->", range: start.upperBound..<expected.endIndex))
-            expected.replaceSubrange(start.upperBound..<end.lowerBound, with: table)
-        }
-        guard ProcessInfo.processInfo.environment["E164_WRITE_DOCS"] == nil else {
-            return try expected.write(to: file, atomically: true, encoding: .utf8)
-        }
-        let isCurrent = page == expected
-        #expect(isCurrent)
     }
 }

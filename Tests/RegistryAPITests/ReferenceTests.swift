@@ -1,0 +1,60 @@
+import Formats
+import HTTPTypes
+import NIOCore
+import Numbering
+import RegistryAPI
+import Testing
+
+@Suite("The generated reference pages")
+struct ReferenceTests {
+    @Test("PRIVACY has the classification's tables")
+    func privacy() throws {
+        try GeneratedDocs.expect("docs/concepts/PRIVACY.md", has: PrivacyTables.all)
+    }
+
+    @Test("ERRORS lists every error code")
+    func errors() throws {
+        let rows = ProblemCode.allCases.sorted { ($0.status.code, $0.rawValue) < ($1.status.code, $1.rawValue) }
+            .map { ["`\($0.rawValue)`", "\($0.status.code)", $0.title, $0.explanation] }
+        let table = GeneratedDocs.table(["Code", "HTTP status", "Title", "Meaning"], rows)
+        try GeneratedDocs.expect("docs/reference/ERRORS.md", has: [("codes", table)])
+    }
+
+    @Test("FIELDS lists every field of a number, with the console's help")
+    func fields() throws {
+        let help = try GeneratedDocs.read("Sources/Edge/RegistryWeb/Files/fields.txt").split(separator: "\n")
+            .map { $0.split(separator: "\t").map(String.init) }
+        let rows = try NumberField.allCases.map { field in
+            let entry = try #require(help.first { $0[0] == field.name }, "\(field.name) has no help")
+            let editors =
+                switch field.editors {
+                case .registry: "Nobody"
+                case .carrier: "The carrier"
+                case .carrierAndSubscriber: "The carrier or the owner"
+                }
+            return ["`\(field.name)`", entry[1], entry[2], editors]
+        }
+        let table = GeneratedDocs.table(["Field", "In the console", "Meaning", "Who can edit it"], rows)
+        try GeneratedDocs.expect("docs/reference/FIELDS.md", has: [("fields", table)])
+    }
+
+    @Test("openapi.json is the document that a node serves")
+    func openAPI() async throws {
+        let document = try #require(try await APIFixture().ask(.get, "/v1/openapi.json").json)
+        try GeneratedDocs.expect("docs/reference/openapi.json", is: Self.text(document, depth: 0) + "\n")
+    }
+
+    /// Puts each part of an operation or a schema on its own line, so that a change makes a small diff.
+    private static func text(_ value: JSONValue, depth: Int) -> String {
+        guard depth < 4, let members = value.members, !members.isEmpty else {
+            var writer = JSONWriter()
+            writer.value(value)
+            return String(buffer: writer.buffer)
+        }
+        let indent = String(repeating: "  ", count: depth)
+        let lines = members.map {
+            "\(indent)  \(text(.string($0.name), depth: 0)): \(text($0.value, depth: depth + 1))"
+        }
+        return "{\n" + lines.joined(separator: ",\n") + "\n\(indent)}"
+    }
+}
