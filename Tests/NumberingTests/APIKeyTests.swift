@@ -24,8 +24,10 @@ struct APIKeyTests {
     func caller() throws {
         let key = try #require(put().decide(current: nil, version: 0).written)
         #expect(key.createdAt == Fixture.noon)
+        var caller = key.caller
+        caller.credential = .none
         #expect(
-            key.caller
+            caller
                 == Caller(
                     role: .carrier,
                     ocn: Fixture.verizon,

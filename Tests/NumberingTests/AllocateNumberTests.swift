@@ -143,10 +143,10 @@ struct AllocateNumberTests {
     func collision() throws {
         let record = try #require(Fixture.allocation().decide(current: nil, version: 0).written)
         let other = Fixture.allocation(Fixture.context("first", Fixture.carrier(Fixture.telnyx)), to: Fixture.telnyx)
-        #expect(other.decide(current: record, version: 1).refusal == .requestIDReused(.allocateNumber))
+        #expect(other.decide(current: record, version: 1).refusal == .taken(holder: Fixture.verizon, since: Fixture.noon))
         var forgotten = record
         forgotten.requests = RequestRing()
-        #expect(other.decide(current: forgotten, version: 1).refusal == .requestIDReused(.allocateNumber))
+        #expect(other.decide(current: forgotten, version: 1).refusal == .taken(holder: Fixture.verizon, since: Fixture.noon))
     }
 
     @Test("Two subscribers of one registrar are not one another")
@@ -159,7 +159,7 @@ struct AllocateNumberTests {
             Fixture.allocation(Fixture.context("1", first)).decide(current: nil, version: 0).written
         )
         let command = Fixture.allocation(Fixture.context("1", second))
-        #expect(command.decide(current: record, version: 1).refusal == .requestIDReused(.allocateNumber))
+        #expect(command.decide(current: record, version: 1).refusal == .taken(holder: Fixture.verizon, since: Fixture.noon))
     }
 
     // MARK: - Refusals

@@ -134,6 +134,10 @@ struct CustomerTests {
             customer: Fixture.customer
         )
         var record = Fixture.record()
+        // A number that has its own subscriber tells that subscriber.
+        #expect(set.decide(current: record, version: 1).written?.causesNotices == true)
+        record.password = nil
+        record.contacts = .none
         let written = try #require(set.decide(current: record, version: 1).written)
         #expect(written.pin?.hash == [5] && !written.causesNotices)
         record.customer = nil

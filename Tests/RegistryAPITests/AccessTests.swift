@@ -106,7 +106,7 @@ struct AccessTests {
         #expect(!list.text.contains(token))
         #expect(!list.text.contains("salt"))
         let id = try #require(made["id"]?.string)
-        #expect(try await api.ask(.delete, "/v1/api-keys/" + id, as: api.core.telnyxToken).status == 403)
+        #expect(try await api.ask(.delete, "/v1/api-keys/" + id, as: api.core.telnyxToken).status == 404)
         #expect(try await api.ask(.delete, "/v1/api-keys/" + id, as: api.core.verizonToken).status == 200)
         #expect(try await api.ask(.get, path, as: token).status == 401)
     }

@@ -150,7 +150,7 @@ struct AccountTests {
             let own = try await api.ask(method, path, as: jane, body)
             switch (method, path) {
             case (.get, "/v1/accounts"): #expect(own["items"]?.elements?.isEmpty == true)
-            case (.get, Self.jane): #expect(own.status == 404)
+            case _ where path.hasPrefix(Self.jane): #expect(own.status == 404, "\(method) \(path)")
             default: #expect(own.status == 403, "\(method) \(path)")
             }
             let seen = try await api.ask(method, path, as: other, body)

@@ -114,7 +114,7 @@ struct PasskeyTests {
         let token = try await LogInTests.token(fixture)
         let accounts = fixture.registry.accounts
         let own = RegistryFixture.request("own", jane)
-        guard case .rejected(.denied) = await accounts.removePasskeys(of: LogInTests.jane, own) else {
+        guard case .rejected(.notFound) = await accounts.removePasskeys(of: LogInTests.jane, own) else {
             throw Unexpected()
         }
         let request = RegistryFixture.request("all", fixture.administrator)

@@ -53,7 +53,7 @@ extension Blocks {
         let rows = all.filter { $0.prefix.thousandsDigit != nil } + all.filter { $0.prefix.thousandsDigit == nil }
         let answers = await records.runInBulk(grants(of: rows, context: context))
         for (row, answer) in zip(rows, answers) {
-            report.note(answer, line: row.line, requestID: request.id)
+            report.note(answer, line: row.line, request: request)
         }
         report.problems.sort { $0.line < $1.line }
         return .done(report, isRepetition: false)

@@ -35,21 +35,21 @@ public struct ImportReport: Sendable {
     }
 
     /// A row that an earlier attempt of the same request wrote counts as one that changed something.
-    mutating func note<Record>(_ answer: BulkAnswer<Record>, line: Int, requestID: RequestID) {
+    mutating func note<Record>(_ answer: BulkAnswer<Record>, line: Int, request: RegistryRequest) {
         switch answer {
         case .written: changed += 1
-        case .other(let answer): note(answer, line: line, requestID: requestID)
+        case .other(let answer): note(answer, line: line, request: request)
         }
     }
 
     mutating func note<Record: RegistryRecord>(
         _ answer: Answer<Versioned<Record>>,
         line: Int,
-        requestID: RequestID
+        request: RegistryRequest
     ) {
         switch answer {
         case .done(let entry, let isRepetition):
-            let isOwn = entry.record.requests.entry(for: requestID) != nil
+            let isOwn = entry.record.requests.entry(for: request.id, of: Requester(request.caller)) != nil
             if isRepetition, !isOwn { unchanged += 1 } else { changed += 1 }
         case .rejected(let refusal): problems.append(RowFailure(line: line, reason: .rejected(refusal)))
         case .unknown: problems.append(RowFailure(line: line, reason: .unknown))

@@ -94,7 +94,7 @@ extension Orders {
             if item.isUnavailable { report.problems.append(.init(line: line, reason: .unavailable)) }
         }
         for (row, answer) in zip(open, await records.runInBulk(open.map(\.1.command))) {
-            report.note(answer, line: row.0, requestID: request.id)
+            report.note(answer, line: row.0, request: request)
             if case .other(.rejected) = answer, let ocn = row.1.countedFor { await numbers.quota.giveBack(1, for: ocn) }
         }
         report.problems.sort { $0.line < $1.line }
@@ -117,7 +117,8 @@ extension Orders {
                 return allocate.decide(current: current, version: version)
             }
             // The record remembers what the request did at its first attempt, and that command's digest.
-            if current.requests.entry(for: allocate.context.requestID)?.operation == .allocateNumber {
+            let first = current.requests.entry(for: allocate.context.requestID, of: allocate.context.requester)
+            if first?.operation == .allocateNumber {
                 return allocate.decide(current: current, version: version)
             }
             let decision = update.decide(current: current, version: version)

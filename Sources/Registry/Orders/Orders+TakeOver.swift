@@ -54,7 +54,7 @@ extension Orders {
         } else {
             let answers = await records.run(items.map(\.command))
             for (item, answer) in zip(items, answers) {
-                report.rows.note(answer, line: item.line, requestID: request.id)
+                report.rows.note(answer, line: item.line, request: request)
                 switch answer {
                 case .done(let entry, _): report.standing.add(entry.record, at: records.now)
                 case .rejected: countPresent(item.command.key, in: &report)

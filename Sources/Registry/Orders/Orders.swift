@@ -189,6 +189,10 @@ public final class Orders: Sendable {
             guard plan.numbers.count > before else { break }
             let added = Array(plan.numbers[before...])
             for result in await decide(try await items(order, added, request)) {
+                // The same key with other fields must not take a second set of numbers.
+                if case .rejected(.requestIDReused(let operation)) = result.outcome {
+                    throw .refused(.requestIDReused(operation))
+                }
                 results[result.number] = result.outcome
             }
         }
