@@ -98,6 +98,7 @@ nonisolated enum WireOperation: SwiftProtobuf.Enum, Swift.CaseIterable {
   case requestBlock // = 104
   case manageIdentityProvider // = 120
   case assignMailDomains // = 121
+  case eraseData // = 122
   case UNRECOGNIZED(Int)
 
   init() {
@@ -165,6 +166,7 @@ nonisolated enum WireOperation: SwiftProtobuf.Enum, Swift.CaseIterable {
     case 104: self = .requestBlock
     case 120: self = .manageIdentityProvider
     case 121: self = .assignMailDomains
+    case 122: self = .eraseData
     default: self = .UNRECOGNIZED(rawValue)
     }
   }
@@ -230,6 +232,7 @@ nonisolated enum WireOperation: SwiftProtobuf.Enum, Swift.CaseIterable {
     case .requestBlock: return 104
     case .manageIdentityProvider: return 120
     case .assignMailDomains: return 121
+    case .eraseData: return 122
     case .UNRECOGNIZED(let i): return i
     }
   }
@@ -295,6 +298,7 @@ nonisolated enum WireOperation: SwiftProtobuf.Enum, Swift.CaseIterable {
     .requestBlock,
     .manageIdentityProvider,
     .assignMailDomains,
+    .eraseData,
   ]
 
 }
@@ -458,6 +462,9 @@ nonisolated struct WireProvenance: Sendable {
   /// Clears the value of `source`. Subsequent reads from it will return its default value.
   mutating func clearSource() {self._source = nil}
 
+  /// How many versions in a row, ending with this one, only counted attempts such as wrong passwords.
+  var trailingAttempts: UInt64 = 0
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
@@ -487,6 +494,12 @@ nonisolated struct WireRequest: Sendable {
 
   /// Milliseconds from the request, by its node's clock, to the time of the present version; absent: 0.
   var age: Int64 = 0
+
+  /// Whose id it is: a carrier's OCN, or a hash with the top bit set for other parties. Absent: not known.
+  var requester: UInt64 = 0
+
+  /// The request only counted an attempt.
+  var isAttempt: Bool = false
 
   /// The proposing node; absent: not known.
   var node: UInt32 = 0
@@ -1292,6 +1305,15 @@ nonisolated struct WirePortProtection: Sendable {
   /// Clears the value of `contactChangedAt`. Subsequent reads from it will return its default value.
   mutating func clearContactChangedAt() {self._contactChangedAt = nil}
 
+  var passwordResetAt: UInt64 {
+    get {_passwordResetAt ?? 0}
+    set {_passwordResetAt = newValue}
+  }
+  /// Returns true if `passwordResetAt` has been explicitly set.
+  var hasPasswordResetAt: Bool {self._passwordResetAt != nil}
+  /// Clears the value of `passwordResetAt`. Subsequent reads from it will return its default value.
+  mutating func clearPasswordResetAt() {self._passwordResetAt = nil}
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
@@ -1299,6 +1321,7 @@ nonisolated struct WirePortProtection: Sendable {
   fileprivate var _attempts: WireAttemptCounter? = nil
   fileprivate var _pinChangedAt: UInt64? = nil
   fileprivate var _contactChangedAt: UInt64? = nil
+  fileprivate var _passwordResetAt: UInt64? = nil
 }
 
 /// A port that is under way, or the last one.
@@ -2561,50 +2584,55 @@ nonisolated struct WireAreaRouting: Sendable {
 }
 
 /// By which a carrier signs calls from all of its numbers.
-nonisolated struct WireCarrierCertificate: Sendable {
+// Its storage is a class, which is copied before it is written while anybody else has it.
+nonisolated struct WireCarrierCertificate: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
   var provenance: WireProvenance {
-    get {_provenance ?? WireProvenance()}
-    set {_provenance = newValue}
+    get {_storage._provenance ?? WireProvenance()}
+    set {_uniqueStorage()._provenance = newValue}
   }
   /// Returns true if `provenance` has been explicitly set.
-  var hasProvenance: Bool {self._provenance != nil}
+  var hasProvenance: Bool {_storage._provenance != nil}
   /// Clears the value of `provenance`. Subsequent reads from it will return its default value.
-  mutating func clearProvenance() {self._provenance = nil}
+  mutating func clearProvenance() {_uniqueStorage()._provenance = nil}
 
-  var requests: [WireRequest] = []
+  var requests: [WireRequest] {
+    get {_storage._requests}
+    set {_uniqueStorage()._requests = newValue}
+  }
 
-  var ocn: UInt32 = 0
+  var ocn: UInt32 {
+    get {_storage._ocn}
+    set {_uniqueStorage()._ocn = newValue}
+  }
 
   var certificate: WireCertificate {
-    get {_certificate ?? WireCertificate()}
-    set {_certificate = newValue}
+    get {_storage._certificate ?? WireCertificate()}
+    set {_uniqueStorage()._certificate = newValue}
   }
   /// Returns true if `certificate` has been explicitly set.
-  var hasCertificate: Bool {self._certificate != nil}
+  var hasCertificate: Bool {_storage._certificate != nil}
   /// Clears the value of `certificate`. Subsequent reads from it will return its default value.
-  mutating func clearCertificate() {self._certificate = nil}
+  mutating func clearCertificate() {_uniqueStorage()._certificate = nil}
 
   /// Absent as long as it is in use.
   var removedAt: UInt64 {
-    get {_removedAt ?? 0}
-    set {_removedAt = newValue}
+    get {_storage._removedAt ?? 0}
+    set {_uniqueStorage()._removedAt = newValue}
   }
   /// Returns true if `removedAt` has been explicitly set.
-  var hasRemovedAt: Bool {self._removedAt != nil}
+  var hasRemovedAt: Bool {_storage._removedAt != nil}
   /// Clears the value of `removedAt`. Subsequent reads from it will return its default value.
-  mutating func clearRemovedAt() {self._removedAt = nil}
+  mutating func clearRemovedAt() {_uniqueStorage()._removedAt = nil}
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
 
-  fileprivate var _provenance: WireProvenance? = nil
-  fileprivate var _certificate: WireCertificate? = nil
-  fileprivate var _removedAt: UInt64? = nil
+  fileprivate var _storage = _StorageClass.defaultInstance
 }
 
 nonisolated struct WirePortAttempts: Sendable {
@@ -2748,6 +2776,18 @@ nonisolated struct WireAPIKey: @unchecked Sendable {
   /// Clears the value of `lastUsedAt`. Subsequent reads from it will return its default value.
   mutating func clearLastUsedAt() {_uniqueStorage()._lastUsedAt = nil}
 
+  /// The id of the key that made this one, then of that key's maker, and so on.
+  var makers: [String] {
+    get {_storage._makers}
+    set {_uniqueStorage()._makers = newValue}
+  }
+
+  /// Scopes added since the first release that the key was deliberately not given.
+  var withheldScopes: [WireOperation] {
+    get {_storage._withheldScopes}
+    set {_uniqueStorage()._withheldScopes = newValue}
+  }
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
@@ -2867,6 +2907,15 @@ nonisolated struct WireAccount: @unchecked Sendable {
   /// Clears the value of `providerName`. Subsequent reads from it will return its default value.
   mutating func clearProviderName() {_uniqueStorage()._providerName = nil}
 
+  var passwordResetAt: UInt64 {
+    get {_storage._passwordResetAt ?? 0}
+    set {_uniqueStorage()._passwordResetAt = newValue}
+  }
+  /// Returns true if `passwordResetAt` has been explicitly set.
+  var hasPasswordResetAt: Bool {_storage._passwordResetAt != nil}
+  /// Clears the value of `passwordResetAt`. Subsequent reads from it will return its default value.
+  mutating func clearPasswordResetAt() {_uniqueStorage()._passwordResetAt = nil}
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
@@ -2890,58 +2939,75 @@ nonisolated struct WireProviderName: Sendable {
 }
 
 /// Where the people of a carrier log in with their company's account.
-nonisolated struct WireIdentityProvider: Sendable {
+// Its storage is a class, which is copied before it is written while anybody else has it.
+nonisolated struct WireIdentityProvider: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
   var provenance: WireProvenance {
-    get {_provenance ?? WireProvenance()}
-    set {_provenance = newValue}
+    get {_storage._provenance ?? WireProvenance()}
+    set {_uniqueStorage()._provenance = newValue}
   }
   /// Returns true if `provenance` has been explicitly set.
-  var hasProvenance: Bool {self._provenance != nil}
+  var hasProvenance: Bool {_storage._provenance != nil}
   /// Clears the value of `provenance`. Subsequent reads from it will return its default value.
-  mutating func clearProvenance() {self._provenance = nil}
+  mutating func clearProvenance() {_uniqueStorage()._provenance = nil}
 
-  var requests: [WireRequest] = []
+  var requests: [WireRequest] {
+    get {_storage._requests}
+    set {_uniqueStorage()._requests = newValue}
+  }
 
-  var ocn: UInt32 = 0
+  var ocn: UInt32 {
+    get {_storage._ocn}
+    set {_uniqueStorage()._ocn = newValue}
+  }
 
   var issuer: String {
-    get {_issuer ?? String()}
-    set {_issuer = newValue}
+    get {_storage._issuer ?? String()}
+    set {_uniqueStorage()._issuer = newValue}
   }
   /// Returns true if `issuer` has been explicitly set.
-  var hasIssuer: Bool {self._issuer != nil}
+  var hasIssuer: Bool {_storage._issuer != nil}
   /// Clears the value of `issuer`. Subsequent reads from it will return its default value.
-  mutating func clearIssuer() {self._issuer = nil}
+  mutating func clearIssuer() {_uniqueStorage()._issuer = nil}
 
-  var clientID: String = String()
+  var clientID: String {
+    get {_storage._clientID}
+    set {_uniqueStorage()._clientID = newValue}
+  }
 
   /// Sealed.
   var clientSecret: Data {
-    get {_clientSecret ?? Data()}
-    set {_clientSecret = newValue}
+    get {_storage._clientSecret ?? Data()}
+    set {_uniqueStorage()._clientSecret = newValue}
   }
   /// Returns true if `clientSecret` has been explicitly set.
-  var hasClientSecret: Bool {self._clientSecret != nil}
+  var hasClientSecret: Bool {_storage._clientSecret != nil}
   /// Clears the value of `clientSecret`. Subsequent reads from it will return its default value.
-  mutating func clearClientSecret() {self._clientSecret = nil}
+  mutating func clearClientSecret() {_uniqueStorage()._clientSecret = nil}
 
-  var mailDomains: [String] = []
+  var mailDomains: [String] {
+    get {_storage._mailDomains}
+    set {_uniqueStorage()._mailDomains = newValue}
+  }
 
-  var isRequired: Bool = false
+  var isRequired: Bool {
+    get {_storage._isRequired}
+    set {_uniqueStorage()._isRequired = newValue}
+  }
 
-  var generation: UInt32 = 0
+  var generation: UInt32 {
+    get {_storage._generation}
+    set {_uniqueStorage()._generation = newValue}
+  }
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
 
-  fileprivate var _provenance: WireProvenance? = nil
-  fileprivate var _issuer: String? = nil
-  fileprivate var _clientSecret: Data? = nil
+  fileprivate var _storage = _StorageClass.defaultInstance
 }
 
 /// A key that a person's device keeps.
@@ -2967,55 +3033,66 @@ nonisolated struct WirePasskey: Sendable {
 }
 
 /// Whom a carrier serves.
-nonisolated struct WireCustomer: Sendable {
+// Its storage is a class, which is copied before it is written while anybody else has it.
+nonisolated struct WireCustomer: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
   var provenance: WireProvenance {
-    get {_provenance ?? WireProvenance()}
-    set {_provenance = newValue}
+    get {_storage._provenance ?? WireProvenance()}
+    set {_uniqueStorage()._provenance = newValue}
   }
   /// Returns true if `provenance` has been explicitly set.
-  var hasProvenance: Bool {self._provenance != nil}
+  var hasProvenance: Bool {_storage._provenance != nil}
   /// Clears the value of `provenance`. Subsequent reads from it will return its default value.
-  mutating func clearProvenance() {self._provenance = nil}
+  mutating func clearProvenance() {_uniqueStorage()._provenance = nil}
 
-  var requests: [WireRequest] = []
+  var requests: [WireRequest] {
+    get {_storage._requests}
+    set {_uniqueStorage()._requests = newValue}
+  }
 
   /// The carrier's OCN, a hyphen and eight digits of Crockford's base 32.
-  var id: String = String()
+  var id: String {
+    get {_storage._id}
+    set {_uniqueStorage()._id = newValue}
+  }
 
-  var name: String = String()
+  var name: String {
+    get {_storage._name}
+    set {_uniqueStorage()._name = newValue}
+  }
 
   /// The carrier's own id of the customer.
   var reference: String {
-    get {_reference ?? String()}
-    set {_reference = newValue}
+    get {_storage._reference ?? String()}
+    set {_uniqueStorage()._reference = newValue}
   }
   /// Returns true if `reference` has been explicitly set.
-  var hasReference: Bool {self._reference != nil}
+  var hasReference: Bool {_storage._reference != nil}
   /// Clears the value of `reference`. Subsequent reads from it will return its default value.
-  mutating func clearReference() {self._reference = nil}
+  mutating func clearReference() {_uniqueStorage()._reference = nil}
 
   var contact: WireContact {
-    get {_contact ?? WireContact()}
-    set {_contact = newValue}
+    get {_storage._contact ?? WireContact()}
+    set {_uniqueStorage()._contact = newValue}
   }
   /// Returns true if `contact` has been explicitly set.
-  var hasContact: Bool {self._contact != nil}
+  var hasContact: Bool {_storage._contact != nil}
   /// Clears the value of `contact`. Subsequent reads from it will return its default value.
-  mutating func clearContact() {self._contact = nil}
+  mutating func clearContact() {_uniqueStorage()._contact = nil}
 
-  var isRemoved: Bool = false
+  var isRemoved: Bool {
+    get {_storage._isRemoved}
+    set {_uniqueStorage()._isRemoved = newValue}
+  }
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
 
-  fileprivate var _provenance: WireProvenance? = nil
-  fileprivate var _reference: String? = nil
-  fileprivate var _contact: WireContact? = nil
+  fileprivate var _storage = _StorageClass.defaultInstance
 }
 
 // Its storage is a class, which is copied before it is written while anybody else has it.
@@ -3358,7 +3435,7 @@ nonisolated struct WireHookSubscription: Sendable {
 fileprivate nonisolated let _protobuf_package = "e164.records.v1"
 
 nonisolated extension WireOperation: SwiftProtobuf._ProtoNameProviding {
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0ALLOCATE_NUMBER\0\u{1}UPDATE_NUMBER\0\u{1}RELEASE_NUMBER\0\u{1}IMPORT_NUMBERS\0\u{1}SHOW_NUMBER\0\u{1}FIND_NUMBERS\0\u{1}READ_HISTORY\0\u{1}LIST_HOLDINGS\0\u{1}MANAGE_BLOCKS\0\u{1}MANAGE_AREA_CODES\0\u{1}MANAGE_OCNS\0\u{1}MANAGE_API_KEYS\0\u{1}SHOW_CLUSTER\0\u{1}READ_CHANGES\0\u{1}RESERVE_NUMBER\0\u{1}RECLAIM_NUMBER\0\u{1}SUSPEND_NUMBER\0\u{1}RESUME_NUMBER\0\u{1}LOCK_NUMBER\0\u{1}UNLOCK_NUMBER\0\u{1}SET_INTERMEDIATE\0\u{1}SET_ADMINISTRATIVE\0\u{1}QUARANTINE_NUMBER\0\u{1}TAKE_OVER_NUMBER\0\u{1}SET_ROUTING\0\u{1}MANAGE_CERTIFICATES\0\u{2}\u{f}MANAGE_ACCOUNTS\0\u{1}INVITE_SUBSCRIBER\0\u{1}LOG_IN\0\u{1}SET_PASSWORD\0\u{1}MANAGE_SESSIONS\0\u{1}READ_OUTBOX\0\u{1}SET_CONTACT\0\u{1}VERIFY_CONTACT\0\u{1}REMOVE_CONTACT\0\u{1}SET_PASSKEY\0\u{2}\u{b}SET_PIN\0\u{1}CLEAR_PIN\0\u{1}REQUEST_PORT\0\u{1}REFUSE_PIN\0\u{1}HAND_OVER_NUMBER\0\u{1}APPROVE_PORT\0\u{1}REJECT_PORT\0\u{1}DISPUTE_PORT\0\u{1}CANCEL_PORT\0\u{1}RESTORE_PORT\0\u{1}RESUBMIT_PORT\0\u{1}COMPLETE_PORT\0\u{1}LIST_PORTS\0\u{2}\u{4}BACK_UP_CLUSTER\0\u{2}\u{4}CHANGE_MEMBERSHIP\0\u{1}MANAGE_HOOKS\0\u{2}\u{13}MANAGE_CUSTOMERS\0\u{1}INVITE_CUSTOMER\0\u{1}LIST_OWN_NUMBERS\0\u{1}SET_CUSTOMER_PIN\0\u{1}REQUEST_BLOCK\0\u{2}\u{10}MANAGE_IDENTITY_PROVIDER\0\u{1}ASSIGN_MAIL_DOMAINS\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0ALLOCATE_NUMBER\0\u{1}UPDATE_NUMBER\0\u{1}RELEASE_NUMBER\0\u{1}IMPORT_NUMBERS\0\u{1}SHOW_NUMBER\0\u{1}FIND_NUMBERS\0\u{1}READ_HISTORY\0\u{1}LIST_HOLDINGS\0\u{1}MANAGE_BLOCKS\0\u{1}MANAGE_AREA_CODES\0\u{1}MANAGE_OCNS\0\u{1}MANAGE_API_KEYS\0\u{1}SHOW_CLUSTER\0\u{1}READ_CHANGES\0\u{1}RESERVE_NUMBER\0\u{1}RECLAIM_NUMBER\0\u{1}SUSPEND_NUMBER\0\u{1}RESUME_NUMBER\0\u{1}LOCK_NUMBER\0\u{1}UNLOCK_NUMBER\0\u{1}SET_INTERMEDIATE\0\u{1}SET_ADMINISTRATIVE\0\u{1}QUARANTINE_NUMBER\0\u{1}TAKE_OVER_NUMBER\0\u{1}SET_ROUTING\0\u{1}MANAGE_CERTIFICATES\0\u{2}\u{f}MANAGE_ACCOUNTS\0\u{1}INVITE_SUBSCRIBER\0\u{1}LOG_IN\0\u{1}SET_PASSWORD\0\u{1}MANAGE_SESSIONS\0\u{1}READ_OUTBOX\0\u{1}SET_CONTACT\0\u{1}VERIFY_CONTACT\0\u{1}REMOVE_CONTACT\0\u{1}SET_PASSKEY\0\u{2}\u{b}SET_PIN\0\u{1}CLEAR_PIN\0\u{1}REQUEST_PORT\0\u{1}REFUSE_PIN\0\u{1}HAND_OVER_NUMBER\0\u{1}APPROVE_PORT\0\u{1}REJECT_PORT\0\u{1}DISPUTE_PORT\0\u{1}CANCEL_PORT\0\u{1}RESTORE_PORT\0\u{1}RESUBMIT_PORT\0\u{1}COMPLETE_PORT\0\u{1}LIST_PORTS\0\u{2}\u{4}BACK_UP_CLUSTER\0\u{2}\u{4}CHANGE_MEMBERSHIP\0\u{1}MANAGE_HOOKS\0\u{2}\u{13}MANAGE_CUSTOMERS\0\u{1}INVITE_CUSTOMER\0\u{1}LIST_OWN_NUMBERS\0\u{1}SET_CUSTOMER_PIN\0\u{1}REQUEST_BLOCK\0\u{2}\u{10}MANAGE_IDENTITY_PROVIDER\0\u{1}ASSIGN_MAIL_DOMAINS\0\u{1}ERASE_DATA\0")
 }
 
 nonisolated extension WireRole: SwiftProtobuf._ProtoNameProviding {
@@ -3371,7 +3448,7 @@ nonisolated extension WireCompanyType: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension WireProvenance: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Provenance"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}time\0\u{1}actor\0\u{1}role\0\u{1}node\0\u{1}operation\0\u{3}request_uuid\0\u{3}request_id\0\u{1}source\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}time\0\u{1}actor\0\u{1}role\0\u{1}node\0\u{1}operation\0\u{3}request_uuid\0\u{3}request_id\0\u{1}source\0\u{3}trailing_attempts\0")
 
   mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -3387,6 +3464,7 @@ nonisolated extension WireProvenance: SwiftProtobuf.Message, SwiftProtobuf._Mess
       case 6: try { try decoder.decodeSingularBytesField(value: &self.requestUuid) }()
       case 7: try { try decoder.decodeSingularStringField(value: &self.requestID) }()
       case 8: try { try decoder.decodeSingularStringField(value: &self._source) }()
+      case 9: try { try decoder.decodeSingularUInt64Field(value: &self.trailingAttempts) }()
       default: break
       }
     }
@@ -3421,6 +3499,9 @@ nonisolated extension WireProvenance: SwiftProtobuf.Message, SwiftProtobuf._Mess
     try { if let v = self._source {
       try visitor.visitSingularStringField(value: v, fieldNumber: 8)
     } }()
+    if self.trailingAttempts != 0 {
+      try visitor.visitSingularUInt64Field(value: self.trailingAttempts, fieldNumber: 9)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -3433,6 +3514,7 @@ nonisolated extension WireProvenance: SwiftProtobuf.Message, SwiftProtobuf._Mess
     if lhs.requestUuid != rhs.requestUuid {return false}
     if lhs.requestID != rhs.requestID {return false}
     if lhs._source != rhs._source {return false}
+    if lhs.trailingAttempts != rhs.trailingAttempts {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -3440,7 +3522,7 @@ nonisolated extension WireProvenance: SwiftProtobuf.Message, SwiftProtobuf._Mess
 
 nonisolated extension WireRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Request"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}uuid\0\u{1}id\0\u{1}digest\0\u{1}operation\0\u{1}version\0\u{1}age\0\u{2}J\u{1}node\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}uuid\0\u{1}id\0\u{1}digest\0\u{1}operation\0\u{1}version\0\u{1}age\0\u{1}requester\0\u{3}is_attempt\0\u{2}H\u{1}node\0")
 
   mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -3454,6 +3536,8 @@ nonisolated extension WireRequest: SwiftProtobuf.Message, SwiftProtobuf._Message
       case 4: try { try decoder.decodeSingularEnumField(value: &self.operation) }()
       case 5: try { try decoder.decodeSingularUInt64Field(value: &self.version) }()
       case 6: try { try decoder.decodeSingularSInt64Field(value: &self.age) }()
+      case 7: try { try decoder.decodeSingularUInt64Field(value: &self.requester) }()
+      case 8: try { try decoder.decodeSingularBoolField(value: &self.isAttempt) }()
       case 80: try { try decoder.decodeSingularUInt32Field(value: &self.node) }()
       default: break
       }
@@ -3479,6 +3563,12 @@ nonisolated extension WireRequest: SwiftProtobuf.Message, SwiftProtobuf._Message
     if self.age != 0 {
       try visitor.visitSingularSInt64Field(value: self.age, fieldNumber: 6)
     }
+    if self.requester != 0 {
+      try visitor.visitSingularUInt64Field(value: self.requester, fieldNumber: 7)
+    }
+    if self.isAttempt != false {
+      try visitor.visitSingularBoolField(value: self.isAttempt, fieldNumber: 8)
+    }
     if self.node != 0 {
       try visitor.visitSingularUInt32Field(value: self.node, fieldNumber: 80)
     }
@@ -3492,6 +3582,8 @@ nonisolated extension WireRequest: SwiftProtobuf.Message, SwiftProtobuf._Message
     if lhs.operation != rhs.operation {return false}
     if lhs.version != rhs.version {return false}
     if lhs.age != rhs.age {return false}
+    if lhs.requester != rhs.requester {return false}
+    if lhs.isAttempt != rhs.isAttempt {return false}
     if lhs.node != rhs.node {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
@@ -4116,7 +4208,7 @@ nonisolated extension WirePortingPIN.Kind: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension WirePortProtection: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".PortProtection"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}attempts\0\u{3}pin_changed_at\0\u{3}contact_changed_at\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}attempts\0\u{3}pin_changed_at\0\u{3}contact_changed_at\0\u{3}password_reset_at\0")
 
   mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -4127,6 +4219,7 @@ nonisolated extension WirePortProtection: SwiftProtobuf.Message, SwiftProtobuf._
       case 1: try { try decoder.decodeSingularMessageField(value: &self._attempts) }()
       case 2: try { try decoder.decodeSingularUInt64Field(value: &self._pinChangedAt) }()
       case 3: try { try decoder.decodeSingularUInt64Field(value: &self._contactChangedAt) }()
+      case 4: try { try decoder.decodeSingularUInt64Field(value: &self._passwordResetAt) }()
       default: break
       }
     }
@@ -4146,6 +4239,9 @@ nonisolated extension WirePortProtection: SwiftProtobuf.Message, SwiftProtobuf._
     try { if let v = self._contactChangedAt {
       try visitor.visitSingularUInt64Field(value: v, fieldNumber: 3)
     } }()
+    try { if let v = self._passwordResetAt {
+      try visitor.visitSingularUInt64Field(value: v, fieldNumber: 4)
+    } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -4153,6 +4249,7 @@ nonisolated extension WirePortProtection: SwiftProtobuf.Message, SwiftProtobuf._
     if lhs._attempts != rhs._attempts {return false}
     if lhs._pinChangedAt != rhs._pinChangedAt {return false}
     if lhs._contactChangedAt != rhs._contactChangedAt {return false}
+    if lhs._passwordResetAt != rhs._passwordResetAt {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -5621,51 +5718,95 @@ nonisolated extension WireCarrierCertificate: SwiftProtobuf.Message, SwiftProtob
   static let protoMessageName: String = _protobuf_package + ".CarrierCertificate"
   static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}ocn\0\u{1}certificate\0\u{3}removed_at\0")
 
+  fileprivate class _StorageClass {
+    var _provenance: WireProvenance? = nil
+    var _requests: [WireRequest] = []
+    var _ocn: UInt32 = 0
+    var _certificate: WireCertificate? = nil
+    var _removedAt: UInt64? = nil
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _provenance = source._provenance
+      _requests = source._requests
+      _ocn = source._ocn
+      _certificate = source._certificate
+      _removedAt = source._removedAt
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
+
   mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
-    while let fieldNumber = try decoder.nextFieldNumber() {
-      // The use of inline closures is to circumvent an issue where the compiler
-      // allocates stack space for every case branch when no optimizations are
-      // enabled. https://github.com/apple/swift-protobuf/issues/1034
-      switch fieldNumber {
-      case 1: try { try decoder.decodeSingularMessageField(value: &self._provenance) }()
-      case 2: try { try decoder.decodeRepeatedMessageField(value: &self.requests) }()
-      case 3: try { try decoder.decodeSingularFixed32Field(value: &self.ocn) }()
-      case 4: try { try decoder.decodeSingularMessageField(value: &self._certificate) }()
-      case 5: try { try decoder.decodeSingularUInt64Field(value: &self._removedAt) }()
-      default: break
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularMessageField(value: &_storage._provenance) }()
+        case 2: try { try decoder.decodeRepeatedMessageField(value: &_storage._requests) }()
+        case 3: try { try decoder.decodeSingularFixed32Field(value: &_storage._ocn) }()
+        case 4: try { try decoder.decodeSingularMessageField(value: &_storage._certificate) }()
+        case 5: try { try decoder.decodeSingularUInt64Field(value: &_storage._removedAt) }()
+        default: break
+        }
       }
     }
   }
 
   func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
-    // The use of inline closures is to circumvent an issue where the compiler
-    // allocates stack space for every if/case branch local when no optimizations
-    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
-    // https://github.com/apple/swift-protobuf/issues/1182
-    try { if let v = self._provenance {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
-    } }()
-    if !self.requests.isEmpty {
-      try visitor.visitRepeatedMessageField(value: self.requests, fieldNumber: 2)
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      try { if let v = _storage._provenance {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+      } }()
+      if !_storage._requests.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._requests, fieldNumber: 2)
+      }
+      if _storage._ocn != 0 {
+        try visitor.visitSingularFixed32Field(value: _storage._ocn, fieldNumber: 3)
+      }
+      try { if let v = _storage._certificate {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 4)
+      } }()
+      try { if let v = _storage._removedAt {
+        try visitor.visitSingularUInt64Field(value: v, fieldNumber: 5)
+      } }()
     }
-    if self.ocn != 0 {
-      try visitor.visitSingularFixed32Field(value: self.ocn, fieldNumber: 3)
-    }
-    try { if let v = self._certificate {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 4)
-    } }()
-    try { if let v = self._removedAt {
-      try visitor.visitSingularUInt64Field(value: v, fieldNumber: 5)
-    } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
   static func ==(lhs: WireCarrierCertificate, rhs: WireCarrierCertificate) -> Bool {
-    if lhs._provenance != rhs._provenance {return false}
-    if lhs.requests != rhs.requests {return false}
-    if lhs.ocn != rhs.ocn {return false}
-    if lhs._certificate != rhs._certificate {return false}
-    if lhs._removedAt != rhs._removedAt {return false}
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._provenance != rhs_storage._provenance {return false}
+        if _storage._requests != rhs_storage._requests {return false}
+        if _storage._ocn != rhs_storage._ocn {return false}
+        if _storage._certificate != rhs_storage._certificate {return false}
+        if _storage._removedAt != rhs_storage._removedAt {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -5762,7 +5903,7 @@ nonisolated extension WireContact: SwiftProtobuf.Message, SwiftProtobuf._Message
 
 nonisolated extension WireAPIKey: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".APIKey"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}name\0\u{1}role\0\u{1}ocn\0\u{1}salt\0\u{3}secret_hash\0\u{1}scopes\0\u{3}created_at\0\u{3}expires_at\0\u{3}revoked_at\0\u{1}owner\0\u{3}last_used_at\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}name\0\u{1}role\0\u{1}ocn\0\u{1}salt\0\u{3}secret_hash\0\u{1}scopes\0\u{3}created_at\0\u{3}expires_at\0\u{3}revoked_at\0\u{1}owner\0\u{3}last_used_at\0\u{1}makers\0\u{3}withheld_scopes\0")
 
   fileprivate class _StorageClass {
     var _provenance: WireProvenance? = nil
@@ -5779,6 +5920,8 @@ nonisolated extension WireAPIKey: SwiftProtobuf.Message, SwiftProtobuf._MessageI
     var _revokedAt: UInt64? = nil
     var _owner: String? = nil
     var _lastUsedAt: UInt64? = nil
+    var _makers: [String] = []
+    var _withheldScopes: [WireOperation] = []
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -5803,6 +5946,8 @@ nonisolated extension WireAPIKey: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       _revokedAt = source._revokedAt
       _owner = source._owner
       _lastUsedAt = source._lastUsedAt
+      _makers = source._makers
+      _withheldScopes = source._withheldScopes
     }
   }
 
@@ -5835,6 +5980,8 @@ nonisolated extension WireAPIKey: SwiftProtobuf.Message, SwiftProtobuf._MessageI
         case 12: try { try decoder.decodeSingularUInt64Field(value: &_storage._revokedAt) }()
         case 13: try { try decoder.decodeSingularStringField(value: &_storage._owner) }()
         case 14: try { try decoder.decodeSingularUInt64Field(value: &_storage._lastUsedAt) }()
+        case 15: try { try decoder.decodeRepeatedStringField(value: &_storage._makers) }()
+        case 16: try { try decoder.decodeRepeatedEnumField(value: &_storage._withheldScopes) }()
         default: break
         }
       }
@@ -5889,6 +6036,12 @@ nonisolated extension WireAPIKey: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       try { if let v = _storage._lastUsedAt {
         try visitor.visitSingularUInt64Field(value: v, fieldNumber: 14)
       } }()
+      if !_storage._makers.isEmpty {
+        try visitor.visitRepeatedStringField(value: _storage._makers, fieldNumber: 15)
+      }
+      if !_storage._withheldScopes.isEmpty {
+        try visitor.visitPackedEnumField(value: _storage._withheldScopes, fieldNumber: 16)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -5912,6 +6065,8 @@ nonisolated extension WireAPIKey: SwiftProtobuf.Message, SwiftProtobuf._MessageI
         if _storage._revokedAt != rhs_storage._revokedAt {return false}
         if _storage._owner != rhs_storage._owner {return false}
         if _storage._lastUsedAt != rhs_storage._lastUsedAt {return false}
+        if _storage._makers != rhs_storage._makers {return false}
+        if _storage._withheldScopes != rhs_storage._withheldScopes {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -5923,7 +6078,7 @@ nonisolated extension WireAPIKey: SwiftProtobuf.Message, SwiftProtobuf._MessageI
 
 nonisolated extension WireAccount: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Account"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}mail\0\u{1}name\0\u{1}role\0\u{1}ocn\0\u{3}is_verified\0\u{3}is_disabled\0\u{3}created_at\0\u{1}password\0\u{3}password_attempts\0\u{3}access_code\0\u{3}session_generation\0\u{1}passkeys\0\u{1}customer\0\u{3}provider_name\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}mail\0\u{1}name\0\u{1}role\0\u{1}ocn\0\u{3}is_verified\0\u{3}is_disabled\0\u{3}created_at\0\u{1}password\0\u{3}password_attempts\0\u{3}access_code\0\u{3}session_generation\0\u{1}passkeys\0\u{1}customer\0\u{3}provider_name\0\u{3}password_reset_at\0")
 
   fileprivate class _StorageClass {
     var _provenance: WireProvenance? = nil
@@ -5942,6 +6097,7 @@ nonisolated extension WireAccount: SwiftProtobuf.Message, SwiftProtobuf._Message
     var _passkeys: [WirePasskey] = []
     var _customer: String? = nil
     var _providerName: WireProviderName? = nil
+    var _passwordResetAt: UInt64? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -5968,6 +6124,7 @@ nonisolated extension WireAccount: SwiftProtobuf.Message, SwiftProtobuf._Message
       _passkeys = source._passkeys
       _customer = source._customer
       _providerName = source._providerName
+      _passwordResetAt = source._passwordResetAt
     }
   }
 
@@ -6002,6 +6159,7 @@ nonisolated extension WireAccount: SwiftProtobuf.Message, SwiftProtobuf._Message
         case 14: try { try decoder.decodeRepeatedMessageField(value: &_storage._passkeys) }()
         case 15: try { try decoder.decodeSingularStringField(value: &_storage._customer) }()
         case 16: try { try decoder.decodeSingularMessageField(value: &_storage._providerName) }()
+        case 17: try { try decoder.decodeSingularUInt64Field(value: &_storage._passwordResetAt) }()
         default: break
         }
       }
@@ -6062,6 +6220,9 @@ nonisolated extension WireAccount: SwiftProtobuf.Message, SwiftProtobuf._Message
       try { if let v = _storage._providerName {
         try visitor.visitSingularMessageField(value: v, fieldNumber: 16)
       } }()
+      try { if let v = _storage._passwordResetAt {
+        try visitor.visitSingularUInt64Field(value: v, fieldNumber: 17)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -6087,6 +6248,7 @@ nonisolated extension WireAccount: SwiftProtobuf.Message, SwiftProtobuf._Message
         if _storage._passkeys != rhs_storage._passkeys {return false}
         if _storage._customer != rhs_storage._customer {return false}
         if _storage._providerName != rhs_storage._providerName {return false}
+        if _storage._passwordResetAt != rhs_storage._passwordResetAt {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -6135,71 +6297,123 @@ nonisolated extension WireIdentityProvider: SwiftProtobuf.Message, SwiftProtobuf
   static let protoMessageName: String = _protobuf_package + ".IdentityProvider"
   static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}ocn\0\u{1}issuer\0\u{3}client_id\0\u{3}client_secret\0\u{3}mail_domains\0\u{3}is_required\0\u{1}generation\0")
 
+  fileprivate class _StorageClass {
+    var _provenance: WireProvenance? = nil
+    var _requests: [WireRequest] = []
+    var _ocn: UInt32 = 0
+    var _issuer: String? = nil
+    var _clientID: String = String()
+    var _clientSecret: Data? = nil
+    var _mailDomains: [String] = []
+    var _isRequired: Bool = false
+    var _generation: UInt32 = 0
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _provenance = source._provenance
+      _requests = source._requests
+      _ocn = source._ocn
+      _issuer = source._issuer
+      _clientID = source._clientID
+      _clientSecret = source._clientSecret
+      _mailDomains = source._mailDomains
+      _isRequired = source._isRequired
+      _generation = source._generation
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
+
   mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
-    while let fieldNumber = try decoder.nextFieldNumber() {
-      // The use of inline closures is to circumvent an issue where the compiler
-      // allocates stack space for every case branch when no optimizations are
-      // enabled. https://github.com/apple/swift-protobuf/issues/1034
-      switch fieldNumber {
-      case 1: try { try decoder.decodeSingularMessageField(value: &self._provenance) }()
-      case 2: try { try decoder.decodeRepeatedMessageField(value: &self.requests) }()
-      case 3: try { try decoder.decodeSingularFixed32Field(value: &self.ocn) }()
-      case 4: try { try decoder.decodeSingularStringField(value: &self._issuer) }()
-      case 5: try { try decoder.decodeSingularStringField(value: &self.clientID) }()
-      case 6: try { try decoder.decodeSingularBytesField(value: &self._clientSecret) }()
-      case 7: try { try decoder.decodeRepeatedStringField(value: &self.mailDomains) }()
-      case 8: try { try decoder.decodeSingularBoolField(value: &self.isRequired) }()
-      case 9: try { try decoder.decodeSingularUInt32Field(value: &self.generation) }()
-      default: break
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularMessageField(value: &_storage._provenance) }()
+        case 2: try { try decoder.decodeRepeatedMessageField(value: &_storage._requests) }()
+        case 3: try { try decoder.decodeSingularFixed32Field(value: &_storage._ocn) }()
+        case 4: try { try decoder.decodeSingularStringField(value: &_storage._issuer) }()
+        case 5: try { try decoder.decodeSingularStringField(value: &_storage._clientID) }()
+        case 6: try { try decoder.decodeSingularBytesField(value: &_storage._clientSecret) }()
+        case 7: try { try decoder.decodeRepeatedStringField(value: &_storage._mailDomains) }()
+        case 8: try { try decoder.decodeSingularBoolField(value: &_storage._isRequired) }()
+        case 9: try { try decoder.decodeSingularUInt32Field(value: &_storage._generation) }()
+        default: break
+        }
       }
     }
   }
 
   func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
-    // The use of inline closures is to circumvent an issue where the compiler
-    // allocates stack space for every if/case branch local when no optimizations
-    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
-    // https://github.com/apple/swift-protobuf/issues/1182
-    try { if let v = self._provenance {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
-    } }()
-    if !self.requests.isEmpty {
-      try visitor.visitRepeatedMessageField(value: self.requests, fieldNumber: 2)
-    }
-    if self.ocn != 0 {
-      try visitor.visitSingularFixed32Field(value: self.ocn, fieldNumber: 3)
-    }
-    try { if let v = self._issuer {
-      try visitor.visitSingularStringField(value: v, fieldNumber: 4)
-    } }()
-    if !self.clientID.isEmpty {
-      try visitor.visitSingularStringField(value: self.clientID, fieldNumber: 5)
-    }
-    try { if let v = self._clientSecret {
-      try visitor.visitSingularBytesField(value: v, fieldNumber: 6)
-    } }()
-    if !self.mailDomains.isEmpty {
-      try visitor.visitRepeatedStringField(value: self.mailDomains, fieldNumber: 7)
-    }
-    if self.isRequired != false {
-      try visitor.visitSingularBoolField(value: self.isRequired, fieldNumber: 8)
-    }
-    if self.generation != 0 {
-      try visitor.visitSingularUInt32Field(value: self.generation, fieldNumber: 9)
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      try { if let v = _storage._provenance {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+      } }()
+      if !_storage._requests.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._requests, fieldNumber: 2)
+      }
+      if _storage._ocn != 0 {
+        try visitor.visitSingularFixed32Field(value: _storage._ocn, fieldNumber: 3)
+      }
+      try { if let v = _storage._issuer {
+        try visitor.visitSingularStringField(value: v, fieldNumber: 4)
+      } }()
+      if !_storage._clientID.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._clientID, fieldNumber: 5)
+      }
+      try { if let v = _storage._clientSecret {
+        try visitor.visitSingularBytesField(value: v, fieldNumber: 6)
+      } }()
+      if !_storage._mailDomains.isEmpty {
+        try visitor.visitRepeatedStringField(value: _storage._mailDomains, fieldNumber: 7)
+      }
+      if _storage._isRequired != false {
+        try visitor.visitSingularBoolField(value: _storage._isRequired, fieldNumber: 8)
+      }
+      if _storage._generation != 0 {
+        try visitor.visitSingularUInt32Field(value: _storage._generation, fieldNumber: 9)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   static func ==(lhs: WireIdentityProvider, rhs: WireIdentityProvider) -> Bool {
-    if lhs._provenance != rhs._provenance {return false}
-    if lhs.requests != rhs.requests {return false}
-    if lhs.ocn != rhs.ocn {return false}
-    if lhs._issuer != rhs._issuer {return false}
-    if lhs.clientID != rhs.clientID {return false}
-    if lhs._clientSecret != rhs._clientSecret {return false}
-    if lhs.mailDomains != rhs.mailDomains {return false}
-    if lhs.isRequired != rhs.isRequired {return false}
-    if lhs.generation != rhs.generation {return false}
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._provenance != rhs_storage._provenance {return false}
+        if _storage._requests != rhs_storage._requests {return false}
+        if _storage._ocn != rhs_storage._ocn {return false}
+        if _storage._issuer != rhs_storage._issuer {return false}
+        if _storage._clientID != rhs_storage._clientID {return false}
+        if _storage._clientSecret != rhs_storage._clientSecret {return false}
+        if _storage._mailDomains != rhs_storage._mailDomains {return false}
+        if _storage._isRequired != rhs_storage._isRequired {return false}
+        if _storage._generation != rhs_storage._generation {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -6259,61 +6473,109 @@ nonisolated extension WireCustomer: SwiftProtobuf.Message, SwiftProtobuf._Messag
   static let protoMessageName: String = _protobuf_package + ".Customer"
   static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}name\0\u{1}reference\0\u{1}contact\0\u{3}is_removed\0")
 
+  fileprivate class _StorageClass {
+    var _provenance: WireProvenance? = nil
+    var _requests: [WireRequest] = []
+    var _id: String = String()
+    var _name: String = String()
+    var _reference: String? = nil
+    var _contact: WireContact? = nil
+    var _isRemoved: Bool = false
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _provenance = source._provenance
+      _requests = source._requests
+      _id = source._id
+      _name = source._name
+      _reference = source._reference
+      _contact = source._contact
+      _isRemoved = source._isRemoved
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
+
   mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
-    while let fieldNumber = try decoder.nextFieldNumber() {
-      // The use of inline closures is to circumvent an issue where the compiler
-      // allocates stack space for every case branch when no optimizations are
-      // enabled. https://github.com/apple/swift-protobuf/issues/1034
-      switch fieldNumber {
-      case 1: try { try decoder.decodeSingularMessageField(value: &self._provenance) }()
-      case 2: try { try decoder.decodeRepeatedMessageField(value: &self.requests) }()
-      case 3: try { try decoder.decodeSingularStringField(value: &self.id) }()
-      case 4: try { try decoder.decodeSingularStringField(value: &self.name) }()
-      case 5: try { try decoder.decodeSingularStringField(value: &self._reference) }()
-      case 6: try { try decoder.decodeSingularMessageField(value: &self._contact) }()
-      case 7: try { try decoder.decodeSingularBoolField(value: &self.isRemoved) }()
-      default: break
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularMessageField(value: &_storage._provenance) }()
+        case 2: try { try decoder.decodeRepeatedMessageField(value: &_storage._requests) }()
+        case 3: try { try decoder.decodeSingularStringField(value: &_storage._id) }()
+        case 4: try { try decoder.decodeSingularStringField(value: &_storage._name) }()
+        case 5: try { try decoder.decodeSingularStringField(value: &_storage._reference) }()
+        case 6: try { try decoder.decodeSingularMessageField(value: &_storage._contact) }()
+        case 7: try { try decoder.decodeSingularBoolField(value: &_storage._isRemoved) }()
+        default: break
+        }
       }
     }
   }
 
   func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
-    // The use of inline closures is to circumvent an issue where the compiler
-    // allocates stack space for every if/case branch local when no optimizations
-    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
-    // https://github.com/apple/swift-protobuf/issues/1182
-    try { if let v = self._provenance {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
-    } }()
-    if !self.requests.isEmpty {
-      try visitor.visitRepeatedMessageField(value: self.requests, fieldNumber: 2)
-    }
-    if !self.id.isEmpty {
-      try visitor.visitSingularStringField(value: self.id, fieldNumber: 3)
-    }
-    if !self.name.isEmpty {
-      try visitor.visitSingularStringField(value: self.name, fieldNumber: 4)
-    }
-    try { if let v = self._reference {
-      try visitor.visitSingularStringField(value: v, fieldNumber: 5)
-    } }()
-    try { if let v = self._contact {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 6)
-    } }()
-    if self.isRemoved != false {
-      try visitor.visitSingularBoolField(value: self.isRemoved, fieldNumber: 7)
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      try { if let v = _storage._provenance {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+      } }()
+      if !_storage._requests.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._requests, fieldNumber: 2)
+      }
+      if !_storage._id.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._id, fieldNumber: 3)
+      }
+      if !_storage._name.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._name, fieldNumber: 4)
+      }
+      try { if let v = _storage._reference {
+        try visitor.visitSingularStringField(value: v, fieldNumber: 5)
+      } }()
+      try { if let v = _storage._contact {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 6)
+      } }()
+      if _storage._isRemoved != false {
+        try visitor.visitSingularBoolField(value: _storage._isRemoved, fieldNumber: 7)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   static func ==(lhs: WireCustomer, rhs: WireCustomer) -> Bool {
-    if lhs._provenance != rhs._provenance {return false}
-    if lhs.requests != rhs.requests {return false}
-    if lhs.id != rhs.id {return false}
-    if lhs.name != rhs.name {return false}
-    if lhs._reference != rhs._reference {return false}
-    if lhs._contact != rhs._contact {return false}
-    if lhs.isRemoved != rhs.isRemoved {return false}
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._provenance != rhs_storage._provenance {return false}
+        if _storage._requests != rhs_storage._requests {return false}
+        if _storage._id != rhs_storage._id {return false}
+        if _storage._name != rhs_storage._name {return false}
+        if _storage._reference != rhs_storage._reference {return false}
+        if _storage._contact != rhs_storage._contact {return false}
+        if _storage._isRemoved != rhs_storage._isRemoved {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
