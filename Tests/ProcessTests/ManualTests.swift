@@ -1,13 +1,15 @@
 import Foundation
 import Testing
 
-/// Types what the README and the pages below docs/ tell their readers to type.
+/// Runs the commands in the README and the docs, and checks their output. `PageCommands` describes the notation.
 @Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
 struct ManualTests {
     struct Page: CustomTestStringConvertible, Sendable {
         let file: String
-        /// Whether the page is for somebody who has started the demo; else its commands make all that they need.
+        /// Whether the page assumes a running demo. Otherwise its commands create what they need.
         var hasDemo = false
+        /// Whether the page shows only parts of lines, with `...` for any text, instead of real output.
+        var hasWildcards = false
 
         var testDescription: String { file }
 
@@ -17,36 +19,36 @@ struct ManualTests {
     }
 
     static let pages = [
-        Page(file: "README.md"),
+        Page(file: "README.md", hasWildcards: true),
         Page(file: "docs/start/GUIDE.md", hasDemo: true),
         Page(file: "docs/operating/OPERATIONS.md"),
         Page(file: "docs/reference/CONFIGURATION.md"),
         Page(file: "docs/guides/API.md", hasDemo: true),
         Page(file: "docs/concepts/ACCOUNTS.md", hasDemo: true),
-        Page(file: "docs/guides/ERASURE.md", hasDemo: true),
+        Page(file: "docs/guides/ERASURE.md", hasDemo: true, hasWildcards: true),
         Page(file: "docs/start/CONSOLE.md"),
         Page(file: "docs/guides/SWITCHES.md", hasDemo: true),
-        Page(file: "docs/operating/PERFORMANCE.md"),
+        Page(file: "docs/operating/PERFORMANCE.md", hasWildcards: true),
     ]
 
-    /// How commands begin that are not typed here, and why.
+    /// The prefixes of the commands that are not run here, with the reasons.
     static let untyped = [
         "scripts/demo": "runs until Ctrl-C; pages that need the demo have one of the tests' own",
         "scripts/test": "runs these tests",
         "scripts/build": "has built the program that is tested",
         "scripts/install-dependencies": "changes the machine",
         "apt install": "changes the machine",
-        "e164-install-node": "is for a machine with the package, which scripts/test-package tries",
-        "systemctl": "is for a machine with the package",
+        "e164-install-node": "needs the package, which scripts/test-package tests",
+        "systemctl": "needs the package",
         "scp": "needs other machines",
         "e164 login --ca cluster/ca.pem": "needs other machines",
-        "umask": "would be for all that follows",
+        "umask": "would affect all later commands",
         "e164 cluster certificate renew cluster b.pem": "needs other machines",
-        "export PATH": "the program is on the path already",
+        "export PATH": "adds what is already on the path",
         "Benchmarks/": "takes hours",
-        "pdns": "is tried by scripts/test-switches",
-        "kamailio": "is tried by scripts/test-switches",
-        "dig": "is tried by scripts/test-switches",
+        "pdns": "is tested by scripts/test-switches",
+        "kamailio": "is tested by scripts/test-switches",
+        "dig": "is tested by scripts/test-switches",
         "usermod": "changes the machine",
     ]
 
@@ -66,45 +68,73 @@ struct ManualTests {
         defer { if demo == nil { try? FileManager.default.removeItem(atPath: directory) } }
         let shell = try TestShell(in: directory, basePort: demo?.basePort ?? TestCluster.freePorts(9, beside: 1_000))
         defer { shell.end() }
-        for command in commands {
-            let (status, output) = try shell.run(command.text)
-            try #require(
-                status == command.status,
-                "\(page.file):\(command.line): ended with \(status), not \(command.status)\n$ \(command.text)\n\(output)"
-            )
-            let lines = output.split(separator: "\n").map(String.init)
-            for (line, fragment) in command.expected {
-                try #require(
-                    lines.contains { PageCommands.matches($0, shell.local(fragment)) },
-                    "\(page.file):\(line): nothing like \"\(fragment)\"\n$ \(command.text)\n\(output)"
-                )
+        var comparison = PageOutput()
+        for var command in commands {
+            if page.hasWildcards {
+                (command.fragments, command.output) = (command.fragments + (command.output ?? []), nil)
+            }
+            // Ports come first, because a real ID or process ID can look like one.
+            let text = comparison.substituting(shell.local(command.text))
+            let deadline = ContinuousClock.now + .seconds(command.isRetried ? 60 : 0)
+            while true {
+                let (status, output) = try shell.run(text)
+                let difference =
+                    status == command.status
+                    ? try comparison.difference(of: output, from: command)
+                    : "exited with \(status), not \(command.status)"
+                guard let difference else { break }
+                guard ContinuousClock.now < deadline else {
+                    Issue.record("\(page.file):\(command.line): \(difference)\n$ \(command.text)\n\(output)")
+                    return
+                }
+                try await Task.sleep(for: .milliseconds(200))
             }
         }
     }
 
-    @Test("Commands stand where they are tested", arguments: pages)
+    @Test(
+        "Output matches only if nothing but its IDs, times and padding differs",
+        arguments: [
+            ("id sefyz3gfpcy0v4k8\nstate      active\n\nat 2027-01-02T03:04:05.678Z\nversion 1", true),
+            ("id sefyz3gfpcy0v4k8\nstate removed\nat 2027-01-02T03:04:05.678Z\nversion 1", false),
+            ("id sefyz3gfpcy0v4k8\nstate active\nat 2027-01-02T03:04:05.678Z\nversion 2", false),
+            ("id sefyz3gfpcy0v4k8\nstate active\nat never\nversion 1", false),
+            ("state active\nid sefyz3gfpcy0v4k8\nat 2027-01-02T03:04:05.678Z\nversion 1", false),
+            ("id sefyz3gfpcy0v4k8\nstate active\nat 2027-01-02T03:04:05.678Z", false),
+            ("id sefyz3gfpcy0v4k8\nstate active\nat 2027-01-02T03:04:05.678Z\nversion 1\nocn 9104", false),
+        ]
+    )
+    func comparison(output: String, isMatch: Bool) throws {
+        let shown = ["id       p3zvh8xz4dart0a2", "state    active", "at       2026-12-26T02:04:18.427Z", "version  1"]
+        var comparison = PageOutput()
+        let difference = try comparison.difference(of: output, from: PageCommand(line: 1, text: "", output: shown))
+        #expect((difference == nil) == isMatch)
+        if isMatch { #expect(comparison.substituting("show p3zvh8xz4dart0a2") == "show sefyz3gfpcy0v4k8") }
+    }
+
+    @Test("Every command is in a tested block, and every instruction selects a command", arguments: pages)
     func strays(page: Page) throws {
         for (line, text) in try page.commands().strays {
-            Issue.record("\(page.file):\(line): put this into a block of sh or console: \(text)")
+            Issue.record("\(page.file):\(line): this line is not tested: \(text)")
         }
     }
 
-    @Test("Commands that the text speaks of exist, with these options", arguments: pages)
+    @Test("The commands and options that the prose names exist", arguments: pages)
     func mentions(page: Page) throws {
         let leaves = try ProgramHelp.load().leaves
         for mention in try page.commands().mentions where !mention.hasPrefix("help") {
             let words = mention.split(separator: " ").map(String.init)
             let options = words.filter { $0.hasPrefix("--") }
             // A command with its arguments, or the name of a group.
-            let isThere = leaves.contains { leaf in
+            let exists = leaves.contains { leaf in
                 let path = leaf.path.split(separator: " ").map(String.init)
                 return words.starts(with: path) && leaf.options.isSuperset(of: options) || path.starts(with: words)
             }
-            #expect(isThere, "\(page.file): there is no `e164 \(mention)`")
+            #expect(exists, "\(page.file): there is no `e164 \(mention)`")
         }
     }
 
-    @Test("What is said not to be typed stands on some page")
+    @Test("Every command that is exempt from running is on some page")
     func untypedCommandsExist() throws {
         let typed = try Self.pages.flatMap { try $0.commands().commands.map(\.text) }
         for (start, reason) in Self.untyped {

@@ -1,35 +1,57 @@
 import Foundation
 
-/// A command that a page tells its reader to type, and what the page says comes of it.
+/// A command on a page, and the result that the page promises.
 struct PageCommand {
-    /// Where it stands.
     let line: Int
     var text: String
     var status = 0
-    /// Lines of what it prints, with `...` for what varies.
-    var expected: [(line: Int, fragment: String)] = []
+    /// Whether the command is in an HTML comment, where readers don't see it.
+    var isHidden = false
+    /// The output that the page shows; `nil` outside `console` blocks.
+    var output: [String]?
+    /// Whether `output` leaves lines out.
+    var isExcerpt = false
+    /// Parts of lines that the output must contain, with `...` for any text.
+    var fragments: [String] = []
+    /// Regular expressions for text that varies between runs in this command's output only.
+    var variations: [String] = []
+    /// Whether to repeat the command until it passes, because it reads something that takes a moment to replicate.
+    var isRetried = false
+    /// A value on the page that later commands replace with this command's output.
+    var placeholder: String?
 }
 
-/// What a Markdown page has its reader type.
+/// The commands of a Markdown page.
 ///
-/// A fenced block `sh` is for copying: a command a line, whose further lines are indented. All of them must succeed. A block
-/// `console` shows a terminal:
+/// An `sh` block has one command per line, with continuation lines indented or in a here-document that ends with
+/// `END`. All of them must succeed. A `console` block shows a terminal, and `PageOutput` compares what it shows
+/// with the real output:
 ///
 ///     $ command
-///     > its next line
-///     a line of what it prints, with ... for what varies
+///     > continuation line
+///     the complete output
 ///
-/// `console exit=N` says that its last command ends with status N.
+/// `console exit=N` means that the block's last command exits with status N, and `console excerpt` that the block
+/// leaves out lines. What only the test needs goes in HTML comments, one instruction per line:
+///
+///     run: COMMAND
+///     VALUE is the output of: COMMAND
+///     "TEXT" prints: part of a line, with ... for any text
+///     "TEXT" varies: REGULAR EXPRESSION
+///     "TEXT" is retried
+///
+/// `"TEXT"` selects the closest earlier command that contains the text.
 struct PageCommands {
     private(set) var commands: [PageCommand] = []
-    /// Lines elsewhere that look like commands, which no test would see.
+    /// Commands outside tested blocks, and instructions that select no command. Neither would be tested.
     private(set) var strays: [(line: Int, text: String)] = []
-    /// What the text says of the program, as "number export": commands in backquotes, without `e164`.
+    /// The commands that the prose names in backticks, without `e164`, such as "number export".
     let mentions: [String]
 
-    private enum Block: Equatable {
+    private enum Block {
         case script
-        case terminal(status: Int)
+        case terminal(status: Int, isExcerpt: Bool)
+        case comment
         case other
     }
 
@@ -37,16 +59,20 @@ struct PageCommands {
         mentions = markdown.matches(of: /`e164\s+([^`]+)`/).map { String($0.1.replacing("\n", with: " ")) }
         var block: Block?
         for (index, line) in markdown.split(separator: "\n", omittingEmptySubsequences: false).enumerated() {
-            let line = String(line)
+            let (line, number) = (String(line), index + 1)
             switch block {
             case _ where line.hasPrefix("```"):
-                if case .terminal(let status) = block, !commands.isEmpty {
+                if case .terminal(let status, _) = block, !commands.isEmpty {
                     commands[commands.count - 1].status = status
                 }
                 block = block == nil ? Self.block(line) : nil
-            case .script: addScript(line, number: index + 1)
-            case .terminal: addTerminal(line, number: index + 1)
-            case .other, nil: addStray(line, number: index + 1)
+            case nil where line.hasPrefix("<!--"), .comment:
+                let text = line.replacing("<!--", with: "").replacing("-->", with: "")
+                addInstruction(text.trimmingCharacters(in: .whitespaces), number: number)
+                block = line.hasSuffix("-->") ? nil : .comment
+            case .script: addScript(line, number: number)
+            case .terminal(_, let isExcerpt): addTerminal(line, number: number, isExcerpt: isExcerpt)
+            case .other, nil: addStray(line, number: number)
             }
         }
     }
@@ -54,25 +80,50 @@ struct PageCommands {
     private static func block(_ line: String) -> Block {
         if line == "```sh" { return .script }
         guard line.hasPrefix("```console") else { return .other }
-        return .terminal(status: line.split(separator: "exit=").dropFirst().first.flatMap { Int($0) } ?? 0)
+        return .terminal(
+            status: line.firstMatch(of: /exit=([0-9]+)/).flatMap { Int($0.1) } ?? 0,
+            isExcerpt: line.contains(" excerpt")
+        )
     }
 
     private mutating func addScript(_ line: String, number: Int) {
         guard !line.isEmpty, !line.hasPrefix("#") else { return }
-        if line.hasPrefix(" "), !commands.isEmpty {
+        let isInHereDocument = commands.last.map { $0.text.contains("<<'END'") && !$0.text.hasSuffix("\nEND") } ?? false
+        if line.hasPrefix(" ") || isInHereDocument, !commands.isEmpty {
             commands[commands.count - 1].text += "\n" + line
         } else {
             commands.append(PageCommand(line: number, text: line))
         }
     }
 
-    private mutating func addTerminal(_ line: String, number: Int) {
+    private mutating func addTerminal(_ line: String, number: Int, isExcerpt: Bool) {
         if line.hasPrefix("$ ") {
-            commands.append(PageCommand(line: number, text: String(line.dropFirst(2))))
+            commands.append(
+                PageCommand(line: number, text: String(line.dropFirst(2)), output: [], isExcerpt: isExcerpt)
+            )
         } else if line.hasPrefix("> "), !commands.isEmpty {
             commands[commands.count - 1].text += "\n" + line.dropFirst(2)
-        } else if !line.isEmpty, line != "...", !commands.isEmpty {
-            commands[commands.count - 1].expected.append((number, line))
+        } else if !commands.isEmpty {
+            commands[commands.count - 1].output?.append(line)
+        }
+    }
+
+    private mutating func addInstruction(_ text: String, number: Int) {
+        if let match = text.wholeMatch(of: /(?:run|(\S+) is the output of): (.+)/) {
+            commands.append(
+                PageCommand(line: number, text: String(match.2), isHidden: true, placeholder: match.1.map(String.init))
+            )
+        } else if text.hasPrefix("\"") {
+            guard let match = text.wholeMatch(of: /"(.+?)" (?:prints: (.+)|varies: (.+)|is retried)/),
+                let index = commands.lastIndex(where: { $0.text.contains(match.1) })
+            else { return strays.append((number, text)) }
+            if let fragment = match.2 {
+                commands[index].fragments.append(String(fragment))
+            } else if let pattern = match.3 {
+                commands[index].variations.append(String(pattern))
+            } else {
+                commands[index].isRetried = true
+            }
         }
     }
 
@@ -80,21 +131,5 @@ struct PageCommands {
         let text = line.trimmingCharacters(in: .whitespaces)
         let isCommand = ["$ ", "e164 ", "curl ", "scripts/", "Benchmarks/"].contains { text.hasPrefix($0) }
         if isCommand { strays.append((number, text)) }
-    }
-
-    /// Whether a line has the pieces between the dots, in order. Spaces count as one.
-    static func matches(_ line: String, _ fragment: String) -> Bool {
-        var rest = words(line)[...]
-        for piece in fragment.components(separatedBy: "...") {
-            let piece = words(piece)
-            guard !piece.isEmpty else { continue }
-            guard let found = rest.range(of: piece) else { return false }
-            rest = rest[found.upperBound...]
-        }
-        return true
-    }
-
-    private static func words(_ text: String) -> String {
-        text.split(separator: " ").joined(separator: " ")
     }
 }

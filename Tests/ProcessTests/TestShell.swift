@@ -2,9 +2,10 @@ import Foundation
 import Glibc
 import Testing
 
-/// One shell in a directory of its own, as somebody has it who types a page's commands one after the other.
+/// A shell in its own directory, which runs a page's commands one after another as a reader would.
 ///
-/// Pages have the standard ports, 8441 and on for clients and 7441 and on for peers. Here they are whatever was free.
+/// Pages use the standard ports, from 8441 for clients and from 7441 for peers, and the directory `/home/jane`. The
+/// shell maps those to free ports and its own directory, and maps them back in the output.
 final class TestShell {
     private let directory: String
     private let basePort: Int
@@ -14,12 +15,12 @@ final class TestShell {
     private var count: Int = 0
 
     /// The longest that a command may take, in seconds.
-    private static let patience: Int32 = 180
+    private static let timeout: Int32 = 180
 
     /// - Parameters:
-    ///   - directory: Where the shell begins; its home, too.
-    ///   - basePort: The first of nine ports for clients; those for peers are 1000 above.
-    /// - Throws: What keeps it from starting.
+    ///   - directory: The working directory and home directory.
+    ///   - basePort: The first of nine client ports. Peer ports are 1,000 higher.
+    /// - Throws: An error if the shell can't be started.
     init(in directory: String, basePort: Int) throws {
         self.directory = directory
         self.basePort = basePort
@@ -38,25 +39,38 @@ final class TestShell {
         try process.run()
     }
 
-    /// The exit status, and what came on standard output and standard error.
+    /// Returns the exit status, and standard output and standard error combined.
     func run(_ command: String) throws -> (status: Int, output: String) {
         count += 1
         let (script, output) = ("\(directory)/.command-\(count)", "\(directory)/.output-\(count)")
-        try Data((local(command) + "\n").utf8).write(to: URL(fileURLWithPath: script))
+        try Data((command + "\n").utf8).write(to: URL(fileURLWithPath: script))
         // Output goes to a file: a pipe would stay open as long as a node that the command starts.
         try send("source '\(script)' > '\(output)' 2>&1 < /dev/null; echo $?")
         let status = try readStatus(of: command)
-        return (status, String(decoding: FileManager.default.contents(atPath: output) ?? Data(), as: UTF8.self))
+        let text = String(decoding: FileManager.default.contents(atPath: output) ?? Data(), as: UTF8.self)
+        return (status, standard(text))
     }
 
-    /// A text of a page with the ports of here.
+    /// Returns output with the ports and the directory that pages use.
+    private func standard(_ text: String) -> String {
+        text.replacingOccurrences(of: directory, with: "/home/jane").replacing(/(127\.0\.0\.1|localhost):([0-9]+)/) {
+            match in
+            switch (Int(match.2) ?? 0) - basePort {
+            case let offset where (0..<9).contains(offset): "\(match.1):\(8_441 + offset)"
+            case let offset where (1_000..<1_009).contains(offset): "\(match.1):\(7_441 + offset - 1_000)"
+            default: String(match.0)
+            }
+        }
+    }
+
+    /// Returns a command with this shell's ports.
     func local(_ text: String) -> String {
         text.replacing(/\b([78])44([1-9])\b/) { match in
             "\(basePort + (match.1 == "7" ? 1_000 : 0) + (Int(match.2) ?? 1) - 1)"
         }
     }
 
-    /// Ends the shell, and what its commands left running.
+    /// Ends the shell, and the jobs that its commands started.
     func end() {
         try? send("kill $(jobs -p); wait")
         try? commands.fileHandleForWriting.close()
@@ -69,13 +83,13 @@ final class TestShell {
 
     private func readStatus(of command: String) throws -> Int {
         var answer = pollfd(fd: statuses.fileHandleForReading.fileDescriptor, events: Int16(POLLIN), revents: 0)
-        guard poll(&answer, 1, Self.patience * 1_000) == 1,
+        guard poll(&answer, 1, Self.timeout * 1_000) == 1,
             let status = Int(
                 String(decoding: statuses.fileHandleForReading.availableData, as: UTF8.self)
                     .trimmingCharacters(in: .newlines)
             )
         else {
-            throw TestCluster.Failure(description: "no end within \(Self.patience) s, or the shell's: \(command)")
+            throw TestCluster.Failure(description: "timed out after \(Self.timeout) s, or the shell exited: \(command)")
         }
         return status
     }
