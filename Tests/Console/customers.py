@@ -42,17 +42,19 @@ def customer_tests(demo, person, look=lambda page, name: None):
 
         first = order(OWN + [OTHER])
         check_page(page, "/my-numbers")
-        page.shows("53 of your numbers will be ported to Telnyx LLC on")
+        page.open("/my-numbers").shows("53 of your numbers will be ported to Telnyx LLC on")
         look(page, "banner")
         phone = person(account=account, width=390)
         check_page(phone, "/my-numbers")
-        look(phone, "banner-phone")
-        page.press("Review").shows("The list shows the numbers in this port").press("Next").shows("(212) 557-0052")
+        look(phone.open("/my-numbers"), "banner-phone")
+        page.press("Review").shows("The list shows the numbers in this port")
+        page.driver.get(page.find("a[rel=next]").get_attribute("href"))
+        page.shows("(212) 557-0052")
         assert "557-0099" not in page.text and "PO-SECRET" not in page.text
         look(page, "review")
         confirm(page, "Stop this port", "Stop the port of 53 numbers?").shows("Stopped the port of 53 numbers.")
         assert "port pending" not in page.text and "Stop this port" not in page.text
-        assert demo.call("GET", first, gaining)["count"] == 1
+        assert demo.call("GET", first, gaining)["counts"]["numbers"] == 1
 
         second = order(OWN)
         confirm(phone.open("/my-numbers"), "Lock all numbers", "Lock 53 numbers?").shows("53 numbers, 53 locked by you.")
@@ -71,9 +73,9 @@ def customer_tests(demo, person, look=lambda page, name: None):
         page.fill(contactName0="Port Desk", contactMail0="ports@carrier.example", contactPhone0="212 555 0100")
         page.press("Save contacts").shows("Port notices go to ports@carrier.example.")
         check_page(page, path)
-        look(page, "contacts")
+        look(page.open(path), "contacts")
         phone = person("ocnManager", width=390)
         check_page(phone, path)
-        look(phone, "contacts-phone")
+        look(phone.open(path), "contacts-phone")
         page.find("[name=contactRemove0]").click()
         page.press("Save contacts").shows("port notices go to the carrier's OCN managers")

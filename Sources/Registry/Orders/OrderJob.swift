@@ -174,8 +174,16 @@ public struct OrderJob: Equatable, Sendable {
 
     /// Whether a repeated request asks for the same.
     func isSameOrder(as other: OrderJob) -> Bool {
-        operation == other.operation && selection == other.selection && ocn == other.ocn && changes == other.changes
+        operation == other.operation && hasSameSelection(as: other) && ocn == other.ocn && changes == other.changes
             && locks == other.locks && isDryRun == other.isDryRun && isAllOrNothing == other.isAllOrNothing
+    }
+
+    /// Only a query's filters are stored. What the caller's role adds to it is applied again whenever it runs.
+    private func hasSameSelection(as other: OrderJob) -> Bool {
+        guard case .holdings(let own) = selection, case .holdings(let others) = other.selection else {
+            return selection == other.selection
+        }
+        return own.filters.elementsEqual(others.filters, by: ==)
     }
 
     /// The given numbers of a part; empty for an order that picks them itself.

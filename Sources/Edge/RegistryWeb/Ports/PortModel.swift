@@ -72,16 +72,6 @@ struct PortModel {
         }
     }
 
-    /// The gaining carrier and due date for a number list, or `nil` if no port is pending.
-    var outlook: String? {
-        let gaining = site.carrier(port.gaining)
-        return switch port.state {
-        case .requested: "\(gaining) has asked to port your numbers on \(clock(port.dueAt)). Your carrier must respond."
-        case .approved, .cooling: "Your numbers will be ported to \(gaining) on \(clock(port.dueAt))."
-        case .idle, .conflict, .completed, .rejected, .cancelled, .expired: nil
-        }
-    }
-
     /// The next deadline and the progress toward it.
     private var deadline: Model? {
         guard let end = port.nextEventAt else { return nil }
