@@ -35,9 +35,12 @@ final class PortOrderExit: Sendable {
     ) async -> [OrderReport.Result] {
         await resolve(results) { removal, indices in
             await records.run(removal).flatMap { order in
-                let retries = indices.map { retry(commands[$0], after: order.record) }
-                let outcomes = zip(retries, await records.outcomes(of: retries)).map {
-                    Orders.outcome(.other($0.answer($1)))
+                var outcomes: [OrderReport.Outcome] = []
+                for part in indices.parts(of: Records.portOrderPart) {
+                    let retries = part.map { retry(commands[$0], after: order.record) }
+                    for (command, outcome) in zip(retries, await records.outcomes(of: retries)) {
+                        outcomes.append(Orders.outcome(.other(command.answer(outcome))))
+                    }
                 }
                 return .done(outcomes, isRepetition: false)
             }
@@ -56,8 +59,10 @@ final class PortOrderExit: Sendable {
     func cancel(blockedIn results: [OrderReport.Result]) async -> [OrderReport.Result] {
         await resolve(results) { removal, indices in
             await records.run(removal).flatMap { order in
-                // The order already decides. If these writes fail, the nodes' background work repeats them.
-                _ = await records.settle(indices.map { results[$0].number }, under: order.record)
+                // The order already decides, and the nodes' background work records that in every number. Doing the
+                // first ones here keeps the list that the customer sees next up to date.
+                let first = indices.prefix(Records.portOrderPart).map { results[$0].number }
+                _ = await records.settle(first, under: order.record)
                 return .done(indices.map { _ in OrderReport.Outcome.done(version: 0) }, isRepetition: false)
             }
         }

@@ -71,7 +71,7 @@ extension Ports {
                     return cancel.decide(current: current, version: version)
                 }
             }
-            let attempts = await records.results(of: commands, on: numbers).filter {
+            let attempts = await runInParts(commands, on: numbers).filter {
                 if case .rejected(.portState(.idle)) = $0.outcome { false } else { true }
             }
             guard portID == nil || !attempts.isEmpty else { return .rejected(.notFound) }
@@ -91,9 +91,22 @@ extension Ports {
         return await allNumbers(of: id, for: isLocked ? .lockNumber : .unlockNumber, request.caller).flatMap { all in
             let context = context(forMany: request)
             let commands = all.map { action.command(on: $0, context) }
-            let results = await records.results(of: commands, on: all, exit: action.exit(records, request.caller))
-            return .done(results, isRepetition: false)
+            let results = await runInParts(commands, on: all)
+            guard let exit = action.exit(records, request.caller) else { return .done(results, isRepetition: false) }
+            return .done(await exit.rerun(commands, blockedIn: results), isRepetition: false)
         }
+    }
+
+    /// Each part has its own timeout, so a busy cluster takes longer instead of leaving outcomes unknown.
+    private func runInParts(
+        _ commands: [Command<NumberRecord>],
+        on numbers: [TelephoneNumber]
+    ) async -> [OrderReport.Result] {
+        var results: [OrderReport.Result] = []
+        for part in commands.indices.parts(of: records.limits.pageSize) {
+            results += await records.results(of: Array(commands[part]), on: Array(numbers[part]))
+        }
+        return results
     }
 
     /// One expected version cannot apply to many records.

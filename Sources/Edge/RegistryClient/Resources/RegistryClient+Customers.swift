@@ -6,7 +6,7 @@ import Numbering
 extension RegistryClient {
     /// The pending ports of the customer's numbers, and how many numbers it has and has locked.
     public func pendingPorts(ofCustomer customer: String) async throws(ClientError) -> JSONValue {
-        try await value(.get(Self.customerPath(customer, "/ports")))
+        try await value(withBulkTimeouts(.get(Self.customerPath(customer, "/ports"))))
     }
 
     /// Stops one of the ports that `pendingPorts(ofCustomer:)` lists, or all of them if `port` is `nil`.
@@ -35,10 +35,14 @@ extension RegistryClient {
         _ body: JSONValue?,
         _ id: RequestID?
     ) async throws(ClientError) -> JSONValue {
-        var request = ClientRequest.write(.POST, Self.customerPath(customer, action), body, id: id)
+        try await value(withBulkTimeouts(.write(.POST, Self.customerPath(customer, action), body, id: id)))
+    }
+
+    private func withBulkTimeouts(_ request: ClientRequest) -> ClientRequest {
+        var request = request
         request.timeout = max(configuration.timeout, RegistryClient.bulkTimeout)
         request.attemptTimeout = RegistryClient.bulkAttemptTimeout
-        return try await value(request)
+        return request
     }
 
     private static func customerPath(_ customer: String, _ rest: String) -> String {
