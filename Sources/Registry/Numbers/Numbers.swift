@@ -49,7 +49,7 @@ public final class Numbers: Sendable {
         defer { records.underWay.leave(generation) }
         var changes = await located(changes)
         do throws(FieldError) {
-            changes = try await customers.naming(changes, at: ocn)
+            changes = try await customers.naming(changes, at: request.caller.customerDirectory(for: ocn))
         } catch {
             return .rejected(.field(error))
         }

@@ -167,7 +167,8 @@ extension Orders {
         if let refusal = item.refusal { return .init(number: item.number, outcome: .rejected(refusal)) }
         let entry = records.local(item.command.key, as: NumberRecord.self)
         let outcome: OrderReport.Outcome
-        switch item.command.decide(entry?.record, entry?.version ?? 0) {
+        let order = entry?.record.boundOrder.flatMap(records.localPortOrder)
+        switch item.command.under(order, at: records.now).decide(entry?.record, entry?.version ?? 0) {
         case .repeated: outcome = isUndone ? .released : .done(version: entry?.version ?? 0)
         case .refuse(let refusal): outcome = .rejected(refusal)
         case .write: outcome = .unknown

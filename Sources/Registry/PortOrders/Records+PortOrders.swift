@@ -61,31 +61,6 @@ extension Records {
         }
     }
 
-    /// Runs a command that can end a number's port, first removing the number from any order that includes it.
-    func runEndingPort(
-        of number: TelephoneNumber,
-        _ decide: @escaping @Sendable (NumberRecord?, UInt64) -> Decision<NumberRecord>,
-        _ request: RegistryRequest
-    ) async -> Answer<Versioned<NumberRecord>> {
-        let command = Command(key: RegisterKeys.key(number), decide: decide)
-        let answer = await run(command)
-        guard case .rejected(.portOrdered(let id)) = answer else { return answer }
-        var context = context(request)
-        context.expectedVersion = nil
-        // Removing a number depends on neither the calendar nor the porting rules.
-        var leave = ChangePortOrder(
-            context: context,
-            step: .cancel,
-            numbers: [number],
-            policy: PortingPolicy(),
-            calendar: BusinessCalendar(zone: .utc)
-        )
-        leave.customer = await customer(of: [number], for: request.caller)
-        let left: Answer<Versioned<PortOrderRecord>> = await run(RegisterKeys.key(portOrder: id), leave.decide)
-        if let refused: Answer<Versioned<NumberRecord>> = left.withoutValue() { return refused }
-        return await run(command)
-    }
-
     /// The customer whose all of these numbers are, for one who asks; `nil` for everybody else.
     func customer(of numbers: [TelephoneNumber]?, for caller: Caller) async -> CustomerID? {
         guard caller.role == .customer, let numbers, !numbers.isEmpty else { return nil }
