@@ -238,12 +238,13 @@ public final class Registry: Sendable {
     /// deactivations, resuming abandoned jobs (this node's earlier ones and those of unreachable nodes) and forgetting
     /// expired certificates.
     ///
-    /// With `retentionDays`, it also erases personal data that has been erasable for that long.
+    /// It erases old jobs and, with `retentionDays`, personal data that has been erasable for that long.
     public func work(retentionDays: Int? = nil) async {
         await withTaskGroup { group in
             if let retentionDays {
                 group.addTask { [erasures] in await erasures.applyRetention(dailyAfterDays: retentionDays) }
             }
+            group.addTask { [erasures] in await erasures.eraseOldJobsDaily() }
             group.addTask { [blockHolders, records] in await blockHolders.loadAll(from: records.registers) }
             group.addTask { [orders] in await orders.resumeJobs(every: .seconds(5)) }
             group.addTask { [ports] in await ports.completeWhenDue() }

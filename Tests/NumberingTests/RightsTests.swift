@@ -157,7 +157,8 @@ struct RightsTests {
             let denial = thrown { () throws(AuthorisationError) in
                 try AuthorisationTable.authorise(operation, caller: caller, resource: Self.own)
             }
-            #expect(denial == .outsideScopes(operation))
+            let isImplied = operation == .eraseData && role == .systemAdministrator
+            #expect(denial == (isImplied ? nil : .outsideScopes(operation)))
         }
     }
 

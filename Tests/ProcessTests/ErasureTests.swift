@@ -38,8 +38,8 @@ struct ErasureProcessTests {
         }
     }
 
-    private func checkHistory(_ cluster: TestCluster, _ node: Int, _ path: String, token: String? = nil) async throws {
-        let history = try await cluster.call(.GET, node, path + "/history?verify=true", token: token)
+    private func checkHistory(_ cluster: TestCluster, _ node: Int, _ path: String) async throws {
+        let history = try await cluster.call(.GET, node, path + "/history?verify=true")
         #expect(history.body.contains(#""verified":true"#), "node \(node): \(history.body)")
         #expect(history.body.contains(#""erased":["#) && !history.body.contains(Self.name), "\(history.body)")
     }
@@ -111,12 +111,9 @@ struct ErasureProcessTests {
         #expect(try rows(cluster, 1, containing: name) == ["n12127361000"])
         try await cluster.startAll()
         try #require(try await cluster.call(.POST, 1, path + "/release").status == 200)
-        // A key from before erasure existed does not have the scope, so the administrator logs in.
-        #expect(try await cluster.call(.POST, 1, path + "/erase").status == 403)
-        let session = try await cluster.call(.POST, 1, "/v1/session", body: released.administratorLogIn)
-        let token = try #require(session.json["token"], "\(session.body)")
-        let report = try await cluster.call(.POST, 1, path + "/erase", token: token)
-        try #require(report.status == 200, "\(report.body)")
+        // The first key is older than the scope.
+        let (status, text) = try await cluster.run(["erase", "number", "+12127361000", "--yes"], at: [1])
+        try #require(status == 0, "\(text)")
         for node in 1...3 {
             try await waitForPurge(cluster, node)
             try await checkHistory(cluster, node, path)

@@ -4,8 +4,6 @@ import Foundation
 struct ReleasedCluster {
     /// The first system administrator's.
     let key: String
-    /// The body that logs in as a system administrator.
-    let administratorLogIn: String?
     private let archive: String
     private let basePort: Int
 
@@ -21,18 +19,11 @@ struct ReleasedCluster {
 
     private init?(folder: String) {
         struct Expected: Decodable {
-            struct LogIn: Decodable {
-                var mail: String?
-                var password: String
-                var role: String
-            }
-
             struct Data: Decodable {
                 var name: String
                 var archive: String
                 var basePort: Int?
                 var keys: [String: String]?
-                var logins: [LogIn]?
             }
 
             var data: [Data]
@@ -43,9 +34,6 @@ struct ReleasedCluster {
             let key = data.keys?["systemAdministrator"], let basePort = data.basePort
         else { return nil }
         self.key = key
-        administratorLogIn = data.logins?.first { $0.role == "systemAdministrator" }.map {
-            #"{"mail": "\#($0.mail ?? "")", "password": "\#($0.password)"}"#
-        }
         self.basePort = basePort
         archive = "\(folder)/\(data.archive)"
     }

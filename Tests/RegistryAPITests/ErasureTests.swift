@@ -14,11 +14,23 @@ struct ErasureTests {
     /// Every value that is to be erased contains this, in capital or small letters.
     let mark = "zebulon"
 
-    init() async throws { api = try await APIFixture() }
+    /// Carriers' keys with every scope.
+    private let verizon: String
+    private let telnyx: String
+
+    init() async throws {
+        let api = try await APIFixture()
+        func key(_ ocn: String) async throws -> String {
+            let scopes = Numbering.Operation.allCases.filter { $0.isScope(of: .carrier) }.map(\.rawValue)
+            let members = #""role": "carrier", "ocn": "\#(ocn)", "scopes": \#(scopes),"#
+            return try await api.makeKey(members, as: api.core.administratorToken).token
+        }
+        self.api = api
+        verizon = try await key("9104")
+        telnyx = try await key("073H")
+    }
 
     private var root: String { api.core.administratorToken }
-    private var verizon: String { api.core.verizonToken }
-    private var telnyx: String { api.core.telnyxToken }
 
     /// Sends a request that has to succeed.
     @discardableResult
@@ -152,6 +164,71 @@ struct ErasureTests {
         #expect(try await send(.post, number + "/erase", as: root)["versions"] == .number("2"))
     }
 
+    @Test("No key gets the scope by default; an unrestricted administrator's key can erase and can grant it")
+    func scope() async throws {
+        try await allocateMarked()
+        let erase = number + "/erase"
+        let refused = try await api.ask(.post, erase, as: api.core.verizonToken)
+        #expect(refused.status == 403 && refused.text.contains("--scope eraseData"), "\(refused.text)")
+        let wanted = #"{"name": "n", "role": "carrier", "ocn": "9104", "scopes": ["eraseData"]}"#
+        #expect(try await api.ask(.post, "/v1/api-keys", as: api.core.verizonToken, wanted).status == 422)
+        let administrator = try await api.makeKey(#""role": "systemAdministrator","#, as: root).token
+        for token in [root, administrator] {
+            #expect(try await !send(.get, "/v1/session", as: token).text.contains("eraseData"))
+            try await send(.post, erase, as: token)
+        }
+        let narrow = Numbering.Operation.allCases.filter { $0.isDefaultScope(of: .systemAdministrator) }
+            .filter { $0 != .manageHooks }.map(\.rawValue)
+        let restricted = try await api.makeKey(#""role": "systemAdministrator", "scopes": \#(narrow),"#, as: root)
+        #expect(try await api.ask(.post, erase, as: restricted.token).status == 403)
+        try await AccountTests.make(api, "jane@verizon.example", role: "carrier")
+        let session = try await AccountTests.logIn(api)
+        #expect(try await !send(.post, "/v1/api-keys", as: session, #"{"name": "n"}"#).text.contains("eraseData"))
+        let granted = try #require(try await send(.post, "/v1/api-keys", as: session, wanted)["token"]?.string)
+        try await send(.post, erase, as: granted)
+    }
+
+    // MARK: - Jobs
+
+    private let job = #"{"operation": "update", "where": {"q": "zebulon"}, "fields": {"notes": "zebulon"}}"#
+
+    private func finishJob(_ id: String, as token: String) async throws {
+        try #require(try await api.ask(.post, "/v1/orders", as: token, job, key: id).status == 202)
+        while try await send(.get, "/v1/orders/" + id, as: token)["state"] != .string("done") {
+            try await Task.sleep(for: .milliseconds(5))
+        }
+    }
+
+    @Test("A job is erased 30 days after its end, and its ID can't run it again")
+    func oldJob() async throws {
+        try await finishJob("spring", as: verizon)
+        api.core.clock.advance(days: 29)
+        await api.core.registry.erasures.eraseOldJobs()
+        #expect(await marked().count == 1)
+        api.core.clock.advance(days: 2)
+        await api.core.registry.erasures.eraseOldJobs()
+        #expect(await marked() == [])
+        #expect(try await api.ask(.get, "/v1/orders/spring", as: verizon).status == 404)
+        #expect(try await api.ask(.delete, "/v1/orders/spring", as: verizon).status == 404)
+        let again = try await api.ask(.post, "/v1/orders", as: verizon, job, key: "spring")
+        #expect((400..<500).contains(again.status), "\(again.text)")
+        #expect(await marked() == [])
+    }
+
+    @Test("An account's finished jobs are erased with it, and those of a similar address stay")
+    func jobOfAccount() async throws {
+        for (mail, id) in [("ann@verizon.example", "own"), ("joann@verizon.example", "other")] {
+            try await AccountTests.make(api, mail, role: "carrier")
+            try await finishJob("job-" + id, as: try await AccountTests.logIn(api, mail))
+        }
+        try await send(.post, "/v1/accounts/ann@verizon.example/disable", as: root)
+        try await send(.post, "/v1/accounts/ann@verizon.example/erase?dryRun=true", as: root)
+        #expect(await marked().count == 2)
+        try await send(.post, "/v1/accounts/ann@verizon.example/erase", as: root)
+        #expect(await marked().count == 1)
+        try await send(.get, "/v1/orders/job-other", as: verizon)
+    }
+
     // MARK: - Other records
 
     private func placeMarkedOrder() async throws -> String {
@@ -169,8 +246,8 @@ struct ErasureTests {
         let order = try await placeMarkedOrder()
         #expect(try await api.ask(.post, order + "/erase", as: telnyx).status == 422)
         try await send(.post, order + "/cancel", as: telnyx)
-        let other = try await send(.post, "/v1/api-keys", as: root, #"{"name": "n", "role": "carrier", "ocn": "0341"}"#)
-        #expect(try await api.ask(.post, order + "/erase", as: other["token"]?.string).status == 404)
+        let other = try await api.makeKey(#""role": "carrier", "ocn": "0341", "scopes": ["eraseData"],"#, as: root)
+        #expect(try await api.ask(.post, order + "/erase", as: other.token).status == 404)
         #expect(try await send(.post, order + "/erase", as: verizon)["erased"] == .array([.string("portOrder")]))
         #expect(await marked() == [])
         #expect(try await send(.get, order, as: telnyx)["state"] == .string("cancelled"))
@@ -219,6 +296,11 @@ struct ErasureTests {
         #expect(try await api.ask(.get, path + "/history", as: telnyx).status == 404)
         #expect(try await api.ask(.get, path, as: root).status == 404)
         #expect(try await api.ask(.post, path + "/enable", as: root).status == 404)
+        let erased = api.core.registers.local(RegisterKey("u" + mail))
+        _ = try await api.ask(.post, "/v1/session", #"{"mail": "\#(mail)", "password": "wrong password"}"#)
+        _ = try await api.ask(.post, path + "/reset")
+        _ = try await api.ask(.post, path + "/reset", #"{"code": "0000-0000", "password": "a long new password"}"#)
+        #expect(api.core.registers.local(RegisterKey("u" + mail))?.version == erased?.version)
         try await AccountTests.make(api, mail, role: "carrier")
         for token in [session, key] { #expect(try await api.ask(.get, "/v1/session", as: token).status == 401) }
         #expect(try await versions(path, as: root).count > history.count)
@@ -238,6 +320,19 @@ struct ErasureTests {
 
     // MARK: - Retention
 
+    @Test("The retention period erases the browser's name from a subscriber's expired session")
+    func subscriberSession() async throws {
+        try await send(.post, number + "/allocate", as: verizon)
+        try await api.inviteAndAccept(number)
+        let body = #"{"number": "+12122200123", "password": "\#(APIFixture.password)"}"#
+        try #require(try await api.ask(.post, "/v1/session", body, headers: [.userAgent: "Zebulon"]).status == 201)
+        #expect(await api.core.registry.erasures.applyRetention(days: 30))
+        #expect(await marked().count == 1)
+        api.core.clock.advance(days: 31)
+        #expect(await api.core.registry.erasures.applyRetention(days: 30))
+        #expect(await marked() == [])
+    }
+
     @Test("The retention period erases what is old enough, once, and only while the node's time is certain")
     func retention() async throws {
         try await allocateMarked()
@@ -249,7 +344,9 @@ struct ErasureTests {
         try await send(.post, "/v1/accounts/z@verizon.example/disable", as: root)
         api.core.clock.advance(days: 20)
         try await send(.post, number + "/release", as: verizon)
-        let (own, other) = (api.core.registry.erasures, await api.core.neighbour(NodeID(2)).registry.erasures)
+        let secondNode = api.core.anotherNode()
+        await secondNode.start()
+        let (own, other) = (api.core.registry.erasures, secondNode.erasures)
         #expect(await own.applyRetention(days: 30))
         #expect(await marked().count == 4)
         api.core.clock.advance(days: 11)

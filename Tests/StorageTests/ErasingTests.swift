@@ -13,7 +13,12 @@ struct ErasingTests {
 
     private func filesWithSecret(_ store: Store) throws -> [String] {
         try TemporaryDirectory.files(in: store.path + "/rocksdb", suffix: "").filter { file in
-            try TemporaryDirectory.bytes(of: file).firstRange(of: secret) != nil
+            do {
+                return try TemporaryDirectory.bytes(of: file).firstRange(of: secret) != nil
+            } catch CocoaError.fileReadNoSuchFile {
+                // RocksDB deletes obsolete files in the background.
+                return false
+            }
         }
     }
 

@@ -47,7 +47,7 @@ public struct BootstrapKey: Hashable, Sendable {
             ocn: nil,
             salt: salt,
             secretHash: secretHash,
-            scopes: Numbering.Operation.allCases.filter(\.isForAPIKeys),
+            scopes: Numbering.Operation.allCases.filter { $0.isForAPIKeys && $0 != .eraseData },
             createdAt: time,
             provenance: Provenance(
                 time: time,

@@ -76,7 +76,9 @@ extension Erasures {
         await withTaskGroup(of: Answer<ErasureReport>?.self) { group in
             for key in keys {
                 group.addTask {
-                    guard let type = Redaction.recordType(of: key) else { return nil }
+                    guard let type = Redaction.recordType(of: key) else {
+                        return await self.eraseJob(key, orderedBy: addresses)
+                    }
                     return await self.remove(addresses, from: key, type, caller)
                 }
             }
@@ -85,6 +87,12 @@ extension Erasures {
             for await case let answer? in group where answer.refusal == nil { answers.append(answer) }
             return answers
         }
+    }
+
+    private func eraseJob(_ key: RegisterKey, orderedBy addresses: [MailAddress]) async -> Answer<ErasureReport>? {
+        guard let version = records.registers.local(key)?.version else { return nil }
+        let answer = await eraseJob(key, version) { job in addresses.contains { $0.text == job.caller.actor } }
+        return answer?.map { _ in ErasureReport(subjects: [.emailAddress]) }
     }
 
     private func remove<Record: StoredRecord & ErasableRecord>(

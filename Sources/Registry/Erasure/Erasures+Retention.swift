@@ -16,7 +16,8 @@ extension Erasures {
         }
     }
 
-    /// Erases everything that has been erasable for at least `days`. Reads every number, customer, port order and account.
+    /// Erases everything that has been erasable for at least `days`. Reads every number, customer, port order, session and
+    /// account.
     ///
     /// - Parameters:
     ///   - days: The retention period.
@@ -27,7 +28,10 @@ extension Erasures {
         guard records.isReady, records.isTimeCertain else { return false }
         let cutoff = records.now.adding(days: -days)
         var isComplete = true
-        let prefixes = [RegisterKeys.prefix(.number), RegisterKeys.portOrderPrefix, RegisterKeys.prefix(.customer)]
+        let prefixes = [
+            RegisterKeys.prefix(.number), RegisterKeys.portOrderPrefix, RegisterKeys.prefix(.customer),
+            RegisterKeys.prefix(.session),
+        ]
         for prefix in prefixes {
             var last: RegisterKey?
             repeat {
@@ -57,6 +61,15 @@ extension Erasures {
                 await isNeeded([rule], key, current, as: PortOrderRecord.self)
             else { return nil }
             return await erase(portOrder: id, records.ownRequest)
+        }
+        if RegisterKeys.kind(of: key) == .session {
+            let rule = ErasureRule(.formerSubscribers, through: current.number)
+            guard let session = SessionRecord(content: current.content), case .number = session.holder,
+                session.expiresAt <= cutoff, !(session.client + session.network).isEmpty
+            else { return nil }
+            return await records.erase(key, records.ownRequest) { (_: SessionRecord, _) in
+                .success(ErasureScope(rules: [rule]))
+            }
         }
         guard let customer = CustomerRecord(content: current.content), customer.isRemoved, !customer.isErased,
             customer.updatedAt <= cutoff

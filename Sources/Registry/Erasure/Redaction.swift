@@ -8,13 +8,22 @@ import Wire
 /// A node uses it on everything that enters or leaves its history, so erased data never returns from a peer that is behind.
 public struct Redaction: Sendable {
     public let rules: [ErasureRule]
+    /// `nil` for an erased job, whose earlier versions keep nothing but their hashes.
     private let type: (any (StoredRecord & ErasableRecord).Type)?
 
     /// Reads the rules of a version that is known to be chosen.
     public init(_ key: RegisterKey, current: Version?) {
         // A first version has nothing before it, so a new allocation skips the search for rules.
         type = current?.number ?? 0 > 1 ? Self.recordType(of: key) : nil
-        rules = type == nil ? [] : ErasureCodec.rules(in: current?.content ?? [])
+        if type != nil {
+            rules = ErasureCodec.rules(in: current?.content ?? [])
+        } else if let current, current.number > 1, current.content == OrderJob.erasedContent {
+            var rule = ErasureRule(.emailAddress, through: current.number - 1)
+            rule.orderedIn = current.number
+            rules = [rule]
+        } else {
+            rules = []
+        }
     }
 
     /// The last version that any rule reaches; 0 without rules.
@@ -25,7 +34,13 @@ public struct Redaction: Sendable {
 
     /// Returns the erased form of an earlier version, or `nil` if the rules remove nothing more from it.
     public func replacement(for version: Version) -> Version? {
-        guard version.number <= through, var record = type?.init(content: version.content) else { return nil }
+        guard version.number <= through else { return nil }
+        guard let type else {
+            guard !version.isErased else { return nil }
+            let content = ErasureCodec.content([], rules: [], mark: ErasureMark(hash: version.hash, subjects: []))
+            return Version(number: version.number, base: version.base, content: content, hash: version.hash)
+        }
+        guard var record = type.init(content: version.content) else { return nil }
         let subjects = record.erase(by: rules, version: version.number)
         guard !subjects.isEmpty else { return nil }
         // The digests of recent requests could confirm a guess at what was erased.
@@ -48,7 +63,7 @@ public struct Redaction: Sendable {
         rules.isEmpty ? versions : versions.map { replacement(for: $0) ?? $0 }
     }
 
-    /// The type of a register's record; `nil` for jobs, plans, message marks and memberships, which have no rules.
+    /// The type of a register's record; `nil` for jobs, plans, message marks and memberships, which store no rules.
     static func recordType(of key: RegisterKey) -> (any (StoredRecord & ErasableRecord).Type)? {
         guard let kind = RegisterKeys.kind(of: key) else {
             return RegisterKeys.portOrder(key) == nil ? nil : PortOrderRecord.self

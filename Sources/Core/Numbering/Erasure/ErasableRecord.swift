@@ -119,8 +119,13 @@ extension AccountRecord: ErasableRecord {
 
 extension SessionRecord: ErasableRecord {
     public mutating func eraseFields(by rule: ErasureRule) {
-        guard case .account(let mail) = holder, rule.removes(address: mail.text) else { return }
-        holder = .account(.erased)
+        switch holder {
+        case .account(let mail):
+            guard rule.removes(address: mail.text) else { return }
+            holder = .account(.erased)
+        case .number:
+            guard rule.subject == .formerSubscribers else { return }
+        }
         client = ""
         network = ""
     }

@@ -58,7 +58,7 @@ public enum AuthorisationTable {
         caller: Caller,
         resource: Resource
     ) throws(AuthorisationError) {
-        if let scopes = caller.scopes, !scopes.contains(operation) {
+        guard caller.hasScope(operation) else {
             throw .outsideScopes(operation)
         }
         switch permission(for: operation, role: caller.role) {

@@ -239,6 +239,9 @@ extension Problem {
         case .roleNotPermitted(let role, let operation):
             "The role \(role.rawValue) does not include \(operation.rawValue)."
         case .otherAccount: "This account belongs to another person."
+        case .outsideScopes(.eraseData):
+            "The API key's scopes do not include eraseData, which a key gets only on request. Log in with an account and "
+                + "erase directly, or create a key with `e164 key add --name NAME --scope eraseData`."
         case .outsideScopes(let operation): "The API key's scopes do not include \(operation.rawValue)."
         case .otherOCN: "The record does not belong to your carrier."
         case .otherNumber: "The number does not belong to this subscriber or customer."

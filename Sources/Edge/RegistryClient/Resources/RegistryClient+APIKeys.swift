@@ -17,7 +17,7 @@ extension RegistryClient {
     ///   - name: What the key is for.
     ///   - role: `carrier`, `ocnManager`, `systemAdministrator` or `auditor`.
     ///   - ocn: The carrier. Use `nil` for the caller's own, and for system administrator keys.
-    ///   - scopes: The allowed operations, or `nil` for all that the role permits.
+    ///   - scopes: The allowed operations, or `nil` for all that the role permits except `eraseData`.
     ///   - expiresAt: An RFC 3339 time, or `nil` to never expire.
     ///   - id: The idempotency key, or `nil` to generate one.
     /// - Returns: The key's record and token.

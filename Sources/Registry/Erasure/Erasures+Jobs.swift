@@ -1,0 +1,46 @@
+import Numbering
+import Paxos
+import Replication
+
+extension OrderJob {
+    /// The last version of an erased job. It keeps the job's ID taken, so a very late retry can't run the order again.
+    static let erasedContent = Array("order-job erased\n".utf8)
+}
+
+/// A job stores its requester's address, its filters and the field values that it sets, so a finished job is erased whole.
+extension Erasures {
+    /// How long a finished job's progress and results can be read.
+    private static let jobDays = 30
+
+    /// Erases old jobs once a day, until the task is canceled.
+    func eraseOldJobsDaily() async {
+        // The first day leaves time to finish a rolling upgrade, because older nodes can't verify erased versions.
+        while (try? await Task.sleep(for: .seconds(86_400))) != nil { await eraseOldJobs() }
+    }
+
+    /// Erases the jobs that ended at least 30 days ago. The next pass makes up for any that fail.
+    public func eraseOldJobs() async {
+        let cutoff = records.now.adding(days: -Self.jobDays)
+        var last: RegisterKey?
+        repeat {
+            guard records.isReady, records.isTimeCertain, !Task.isCancelled else { return }
+            let page = await records.registers.scan(prefix: OrderJob.keyPrefix, after: last, limit: 256)
+            for entry in page { _ = await eraseJob(entry.key, entry.accepted.version) { $0.updatedAt <= cutoff } }
+            last = page.count == 256 ? page.last?.key : nil
+        } while last != nil
+    }
+
+    /// Erases a finished job that meets a condition. Returns `nil` for any other version.
+    ///
+    /// A finished job never changes, so this node's copy is enough to decide.
+    func eraseJob(_ key: RegisterKey, _ version: Version, if isDue: (OrderJob) -> Bool) async -> Answer<Void>? {
+        guard let job = OrderJob(content: version.content), job.step.isEnd, isDue(job) else { return nil }
+        guard !records.isRehearsal else { return .done((), isRepetition: false) }
+        let change = Change(remembered: nil) { $0 == version ? OrderJob.erasedContent : nil }
+        switch await records.registers.propose(key, change, timeout: records.limits.commandTimeout) {
+        case .chosen, .unchanged: return .done((), isRepetition: false)
+        case .refused(let reason): return .unavailable(reason)
+        case .unknown: return .unknown
+        }
+    }
+}
