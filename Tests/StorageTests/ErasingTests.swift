@@ -15,7 +15,7 @@ struct ErasingTests {
         try TemporaryDirectory.files(in: store.path + "/rocksdb", suffix: "").filter { file in
             do {
                 return try TemporaryDirectory.bytes(of: file).firstRange(of: secret) != nil
-            } catch CocoaError.fileReadNoSuchFile {
+            } catch let error as CocoaError where error.code == .fileReadNoSuchFile {
                 // RocksDB deletes obsolete files in the background.
                 return false
             }
