@@ -96,6 +96,31 @@ struct ConnectionTests {
         #expect(text.hasPrefix("HTTP/1.1 200"))
     }
 
+    @Test("A request that a busy event loop has not read yet does not time out")
+    func busyEventLoop() async throws {
+        var limits = Self.table().limits
+        limits.idle = .seconds(2)
+        let table = ConnectionTable(limits: limits)
+        let (starts, started) = AsyncStream.makeStream(of: Void.self)
+        let answer: ClientChannel.RequestHandler = { request, channel in
+            guard request.uri.path == "/" else { return Response(status: .created) }
+            // Queued work keeps the event loop from its sockets for longer than the idle timeout.
+            @Sendable func spin(until end: NIODeadline) {
+                if .now() < end { channel.eventLoop.execute { spin(until: end) } }
+            }
+            spin(until: .now() + .milliseconds(2_500))
+            started.finish()
+            return Response(status: .ok)
+        }
+        let text = try await serving(answer, connections: table) { listener in
+            let client = try await Client(listener, sending: Self.get)
+            for await _ in starts {}
+            try await client.send(Self.last("/next"))
+            return try await client.received()
+        }
+        #expect(text.contains("HTTP/1.1 201"))
+    }
+
     @Test("No timeout applies while the node works on a response")
     func slowResponse() async throws {
         var limits = Self.table().limits

@@ -12,12 +12,14 @@ func serving<Result>(
     connections: ConnectionTable = ConnectionTable(),
     _ body: (_ listener: any Channel) async throws -> Result
 ) async throws -> Result {
+    // Its own threads, so that a test that keeps them busy delays no other.
+    let threads = MultiThreadedEventLoopGroup(numberOfThreads: 2)
     let (listeners, opened) = AsyncStream.makeStream(of: (any Channel).self)
     let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
     let server = ClientChannel(connections: connections, answer: answer).listening(
         at: .hostname("127.0.0.1", port: 0),
         limits: connections.limits,
-        on: MultiThreadedEventLoopGroup.singleton,
+        on: threads,
         logger: logger
     ) { opened.yield($0) }
     let services = ServiceGroup(configuration: .init(services: [.init(service: server)], logger: logger))
@@ -26,5 +28,6 @@ func serving<Result>(
     let result = try await body(listener)
     await services.triggerGracefulShutdown()
     try await running
+    try await threads.shutdownGracefully()
     return result
 }

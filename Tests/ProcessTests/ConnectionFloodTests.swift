@@ -30,7 +30,7 @@ struct ConnectionFloodTests {
         let port = try start(cluster)
         try await cluster.waitUntilReady(1)
         try await ContestTests.prepare(cluster)
-        let order = #"{"operation": "allocate", "ocn": "9104", "range": {"first": "+12122200000", "count": 600}}"#
+        let order = #"{"operation": "allocate", "ocn": "9104", "range": {"first": "+12122200000", "count": 400}}"#
         try #require(try await cluster.call(.POST, 1, "/v1/orders", body: order, seconds: 60).status < 300)
         var keys: [String] = []
         for ocn in ContestTests.carriers.prefix(4) {

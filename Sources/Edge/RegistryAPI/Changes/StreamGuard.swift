@@ -67,7 +67,8 @@ package struct StreamGuard: Sendable {
         while access: (caller: Caller, token: Substring)
     ) async throws {
         let isComplete = try await withThrowingTaskGroup(of: Bool.self) { group in
-            group.addTask {
+            // Off the connection's event loop, which reads no socket while it has work queued.
+            group.addTask(executorPreference: globalConcurrentExecutor) {
                 try await body.write(writer)
                 return true
             }
@@ -92,7 +93,7 @@ private struct CancellableWriter: ResponseBodyWriter, @unchecked Sendable {
     var base: any ResponseBodyWriter
 
     mutating func write(_ buffer: ByteBuffer) async throws {
-        // A download to a fast reader might never suspend, and it shares its thread with the check and with other clients.
+        // A download to a fast reader might never suspend, and it shares its thread with other tasks.
         await Task.yield()
         try Task.checkCancellation()
         try await base.write(buffer)

@@ -18,10 +18,11 @@ struct ChannelBodyWriter: ResponseBodyWriter {
         try await write(.end(trailingHeaders.map { HTTPHeaders($0) }), isLast: true)
     }
 
-    /// Waits only for a client that reads more slowly than the node writes.
+    /// A stream waits for each write. Other responses wait only for a client that reads more slowly than the node writes.
     private func write(_ part: HTTPServerResponsePart, isLast: Bool) async throws {
         // One that is closed may still count as writable, and only a write that is waited for says that it failed.
-        guard channel.isActive, channel.isWritable else {
+        // A stream may be written from another thread, which learns too late that the channel is no longer writable.
+        guard isWhole, channel.isActive, channel.isWritable else {
             return try await withTaskCancellationHandler {
                 try await channel.writeAndFlush(part)
             } onCancel: { [channel] in

@@ -1,3 +1,4 @@
+import Glibc
 import NIOCore
 import Synchronization
 
@@ -115,7 +116,19 @@ package final class ConnectionWatch: ChannelDuplexHandler, @unchecked Sendable {
     }
 
     private func close(after timeout: TimeAmount, _ reason: ConnectionTable.CloseReason) {
-        if NIODeadline.now() - waitingSince > timeout { close(reason) }
+        if NIODeadline.now() - waitingSince > timeout, !isNodeBehind { close(reason) }
+    }
+
+    /// Whether the client has done its part and the node has not noticed yet. A busy event loop keeps running timers
+    /// while it neglects its sockets.
+    private var isNodeBehind: Bool {
+        guard phase != .hangUp, let pipeline = context?.pipeline.syncOperations else { return false }
+        let events = Int16(phase == .reader ? POLLOUT : POLLIN)
+        let isReady = try? pipeline.withUnsafeTransportIfAvailable(of: NIOBSDSocket.Handle.self) { socket in
+            var request = pollfd(fd: socket, events: events, revents: 0)
+            return poll(&request, 1, 0) == 1 && request.revents == events
+        }
+        return isReady ?? false
     }
 
     private func close(_ reason: ConnectionTable.CloseReason?) {
