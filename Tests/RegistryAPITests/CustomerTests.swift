@@ -12,6 +12,14 @@ struct CustomerTests {
         #expect(taken.status == 201, "\(taken.text)")
     }
 
+    @Test("A job for an unknown customer is refused, instead of being accepted and never finishing")
+    func jobForUnknownCustomer() async throws {
+        let api = try await APIFixture()
+        let job = #"{"operation": "update", "where": {"areaCode": "212"}, "fields": {"customer": "nobody"}}"#
+        let reply = try await api.ask(.post, "/v1/orders", as: api.core.verizonToken, job)
+        #expect(reply.status == 422 && reply["field"]?.string == "customer", "\(reply.text)")
+    }
+
     @Test("A customer is kept, found, named in numbers and removed")
     func table() async throws {
         let api = try await APIFixture()

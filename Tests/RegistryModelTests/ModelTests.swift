@@ -10,6 +10,8 @@ struct ModelTests {
     private static let effort = max(1, environment["E164_TEST_EFFORT"].flatMap { UInt64($0) } ?? 1)
     private static let chosenSeed = environment["E164_TEST_SEED"].flatMap { UInt64($0) }
 
+    private static let steps = environment["E164_TEST_STEPS"].flatMap { Int($0) } ?? 1_500
+
     /// The number of worlds that every run tries.
     private static let worldCount = 12 * effort
     /// Further worlds are tried only while a route has not succeeded yet, so that coverage does not depend on luck.
@@ -22,7 +24,11 @@ struct ModelTests {
         var seed = Self.chosenSeed ?? 0
         repeat {
             let world = try await World(seed: seed)
-            try await world.run(steps: 1_500)
+            do {
+ try await world.run(steps: Self.steps)
+ } catch {
+ Issue.record(error, "The world with E164_TEST_SEED=\(seed) stopped early.")
+ }
             coverage.merge(world.coverage)
             violations.merge(world.violations) { first, _ in first }
             seed += 1

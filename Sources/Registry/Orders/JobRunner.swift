@@ -136,8 +136,14 @@ struct JobRunner {
             guard let numbers = await givenNumbers(of: job, part: part, count: count) else { return nil }
             let order = job.order(.numbers([]))
             await orders.inform(about: order, numbers, job.request)
-            guard let items = try? await orders.items(order, numbers, job.request) else { return nil }
-            return job.step == .checking ? await orders.rehearsal(of: items) : await orders.decide(items)
+            do throws(OrderError) {
+                let items = try await orders.items(order, numbers, job.request)
+                return job.step == .checking ? await orders.rehearsal(of: items) : await orders.decide(items)
+            } catch {
+                // A refusal is final, as when the customer was removed after the job began.
+                guard case .refused(let refusal) = error else { return nil }
+                return numbers.map { .init(number: $0, outcome: .rejected(refusal)) }
+            }
         // Only allocations are undone.
         case (.holdings, .undoing), (_, .listing), (_, .done), (_, .notDone), (_, .undone), (_, .cancelled):
             return nil

@@ -8,6 +8,8 @@ extension Orders {
     /// Submitting the same order with the same request ID on any node returns its progress.
     public func submit(_ order: Order, _ request: RegistryRequest) async throws(OrderError) -> OrderJob {
         let job = try job(order, request)
+        // What would refuse every number, such as an unknown customer, is refused now.
+        _ = try await items(order, [], request)
         let key = key(ofJob: request.id, request.caller)
         let content = job.content
         let change = Change(remembered: nil) { base in base == nil ? content : nil }

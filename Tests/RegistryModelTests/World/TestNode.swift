@@ -21,6 +21,9 @@ final class TestNode {
     /// Every route of the router, as `GET /v1/numbers/{number}`.
     let routes: [String]
 
+    /// The index prefix of bulk jobs that are still running.
+    private static let unfinishedJobs = Array("j".utf8)
+
     private let responder: RouterResponder<APIRequestContext>
     private let source = ApplicationRequestContextSource(
         channel: NIOAsyncTestingChannel(),
@@ -81,9 +84,12 @@ final class TestNode {
     /// Does the node's background work that is due, and returns everything that happened since the last call.
     func settle(since start: Timestamp) async throws -> Effects {
         let (registry, registers) = (fixture.registry, fixture.registers)
-        while await !registers.scanIndex(prefix: [UInt8(ascii: "j")], after: nil, limit: 1).isEmpty {
+        let deadline = ContinuousClock.now + .seconds(30)
+ while await !registers.scanIndex(prefix: Self.unfinishedJobs, after: nil, limit: 1).isEmpty {
+ try #require(ContinuousClock.now < deadline, "A bulk job never finished.")
             await registry.orders.resumeJobs()
-            await Task.yield()
+            // A job runs in a task of its own, and nothing signals its end.
+            try await Task.sleep(for: .milliseconds(1))
         }
         await registry.ports.completeDue()
         // An order takes one pass for each state that it goes through.
@@ -111,7 +117,10 @@ final class TestNode {
             entry.event.map { SentMessage($0, to: entry.recipient.text) }
         }
         seenOutboxCount = entries.count
-        //NOTICES
+        for batch in await fixture.registry.messages.notices(since: start, seen: seenNoticeRows) {
+ seenNoticeRows.insert(batch.row)
+ messages += batch.notices.map { SentMessage($0.event, to: $0.address.text) }
+ }
         return messages
     }
 
