@@ -21,7 +21,7 @@ struct ENUMTests {
     }
 
     @Test(
-        "What is no number's name is nowhere",
+        "A name that does not encode a number is not found",
         arguments: [
             "arpa.", "", ".", "*.1.e164.arpa.", "12.1.e164.arpa.", "1e164.arpa.", ".e164.arpa.", "1..e164.arpa.",
             "0.e164.arpa.", "xe164.arpa.", "é.e164.arpa.", "1.e164.arpa.example.",
@@ -46,12 +46,12 @@ struct ENUMTests {
         return directory.entry(of: try #require(TelephoneNumber(e164: "+12125550123"))).route
     }
 
-    @Test("Ways by SIP come first, then the telephone network's, with whole URIs")
+    @Test("SIP records come first, then PSTN records, each with a complete URI")
     func contents() throws {
         let ways = [
             ReachabilityEntry(service: "sip", uri: "sip:+12125550123@sbc.example.net"),
             ReachabilityEntry(service: "mailto", uri: "mailto:jane@example.net", order: 101),
-            // As an old record may have it.
+            // An old record can contain this.
             ReachabilityEntry(service: "sip", uri: #"SIPS:a!b\1"c@example.net"#, order: 102, preference: 65_530),
             ReachabilityEntry(service: "sip", uri: "sip:" + String(repeating: "!", count: 100), order: 102),
         ]
@@ -64,7 +64,7 @@ struct ENUMTests {
         )
     }
 
-    @Test("A ported number whose switch nobody knows is not said to be where its digits lead")
+    @Test("A ported number with an unknown LRN is not routed by its digits")
     func unknownSwitch() throws {
         #expect(ENUMRecords.contents(try route(to: nil, isPorted: true), []) == [])
         #expect(
@@ -74,7 +74,7 @@ struct ENUMTests {
         )
     }
 
-    // MARK: - Questions
+    // MARK: - Queries
 
     private func ask(
         _ method: String,
@@ -92,14 +92,14 @@ struct ENUMTests {
         return try JSONValue(parsing: question.bytes.withUnsafeBufferPointer(backend.answer))
     }
 
-    /// The types of the records of a name; `nil` where the answer is no answer.
+    /// The record types for a name, or `nil` if the query fails.
     private func types(_ name: String, _ type: String = "ANY", isReady: Bool = true) throws -> [String]? {
         let answer = try ask("lookup", ["qname": .string(name), "qtype": .string(type)], isReady: isReady)
         return answer["result"]?.elements?.compactMap { $0["qtype"]?.string }
     }
 
     @Test(
-        "Numbers in use have records, names above them are there, and all others are not",
+        "Numbers in use have records, their ancestor names exist, and no other names do",
         arguments: [
             ("e164.arpa.", ["SOA", "NS"]), ("3.2.1.0.5.5.5.2.1.2.1.e164.arpa.", ["NAPTR"]),
             ("4.2.1.0.5.5.5.2.1.2.1.e164.arpa.", []), ("1.e164.arpa.", ["ENT"]), ("5.5.5.2.1.2.1.e164.arpa.", ["ENT"]),
@@ -111,7 +111,7 @@ struct ENUMTests {
         #expect(try types(name) == expected)
     }
 
-    @Test("Only the type that was asked for comes")
+    @Test("Only records of the requested type are returned")
     func types() throws {
         #expect(try types("e164.arpa.", "SOA") == ["SOA"])
         #expect(try types("3.2.1.0.5.5.5.2.1.2.1.e164.arpa.", "NS") == [])
@@ -119,7 +119,7 @@ struct ENUMTests {
         #expect(try types("5.5.5.2.1.2.1.e164.arpa.", "SOA") == [])
     }
 
-    @Test("A node that is not ready says nothing about names, rather than that they are not there")
+    @Test("A node that is not ready fails the query instead of reporting that the name does not exist")
     func notReady() throws {
         #expect(try types("3.2.1.0.5.5.5.2.1.2.1.e164.arpa.", isReady: false) == nil)
         #expect(try types("e164.arpa.", "SOA", isReady: false) == nil)
@@ -136,7 +136,7 @@ struct ENUMTests {
         }
     }
 
-    @Test("A zone with a key is signed, without a list of its names")
+    @Test("A zone with a key is signed without exposing a list of its names")
     func signing() throws {
         #expect(try ask("getDomainKeys")["result"] == false)
         #expect(try ask("getAllDomainMetadata")["result"] == [:])
