@@ -3,7 +3,7 @@ import Testing
 
 struct AddressTextTests {
     @Test(
-        "Base 64 for addresses has no padding, and no character that means something there",
+        "Base64url has no padding and no characters that are special in URLs",
         arguments: [
             ("", ""), ("f", "Zg"), ("fo", "Zm8"), ("foo", "Zm9v"), ("foob", "Zm9vYg"), ("fooba", "Zm9vYmE"),
             ("foobar", "Zm9vYmFy"), ("~~~???", "fn5-Pz8_"),
@@ -15,14 +15,14 @@ struct AddressTextTests {
     }
 
     @Test(
-        "What is no base 64 for addresses is refused",
+        "Invalid base64url is rejected",
         arguments: ["Zg==", "Zh", "Z", "Zm9vY", "fn5+Pz8/", "Zg ", "Zé"]
     )
     func notBase64(text: String) {
         #expect(URLSafeBase64.decode(text) == nil)
     }
 
-    @Test("What means something in an address is written by its code")
+    @Test("Characters that are special in URLs are percent-encoded")
     func percent() {
         #expect(PercentEncoding.encode("Az09-._~") == "Az09-._~")
         #expect(PercentEncoding.form([("a", "1&2"), ("b", "")]) == "a=1%262&b=")

@@ -3,7 +3,7 @@ import Testing
 
 /// CSV as people and spreadsheets write it.
 struct CSVTests {
-    /// Reads a text in pieces of a size.
+    /// Parses a text in chunks of the given size.
     private static func records(_ text: String, piece: Int) -> [CSVRecord] {
         records(Array(text.utf8), piece: piece)
     }
@@ -32,7 +32,7 @@ struct CSVTests {
         #expect(records.allSatisfy { $0.problem == nil })
     }
 
-    @Test("Blanks around a field are no part of it, those in quotation marks are", arguments: [1, 1000])
+    @Test("Whitespace around a field is trimmed, but whitespace inside quotes is kept", arguments: [1, 1000])
     func blanks(piece: Int) {
         let text = "a , b,\t c \n \"1,2\" , \" x \" ,\"y\"\t\n   \n"
         let records = CSVTests.records(text, piece: piece)
@@ -40,7 +40,7 @@ struct CSVTests {
         #expect(records.last?.isBlank == true)
     }
 
-    @Test("All short texts say the same at once and byte by byte")
+    @Test("Every short text parses the same in one piece and byte by byte")
     func pieces() {
         let symbols = Array("a,\" =\n\r'".utf8)
         for seed in 0..<(symbols.count * symbols.count * symbols.count * symbols.count) {
@@ -55,7 +55,7 @@ struct CSVTests {
         }
     }
 
-    @Test("A row of wrong form is reported with its line, and the next one is read", arguments: [1, 1000])
+    @Test("A malformed row is reported with its line number, and parsing continues", arguments: [1, 1000])
     func malformed(piece: Int) {
         let records = CSVTests.records("h\na\"b,c\nok\n\"x\"y\nok\n", piece: piece)
         #expect(records.map(\.problem) == [nil, .quoteInsideField, nil, .textAfterQuote, nil])
@@ -73,7 +73,7 @@ struct CSVTests {
         #expect(records.last?.line == 20_002)
     }
 
-    @Test("An endless line is too long, and memory stays bounded")
+    @Test("An endless line is rejected as too long, and memory stays bounded")
     func endlessLine() {
         let bytes = Array(repeating: UInt8(ascii: "x"), count: 1_000_000) + Array("\nok,1\n".utf8)
         let records = CSVTests.records(bytes, piece: 4096)
@@ -81,14 +81,14 @@ struct CSVTests {
         #expect(records.map(\.line) == [1, 2])
     }
 
-    @Test("Many quotation marks in the wrong places cost no more time than others", .timeLimit(.minutes(1)))
+    @Test("Many misplaced quotation marks do not slow down parsing", .timeLimit(.minutes(1)))
     func manyQuotes() {
         // Each line ends within quotation marks, if those after a mistake count.
         let text = String(repeating: "a\"b,\"c\n", count: 20_000)
         #expect(CSVTests.records(text, piece: 65_536).count == 20_000)
     }
 
-    @Test("Bytes that are no characters make a row malformed")
+    @Test("Invalid byte sequences make a row malformed")
     func notUTF8() {
         #expect(
             CSVTests.records([0x61, 0x0A, 0xFF, 0x0A, 0x62, 0x0A], piece: 10).map(\.problem) == [
@@ -97,7 +97,7 @@ struct CSVTests {
         )
     }
 
-    @Test("What is written is read back")
+    @Test("Written CSV can be read back")
     func roundTrip() {
         let rows = [["a", "b c", "d,e"], ["\"", "x\ny", ""], [""], [" lead", "trail ", "\ttab"], ["ü", "😀", "\r"]]
         var writer = CSVWriter()
@@ -105,7 +105,7 @@ struct CSVTests {
         #expect(CSVTests.records(writer.bytes, piece: 3).map(\.fields) == rows)
     }
 
-    @Test("A formula is written as text and read back as it was; numbers and figures stay as they are")
+    @Test("A formula is escaped as text and round-trips; phone numbers and numeric values are not escaped")
     func formulas() {
         let row = [
             "=1+1", "+1 212 555", "-2+3", "@SUM(A1)", "\t=1", "'=1", "''", "'t was", "=\"1\"", "+12125550123", "-73.98",
@@ -121,7 +121,7 @@ struct CSVTests {
         #expect(CSVTests.records(writer.bytes, piece: 1000).map(\.fields) == [row])
     }
 
-    @Test("A figure that a spreadsheet keeps text by a formula is that figure")
+    @Test("A numeric value that a spreadsheet wraps in a formula is read as that value")
     func textFormulas() {
         let records = CSVTests.records("=\"0341\",x\n\"=\"\"0341\"\"\",\"x\"\n", piece: 1000)
         #expect(records.map(\.fields) == [["0341", "x"], ["0341", "x"]])

@@ -4,7 +4,7 @@ import Testing
 /// JSON as the client reads and writes it.
 struct JSONTests {
     @Test(
-        "What is written is read back",
+        "Written JSON can be read back",
         arguments: [
             #"{"b":1,"a":[true,false,null,-0.5e3,"x"],"c":{}}"#, "[]", #""""#, #""\"\\\n\u0001ü😀""#,
             "12345678901234567890",
@@ -22,7 +22,7 @@ struct JSONTests {
     }
 
     @Test(
-        "What is no JSON is refused",
+        "Invalid JSON is rejected",
         arguments: [
             "", "{", "[1,]", "01", "1.", "tru", #"{"a" 1}"#, #""\x""#, #""\ud800""#, "\"\n\"", "1 2", "-",
             String(repeating: "[", count: 100_000),

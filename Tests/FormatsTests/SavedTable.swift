@@ -1,7 +1,7 @@
 import Formats
 import Replication
 
-/// A way to save a table, as programs have it.
+/// One of the formats in which programs save a table.
 struct SavedTable {
     enum Encoding: CaseIterable {
         case utf8, utf8WithMark, utf16LittleEndian, utf16BigEndian, utf16LittleEndianWithMark, utf16BigEndianWithMark
@@ -16,9 +16,9 @@ struct SavedTable {
     var separator: Character
     var lineEnd: String
     var extra: Extra
-    /// Whether every cell stands in quotation marks, whether it has to or not.
+    /// Whether every cell is quoted, even when that is not required.
     var quotesAll: Bool
-    /// Blanks on both sides of a cell.
+    /// Whitespace on both sides of a cell.
     var padding: String
     var endsLastLine: Bool
 
@@ -34,7 +34,7 @@ struct SavedTable {
         )
     }
 
-    /// `rows`: the heading is the first.
+    /// The first of `rows` is the header.
     func bytes(_ rows: [[String]]) -> [UInt8] {
         var lines = rows.map { $0.map(cell).joined(separator: String(separator)) }
         switch extra {

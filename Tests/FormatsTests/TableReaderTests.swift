@@ -55,7 +55,7 @@ struct TableReaderTests {
     }
 
     @Test(
-        "A beginning that is longer than what is looked at for the heading is read as well",
+        "A preamble longer than the header detection window is still read",
         arguments: [100, 70_000]
     )
     func long(piece: Int) throws {
@@ -77,14 +77,14 @@ struct TableReaderTests {
         #expect(result.encoding == .windows1252)
     }
 
-    @Test("Lines above the heading are no rows, also when they name something or have a quotation mark too many")
+    @Test("Lines above the header are not rows, even if they mention a column or have a stray quotation mark")
     func titles() throws {
         let result = try Self.read("OCN,9104\nList \"of today\n\nid,number,ocn\n1,+1,9104\n")
         #expect(result.header == ["id", "number", "ocn"])
         #expect(result.rows == [["1", "+1", "9104"]])
     }
 
-    @Test("A table without a heading is read where that is agreed, whatever stands between the fields")
+    @Test("A table without a header is read where that is allowed, with any delimiter")
     func noHeading() throws {
         let agreed = TableVocabulary(columnsWithoutHeading: ["number", "ocn"]) { ["number", "ocn"].contains($0) }
         for text in ["+1,9104\n+2,9104\n", "+1;9104\r\n+2;9104", "number|ocn\n+1|9104\n+2|9104\n"] {
@@ -100,7 +100,7 @@ struct TableReaderTests {
     }
 
     @Test(
-        "What is no table is refused, and how",
+        "Input that is not a table is rejected with the reason",
         arguments: [
             ("", TableProblem.empty), ("\r\n  \r\n", .empty), ("PK\u{3}\u{4}\0\0", .notText),
             ("\nname,tel\n1,2\n", .noHeading(line: 2, text: "name tel")),
@@ -121,7 +121,7 @@ struct TableReaderTests {
         }
     }
 
-    @Test("One letter of Windows in a text of UTF-8 makes its row malformed and no other")
+    @Test("One Windows-1252 character in UTF-8 text makes only its own row malformed")
     func strayByte() throws {
         let bytes = Array("number,notes\n1,é\n2,".utf8) + [0xE9] + Array("\n3,é\n".utf8)
         #expect(try Self.read(bytes).records.map(\.problem) == [nil, .invalidText, nil])

@@ -24,15 +24,15 @@ struct TextDecoderTests {
         ([0x61, 0x00, 0xAC, 0x20], "a€", .utf16LittleEndian),
         ([0x4D, 0x6F, 0x6E, 0x74, 0x72, 0xE9, 0x61, 0x6C], "Montréal", .windows1252),
         ([0x61, 0x80, 0x92, 0xFF], "a€’ÿ", .windows1252),
-        // No characters: a byte that Windows-1252 leaves out, half a character, half a surrogate pair.
+        // Invalid sequences: a byte that Windows-1252 does not define, a partial character, and half a surrogate pair.
         ([0x61, 0xE9, 0x81], nil, .windows1252),
         ([0xFF, 0xFE, 0x61, 0x00, 0x62], nil, .utf16LittleEndian),
         ([0xFF, 0xFE, 0x3D, 0xD8, 0x61, 0x00], nil, .utf16LittleEndian),
-        // The beginning of a character of UTF-8, and then the end.
+        // The input ends in the middle of a UTF-8 character.
         ([0x61, 0x62, 0x63, 0xC3], "abcÃ", .windows1252),
     ]
 
-    @Test("The encoding is found out, however the text is cut into pieces", arguments: [1, 2, 3, 100])
+    @Test("The encoding is detected however the text is split into chunks", arguments: [1, 2, 3, 100])
     func encodings(piece: Int) {
         for (bytes, text, encoding) in Self.cases {
             let decoded = Self.decode(bytes, piece: piece)
