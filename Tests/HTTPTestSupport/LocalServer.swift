@@ -6,7 +6,8 @@ import NIOCore
 import ServiceLifecycle
 import Synchronization
 
-/// A server on loopback in the place of somebody's service: answers what a test says, and remembers what it was asked.
+/// A loopback server that stands in for an external service. It returns the responses that a test specifies and records
+/// the requests.
 public final class LocalServer: Sendable {
     public struct Asked: Sendable {
         public var method: HTTPRequest.Method
@@ -30,7 +31,7 @@ public final class LocalServer: Sendable {
         }
     }
 
-    /// `count`: how many requests came before this one.
+    /// `count` is the number of requests before this one.
     public typealias Behaviour = @Sendable (_ asked: Asked, _ count: Int) async -> Reply
 
     private let log = Mutex<[Asked]>([])
@@ -40,10 +41,10 @@ public final class LocalServer: Sendable {
         self.behaviour = behaviour
     }
 
-    /// Everything that was asked so far.
+    /// All requests received so far.
     public var asked: [Asked] { log.withLock { $0 } }
 
-    /// Listens on a free port while `body` runs, which gets the server's address, as `http://127.0.0.1:49152`.
+    /// Listens on a free port while `body` runs. `body` gets the server's address, such as `http://127.0.0.1:49152`.
     public func run(_ body: @escaping @Sendable (_ address: String) async throws -> Void) async throws {
         let (ports, continuation) = AsyncStream.makeStream(of: Int.self, bufferingPolicy: .bufferingNewest(1))
         let router = Router()
@@ -58,14 +59,14 @@ public final class LocalServer: Sendable {
             onServerRunning: { channel in
                 if let port = channel.localAddress?.port { continuation.yield(port) }
             },
-            // Being cancelled at the end of a test is no news.
+            // Cancellation at the end of a test is expected.
             logger: Logger(label: "local server") { _ in SwiftLogNoOpLogHandler() }
         )
         var configuration = ServiceGroupConfiguration(
             services: [.init(service: application)],
             logger: application.logger
         )
-        // Clients may keep their connections open for long.
+        // Clients can keep their connections open for a long time.
         configuration.maximumGracefulShutdownDuration = .milliseconds(50)
         let services = ServiceGroup(configuration: configuration)
         try await withThrowingTaskGroup(of: Void.self) { group in
@@ -73,7 +74,7 @@ public final class LocalServer: Sendable {
             var iterator = ports.makeAsyncIterator()
             guard let port = await iterator.next() else { return }
             try await body("http://127.0.0.1:\(port)")
-            // Not by cancelling: a connection that is accepted at that moment would end the whole process.
+            // Do not stop by canceling: a connection accepted at that moment would crash the whole process.
             await services.triggerGracefulShutdown()
         }
     }
