@@ -3,13 +3,13 @@ import Node
 import Registry
 import Testing
 
-/// Certificates in a cluster's folder, at other times than today's.
+/// The certificates in a cluster's folder, at simulated times.
 struct ClusterCertificatesTests {
     private static let names = ["ca.pem", "node-1/node.pem", "node-2/node.pem", "node-3/node.pem"]
 
     private static func date(inDays days: Double) -> Date { Date(timeIntervalSinceNow: days * 86_400) }
 
-    /// Whole days from now on, for each file.
+    /// The whole days remaining for each file.
     private static func days(_ certificates: ClusterCertificates) throws -> [Int] {
         try certificates.list().map { Int(($0.end.timeIntervalSinceNow / 86_400).rounded()) }
     }
@@ -20,7 +20,7 @@ struct ClusterCertificatesTests {
         return (folder, ClusterCertificates(in: folder.path))
     }
 
-    @Test("All certificates are listed, and those of the nodes renewed, long after their end too")
+    @Test("All certificates are listed, and node certificates can be renewed even long after they expire")
     func nodes() throws {
         let (folder, certificates) = try make()
         #expect(try certificates.list().map(\.file) == Self.names.map { "\(folder.path)/\($0)" })
@@ -32,7 +32,7 @@ struct ClusterCertificatesTests {
         #expect(FileManager.default.contents(atPath: folder.path + "/node-1/node.key") == key)
     }
 
-    @Test("A node that is on its machine is renewed by a copy of its certificate")
+    @Test("A node that is deployed on its own machine is renewed from a copy of its certificate")
     func copies() throws {
         let (folder, certificates) = try make()
         let copy = folder.path + "/b.pem"
@@ -47,7 +47,7 @@ struct ClusterCertificatesTests {
         #expect(error?.description.contains("ca.pem") ?? false)
     }
 
-    @Test("An authority that has ended is renewed with its nodes, and the refusal before says how")
+    @Test("An expired CA is renewed along with its nodes, and the earlier error explains how")
     func authority() throws {
         let (folder, certificates) = try make()
         let later = Self.date(inDays: 4_000)
@@ -60,7 +60,7 @@ struct ClusterCertificatesTests {
         #expect(Set(files.map { FileManager.default.contents(atPath: $0) }).count == 1)
     }
 
-    @Test("A lost key of the authority is replaced, and the old one is trusted until the next renewal")
+    @Test("A lost CA key is replaced, and the old one is trusted until the next renewal")
     func newKey() throws {
         let (folder, certificates) = try make()
         try FileManager.default.removeItem(atPath: folder.path + "/ca.key")

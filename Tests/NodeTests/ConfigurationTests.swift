@@ -3,9 +3,9 @@ import Node
 import Registry
 import Testing
 
-/// The configuration file: what `cluster create` writes is what a node reads, and mistakes are named.
+/// The configuration file: a node can read what `cluster create` writes, and mistakes are reported.
 struct ConfigurationTests {
-    /// A cluster's folder that goes away with the test.
+    /// A cluster's folder that is deleted after the test.
     final class Folder {
         let path = FileManager.default.temporaryDirectory.path + "/e164-config-\(UUID().uuidString)"
 
@@ -43,7 +43,7 @@ struct ConfigurationTests {
         #expect(configurations.allSatisfy { $0.development?.outbox == true })
     }
 
-    @Test("Whatever a configuration can say may stand in a file")
+    @Test("Every configuration key is accepted in a file")
     func allKeysAreKnown() throws {
         let folder = Folder()
         let path = try ClusterFiles.create(in: folder.path, ConfigurationTests.plan).configurations[0]
@@ -53,7 +53,7 @@ struct ConfigurationTests {
         let others = keys.filter { !text.contains("\n\($0):") && !text.hasPrefix("\($0):") }
         #expect(others.contains("backups"))
         for key in others {
-            // Of the wrong type for some, which is another complaint.
+            // The value has the wrong type for some keys, which is a different error.
             try "\(text)\n\(key): /elsewhere\n".write(toFile: path, atomically: true, encoding: .utf8)
             do {
                 let configuration = try NodeConfiguration.load(path)
@@ -65,7 +65,7 @@ struct ConfigurationTests {
     }
 
     @Test(
-        "Whatever is wrong with a file, its text is not shown: it may be a password",
+        "An error about a file never shows its contents, which could be a password",
         arguments: [
             (
                 "logLevel: notice\nmessages: {smtp: {password: hunter2}}\nlogLevel: info",
@@ -93,7 +93,7 @@ struct ConfigurationTests {
         #expect(!error.description.contains("hunter2"), "\(error)")
     }
 
-    @Test("A file that was saved on Windows means the same", arguments: [String.Encoding.utf8, .utf16LittleEndian])
+    @Test("A file that was saved on Windows is read correctly", arguments: [String.Encoding.utf8, .utf16LittleEndian])
     func windows(encoding: String.Encoding) throws {
         let folder = Folder()
         let path = try ClusterFiles.create(in: folder.path, ConfigurationTests.plan).configurations[0]
@@ -103,7 +103,7 @@ struct ConfigurationTests {
         #expect(try NodeConfiguration.load(path) == configuration)
     }
 
-    @Test("The page of configuration has a row for every key that a node knows, and no other")
+    @Test("The configuration page has a row for every key that a node accepts, and no others")
     func page() throws {
         let known = NodeConfiguration.keys.values.keys.sorted()
         try #require(known.count > 40)
@@ -175,7 +175,7 @@ struct ConfigurationTests {
         }
     }
 
-    @Test("A second cluster is not made over a first one")
+    @Test("A second cluster does not overwrite an existing one")
     func existingClusterIsKept() throws {
         let folder = Folder()
         _ = try ClusterFiles.create(in: folder.path, ConfigurationTests.plan)
@@ -186,7 +186,7 @@ struct ConfigurationTests {
     }
 
     @Test(
-        "A mistake in the file is named",
+        "A mistake in the file is reported",
         arguments: [
             ("\nnode: 1\n", "\nnode: 9\n", "not among the members"),
             ("epoch: 1", "epoch: 0", "'epoch'"),

@@ -3,13 +3,13 @@ import Paxos
 import Replication
 import Testing
 
-/// Old versions that several askers want of the same number at the same time.
+/// Concurrent requests for old versions of the same number.
 struct HistoryExchangeTests {
     private func version(_ number: UInt64) -> Version {
         Version(number: number, base: .none, content: [], hash: .none)
     }
 
-    @Test("Each asker gets the answer to its own question")
+    @Test("Each requester gets the response to its own request")
     func twoAskers() async {
         let exchange = HistoryExchange()
         let key = RegisterKey("n12122200001")

@@ -3,7 +3,7 @@ import Node
 import Testing
 
 struct ThreadPolicyTests {
-    @Test("To ask whether priorities may be raised leaves them as they are")
+    @Test("Checking whether priorities can be raised does not change them")
     func priorities() {
         let process = __priority_which_t(PRIO_PROCESS.rawValue)
         let before = getpriority(process, 0)
