@@ -21,7 +21,7 @@ struct AreaCodeAndCarrierListTests {
         }
     }
 
-    @Test("NANPA's NPA report: its date above the heading, codes that are not in service, services without a place")
+    @Test("NANPA's NPA report: a date above the header, codes not in service, and non-geographic services")
     func report() throws {
         let text = """
             File Date,03/04/2020
@@ -52,7 +52,7 @@ struct AreaCodeAndCarrierListTests {
         #expect(entries.last??.areaCode == AreaCode("44-20"))
     }
 
-    @Test("Carriers, by a list of them or by one of office codes, whose state is not that of the holder")
+    @Test("Carriers are read from a carrier list or a CO code list, whose state column is not the holder's state")
     func carriers() throws {
         let own = try Self.entries(
             "ocn,company,state,companyType,status,routing_number\n555A,\"Example, Inc.\",ny,clec,inactive,2385550000\n",

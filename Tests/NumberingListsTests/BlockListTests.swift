@@ -3,9 +3,9 @@ import Numbering
 import NumberingLists
 import Testing
 
-/// Lists of office codes and blocks as the administrations publish them, with made-up data.
+/// CO code and block lists in the formats that numbering administrators publish, with made-up data.
 struct BlockListTests {
-    /// The holders by block, as "1238310-4 555B"; "-" for nobody, and what is wrong with the others.
+    /// The holder of each block, such as "1238310-4 555B", with "-" for none, and the errors for the other rows.
     private static func read(_ text: String) throws -> [String] {
         let table = try ListTable<BlockList>(Array(text.utf8))
         return table.records.map { record in
@@ -18,7 +18,7 @@ struct BlockListTests {
         }
     }
 
-    @Test("NANPA's assignment records of office codes: tabs, padded cells, one heading too many")
+    @Test("NANPA's CO code assignment records: tabs, padded cells, and one extra heading")
     func officeCodes() throws {
         let text = """
             State\tNPA-NXX\tOCN \tCompany                 \tRateCenter\tEffectiveDate\tUse\tAssignDate   \tInitial/Growth\tPooled Code \tIn Service  \tFile Updated 12/18/2026
@@ -56,7 +56,7 @@ struct BlockListTests {
         #expect(try Self.read(text) == ["-", "1238200 555A", "1238201 555A", "-", "-", "-"])
     }
 
-    @Test("Extracts of the LERG: A is the whole code, and changes that are yet to come are not taken for facts")
+    @Test("LERG extracts: block A means the entire CO code, and future-dated changes are not applied")
     func lerg() throws {
         let text = """
             LATA|LATA_NAME|STATUS|EFF_DATE|NPA|NXX|BLOCK_ID|COC_TYPE|AOCN|OCN|SWITCH|BLK_1000_POOL
@@ -72,19 +72,19 @@ struct BlockListTests {
         #expect(try Self.read("238,310,,555A,CLEC\n238,310,4,555b,\n") == ["1238310 555A", "1238310-4 555B"])
     }
 
-    @Test("A code that several carriers share is nobody's, and its blocks are theirs")
+    @Test("A CO code shared by several carriers has no holder, and each carrier holds its own blocks")
     func sharedCode() throws {
         #expect(try Self.read("238,310,,MULT,\n238,310,4,555B,\n238,311,,NONE,\n") == ["-", "1238310-4 555B", "-"])
     }
 
-    @Test("A title as wide as the table is no row, and spreadsheets' figures are codes")
+    @Test("A title as wide as the table is not a row, and spreadsheet-formatted numbers are read as codes")
     func titleRow() throws {
         let text = "Blocks of 2026,,,,\n,,,,\nnpa,nxx,x,ocn,company_type\n238.0,３１０,4.0,555B,ＣＬＥＣ\n"
         #expect(try Self.read(text) == ["1238310-4 555B"])
     }
 
     @Test(
-        "A block never becomes a whole code, whatever its column is called and wherever its digit stands",
+        "A block is never read as an entire CO code, whatever its column's name or its digit's position",
         arguments: [
             "NPA-NXX,Blk,OCN\n238-310,4,555B", "NPA,NXX,Thousands Block,OCN\n238,310,4,555B",
             "NPA-NXX,OCN\n238-310-4,555B",
@@ -97,7 +97,7 @@ struct BlockListTests {
         #expect(try Self.read(text) == ["1238310-4 555B"])
     }
 
-    @Test("A cell that can't be what its column says is named with its value")
+    @Test("An invalid cell is reported with its value")
     func wrongCells() throws {
         let text = """
             npa,nxx,x,ocn,company_type,status
@@ -121,7 +121,7 @@ struct BlockListTests {
     }
 
     @Test(
-        "A heading that lacks a column, or that could mean two things, is refused with the column's name",
+        "A header with a missing or ambiguous column is rejected with the column's name",
         arguments: [
             ("npa,nxx,x\n", "ocn"), ("npa,ocn\n", "nxx"), ("npa,nxx,ocn,OCN\n", "ocn"),
             ("npa,nxx,ocn,company code\n", "ocn"),
@@ -137,7 +137,7 @@ struct BlockListTests {
         #expect(error.field == column)
     }
 
-    @Test("A block's routing number is read, and so is the list that this program prints")
+    @Test("A block's LRN is parsed, and so is the list that this program prints")
     func routing() throws {
         let text = """
             block,ocn,companyType,status,version,updatedAt,routingNumber
@@ -153,7 +153,7 @@ struct BlockListTests {
         #expect(try Self.read("npa-nxx,ocn,lrn\n238-310,555A,12") == ["lrn '12'"])
     }
 
-    @Test("What a row says can be written as a row without a heading, and says the same")
+    @Test("A parsed row round-trips through the headerless format")
     func fields() throws {
         let table = try ListTable<BlockList>(
             Array("NPA-NXX,OCN,Category\n238-310-4,555b,L Reseller\n238-311,555A,\n".utf8)

@@ -3,7 +3,7 @@ import Numbering
 import NumberingLists
 import Testing
 
-/// Numbers as other systems have them.
+/// Number inventories exported from other systems.
 struct InventoryListTests {
     private static func read(_ text: String) throws -> (list: InventoryList, rows: [ListRow<InventoryList.Entry>]) {
         let table = try ListTable<InventoryList>(Array(text.utf8))
@@ -16,7 +16,7 @@ struct InventoryListTests {
 
     private static func time(_ text: String) -> Timestamp? { Timestamp(typed: text, day: .beginning) }
 
-    @Test("A billing system's table is read under its own names, and the rest is named")
+    @Test("A billing system's table is read with its own column names, and unused columns are reported")
     func columns() throws {
         let text = """
             Telephone Number;Carrier;SPID;Status;Activation Date;Losing Carrier;Port Lock;Customer ID;Caller Name;Rate Plan
@@ -39,7 +39,7 @@ struct InventoryListTests {
         #expect(last.entry.changes.edits.map(\.text) == ["", ""])
     }
 
-    @Test("NPAC's download file has no heading; its numbers were ported, but for those that are deleted")
+    @Test("An NPAC download file has no header, and its numbers count as ported unless they are deleted")
     func npac() throws {
         func record(_ number: String, _ reason: String) -> String {
             let unused = [String](repeating: "", count: 11)
@@ -59,7 +59,7 @@ struct InventoryListTests {
     }
 
     @Test(
-        "A cell that can't be what its column says is an error that names it",
+        "An invalid cell produces an error that names it",
         arguments: [
             ("ocn", "91"), ("state", "NY"), ("state", "ported"), ("until", "soon"), ("since", "1/2/2024"),
             ("ported", "perhaps"),
@@ -75,14 +75,14 @@ struct InventoryListTests {
     }
 
     @Test(
-        "A table without numbers, with a column that could mean two things, or without any heading is refused",
+        "A table with no number column, an ambiguous column, or no header is rejected",
         arguments: ["ocn,state", "number,state,status", "2385550101,555A"]
     )
     func headings(heading: String) {
         #expect(throws: ListProblem.self) { try Self.read(heading + "\n2385550101,555A,assigned\n") }
     }
 
-    @Test("Days and times are read as databases write them, and a last day of all days is none")
+    @Test("Database date and time formats are parsed, and a maximum date means no date")
     func times() throws {
         let texts = ["2026-03-01", "20260301", "2026-03-01T00:00Z", "2026-03-01 00:00:00", "2026-03-01T01:00+01:00"]
         let text = "number,state,until\n" + texts.map { "2385550101,aging,\($0)\n" }.joined()
@@ -97,7 +97,7 @@ struct InventoryListTests {
     }
 
     @Test(
-        "A day that can be one alone is read in any form",
+        "An unambiguous date is parsed in any format",
         arguments: [
             "2019-03-05", "2019/03/05", "2019/3/5", "05.03.2019", "5.3.2019", "5 Mar 2019", "05-MAR-2019",
             "March 5, 2019",
@@ -109,14 +109,14 @@ struct InventoryListTests {
     }
 
     @Test(
-        "A day that is none is refused",
+        "An invalid date is rejected",
         arguments: ["43529", "31.2.2019", "5 Foo 2019", "3/5/19", "2019", "13/13/2019"]
     )
     func noDays(text: String) throws {
         #expect(try read(text) == [nil])
     }
 
-    @Test("Days with slashes are read when others in the table tell which part is the month, and else refused")
+    @Test("Dates with slashes are parsed if other rows show which part is the month, and rejected otherwise")
     func slashes() throws {
         #expect(try read("3/5/2019", "3/31/2019 0:00") == [Self.time("2019-03-05"), Self.time("2019-03-31")])
         #expect(try read("3/5/2019", "31/3/2019") == [Self.time("2019-05-03"), Self.time("2019-03-31")])
@@ -127,7 +127,7 @@ struct InventoryListTests {
         #expect(try read("3/5/2019", "31/3/2019", "3/31/2019") == [nil, nil, nil])
     }
 
-    @Test("What a row says can be written as a row that says the same", arguments: 0..<84)
+    @Test("A parsed row round-trips through its text form", arguments: 0..<84)
     func roundTrip(place: Int) throws {
         func pick<Value>(_ values: [Value]) -> Value { values[place % values.count] }
         let carriers = [nil, OCN("555A"), OCN("555B")]

@@ -18,7 +18,7 @@ struct NumberListTests {
         return (table.list, rows)
     }
 
-    @Test("Fields are found by their names in any case and by those of other systems; the rest is named")
+    @Test("Columns match field names in any case, or other systems' names, and unused columns are reported")
     func columns() throws {
         let text =
             "TN;Carrier;OCN;Caller Name;Location Zip;Type;Reason;PIN\n+12385550112;Example;555a; ANNA ;10025;Mobile;x;1234\n"
@@ -30,7 +30,7 @@ struct NumberListTests {
     }
 
     @Test(
-        "A number that a spreadsheet took for an amount is refused; points within a number are none of that",
+        "A number that a spreadsheet formatted as an amount is rejected, but dots as separators are accepted",
         arguments: [
             ("12385550110.0", false), ("238555017.0", false), ("2.38555E+09", false), ("2,38555e9", false),
             ("2385550110,00", false),
@@ -41,7 +41,7 @@ struct NumberListTests {
         #expect(try Self.read("number\n\"\(text)\"\n").rows == [isNumber ? text : "number '\(text)'"])
     }
 
-    @Test("Blanks and marks that nobody sees around a number are no part of it")
+    @Test("Whitespace and invisible characters around a number are ignored")
     func marks() throws {
         let text = "number,ocn\n\u{202A}+1 (238) 555-0124\u{202C},555A\n\u{200B}2385550125\u{A0},555A\n"
         #expect(try Self.read(text).rows == ["+1 (238) 555-0124 555A", "2385550125 555A"])
