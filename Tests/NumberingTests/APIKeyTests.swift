@@ -37,7 +37,7 @@ struct APIKeyTests {
         )
     }
 
-    @Test("A key opens nothing after its expiry or revocation")
+    @Test("An expired or revoked key grants no access")
     func usable() throws {
         var command = put()
         command.expiresAt = Fixture.noon.adding(days: 1)
@@ -54,7 +54,7 @@ struct APIKeyTests {
         #expect(change.decide(current: revoked, version: 2).refusal == .revoked(since: Fixture.noon))
     }
 
-    @Test("Changing a key keeps its secret and its birth")
+    @Test("Updating a key keeps its secret and creation time")
     func change() throws {
         let key = try #require(put().decide(current: nil, version: 0).written)
         var command = put(Fixture.context("change", Fixture.administrator, now: Fixture.noon.adding(days: 1)))
@@ -70,7 +70,7 @@ struct APIKeyTests {
         #expect(other.decide(current: key, version: 1).refusal?.field == "role")
     }
 
-    @Test("A repeated request does not make a second key, though its secret is new")
+    @Test("A retried request does not create a second key, even though it carries a new secret")
     func repetition() throws {
         let key = try #require(put().decide(current: nil, version: 0).written)
         var retry = put()
@@ -78,7 +78,7 @@ struct APIKeyTests {
         #expect(retry.decide(current: key, version: 1).repeated == key)
     }
 
-    @Test("A carrier makes keys for itself, within its own role and scopes")
+    @Test("A carrier creates keys for itself, limited to its own role and scopes")
     func noEscalation() {
         var caller = Fixture.carrier()
         func refusal(_ command: PutAPIKey) -> Refusal? {
@@ -95,7 +95,7 @@ struct APIKeyTests {
         #expect(refusal(put(Fixture.context("x", caller), scopes: [.showNumber])) == nil)
     }
 
-    @Test("A carrier cannot take over or revoke another's key")
+    @Test("A carrier cannot take over or revoke another carrier's key")
     func othersKeys() throws {
         let key = try #require(put().decide(current: nil, version: 0).written)
         let context = Fixture.context("x", Fixture.carrier(Fixture.telnyx))
@@ -105,7 +105,7 @@ struct APIKeyTests {
         #expect(revoke.decide(current: nil, version: 0).refusal == .notFound)
     }
 
-    @Test("A carrier cannot revoke a key of its manager")
+    @Test("A carrier cannot revoke its manager's key")
     func managersKey() throws {
         let key = try #require(put(role: .ocnManager).decide(current: nil, version: 0).written)
         let revoke = RevokeAPIKey(context: Fixture.context("x", Fixture.carrier()), id: "ab12")

@@ -35,7 +35,7 @@ struct AccessCodeTests {
         try #require(issue().decide(current: try AccountTests.account(), version: 1).written)
     }
 
-    @Test("P6: an invitation sets the password, shows that the mail address is right, and works once")
+    @Test("P6: an invitation sets the password, verifies the email address, and works only once")
     func invitation() throws {
         let account = try Self.invited()
         let accepted = try #require(Self.set("a", account.caller).decide(current: account, version: 2).written)
@@ -44,7 +44,7 @@ struct AccessCodeTests {
         #expect(Self.set("b", account.caller).decide(current: accepted, version: 3).refusal == .wrongCode)
     }
 
-    @Test("P6: a code lasts ten minutes and no longer")
+    @Test("P6: a code expires after ten minutes")
     func lifetime() throws {
         let account = try Self.invited()
         let end = Fixture.noon.adding(milliseconds: 600_000)
@@ -55,7 +55,7 @@ struct AccessCodeTests {
         #expect(late.decide(current: account, version: 2).refusal == .wrongCode)
     }
 
-    @Test("P6: after five wrong tries the right code is wrong too")
+    @Test("P6: after five wrong attempts, even the correct code is rejected")
     func tries() throws {
         var account = try Self.invited()
         for index in 0..<5 {
@@ -67,7 +67,7 @@ struct AccessCodeTests {
         #expect(Self.set("right", account.caller).decide(current: account, version: 7).refusal == .wrongCode)
     }
 
-    @Test("A code that was replaced in between does not count")
+    @Test("A code that was replaced in the meantime is rejected")
     func replaced() throws {
         let account = try Self.invited()
         let other = Self.set("a", account.caller, compared: [5])
@@ -76,7 +76,7 @@ struct AccessCodeTests {
         #expect(none.decide(current: account, version: 2).refusal == .wrongCode)
     }
 
-    @Test("One code a minute, whoever asks")
+    @Test("At most one code is issued per minute, regardless of the caller")
     func interval() throws {
         let account = try Self.invited()
         let soon = Self.issue("again", account.caller, purpose: .passwordReset)
@@ -86,7 +86,7 @@ struct AccessCodeTests {
         #expect(later.decide(current: account, version: 2).written?.accessCode?.purpose == .passwordReset)
     }
 
-    @Test("Only who looks after an account invites its holder")
+    @Test("Only a caller who manages an account can invite its holder")
     func inviters() throws {
         let account = try AccountTests.account()
         func refusal(_ caller: Caller, _ record: AccountRecord?) -> Refusal? {
@@ -121,7 +121,7 @@ struct AccessCodeTests {
         #expect(Self.issue().decide(current: resting, version: 1).refusal == .state(.aging))
     }
 
-    @Test("A password is changed with the old one, whose wrong guesses count")
+    @Test("Changing a password requires the old one, and wrong guesses count as failed attempts")
     func change() throws {
         let account = try LogInTests.account()
         let change = Self.set("a", account.caller, proof: .password, compared: LogInTests.hash)
@@ -135,7 +135,7 @@ struct AccessCodeTests {
         #expect(stranger.decide(current: account, version: 1).refusal == .denied(.otherAccount))
     }
 
-    @Test("A code opens what wrong passwords have locked")
+    @Test("A one-time code unlocks an account that wrong passwords locked")
     func codeEndsLockOut() throws {
         var account = try LogInTests.afterFailures(5, try LogInTests.account())
         account.accessCode = OneTimeCode(purpose: .passwordReset, hash: Self.code, expiresAt: .latest)
@@ -157,7 +157,7 @@ struct AccessCodeTests {
         )
     }
 
-    @Test("A session ends after an hour without use, after twelve hours in all, and when its holder logs out")
+    @Test("A session ends after one idle hour, after twelve hours in total, or on logout")
     func sessions() throws {
         let account = try LogInTests.account()
         let policy = SessionPolicy()
@@ -176,7 +176,7 @@ struct AccessCodeTests {
         #expect(stranger.decide(current: session, version: 1).refusal == .denied(.otherAccount))
     }
 
-    @Test("Logging out everywhere is one change of the holder's record")
+    @Test("Logging out everywhere is a single change to the holder's record")
     func everywhere() throws {
         let account = try LogInTests.account()
         let end = EndAllSessions(context: Fixture.context("all", account.caller))
@@ -190,7 +190,7 @@ struct AccessCodeTests {
         #expect(other.decide(current: record, version: 1).refusal == .denied(.otherNumber))
     }
 
-    @Test("A use is written when the last one written is old enough, and is no request")
+    @Test("Session activity is saved only when the last saved use is old enough, and is not recorded as a request")
     func use() throws {
         let account = try LogInTests.account()
         let session = try #require(Self.open(account).decide(current: nil, version: 0).written)

@@ -1,7 +1,7 @@
 import Numbering
 import Testing
 
-/// Who makes, changes and disables whose account.
+/// Which roles can create, update, and disable which accounts.
 struct AccountTests {
     static let jane: MailAddress = "jane@a.example"
 
@@ -28,7 +28,7 @@ struct AccountTests {
         try #require(put(role: role, ocn: ocn).decide(current: nil, version: 0).written)
     }
 
-    @Test("A new account has a name, a role and an OCN, and opens nothing yet")
+    @Test("A new account has a name, a role, and an OCN, but cannot log in yet")
     func new() throws {
         let account = try Self.account()
         #expect(account.caller == Caller(role: .carrier, ocn: "9104", actor: "jane@a.example", account: Self.jane))
@@ -37,7 +37,10 @@ struct AccountTests {
         #expect(Self.put().decide(current: account, version: 1).repeated == account)
     }
 
-    @Test("An OCN manager makes administrators of the own OCN and nobody else", arguments: Role.allCases)
+    @Test(
+        "An OCN manager can create only carrier administrators, and only for the manager's own OCN",
+        arguments: Role.allCases
+    )
     func manager(role: Role) {
         let context = Fixture.context("x", Self.manager())
         let ocn: OCN? = role == .systemAdministrator ? nil : Fixture.verizon
@@ -47,7 +50,7 @@ struct AccountTests {
         #expect(foreign.refusal == .denied(.otherOCN))
     }
 
-    @Test("Carriers and subscribers make no accounts", arguments: [Role.carrier, .subscriber])
+    @Test("Carriers and subscribers cannot create accounts", arguments: [Role.carrier, .subscriber])
     func others(role: Role) {
         var caller = role == .carrier ? Fixture.carrier() : Fixture.subscriber(of: Fixture.number)
         caller.account = "x@a.example"
@@ -55,7 +58,7 @@ struct AccountTests {
         #expect(refusal == .denied(.roleNotPermitted(role, .manageAccounts)))
     }
 
-    @Test("A manager neither takes over nor promotes another's account")
+    @Test("A manager cannot take over a peer's or another OCN's account, or promote an account")
     func noEscalation() throws {
         let context = Fixture.context("x", Self.manager())
         let peer = try Self.account(.ocnManager)
@@ -69,7 +72,7 @@ struct AccountTests {
         #expect(Self.put(context, role: .ocnManager).decide(current: own, version: 1).refusal?.field == "role")
     }
 
-    @Test("Disabling ends sessions and codes, and enabling brings none of them back")
+    @Test("Disabling an account ends its sessions and codes, and enabling it does not restore them")
     func disabling() throws {
         var account = try Self.account()
         account.password = [1]
@@ -85,7 +88,7 @@ struct AccountTests {
         #expect(!enabled.isDisabled && enabled.sessionGeneration == 1 && enabled.password == [1])
     }
 
-    @Test("Nobody disables or demotes themselves")
+    @Test("Users cannot disable or demote themselves")
     func oneself() throws {
         let account = try Self.account(.systemAdministrator, ocn: nil)
         let context = Fixture.context("x", account.caller)
@@ -119,7 +122,7 @@ struct AccountTests {
         #expect(command.decide(current: nil, version: 0).refusal == .ocnUnknown(Fixture.verizon))
     }
 
-    @Test("An API key falls with the account that made it")
+    @Test("An API key stops working when the account that created it does")
     func keysOfAccounts() throws {
         var account = try Self.account()
         let put = PutAPIKey(
@@ -145,7 +148,7 @@ struct AccountTests {
     }
 
     @Test(
-        "No API key is for what a person does",
+        "An API key cannot perform operations that are reserved for people",
         arguments: [Numbering.Operation.logIn, .setPassword, .manageSessions]
     )
     func personalScopes(scope: Numbering.Operation) {

@@ -51,7 +51,7 @@ struct AdministrationTests {
 
     // MARK: - Blocks
 
-    @Test("A block is granted, passed on, and given back")
+    @Test("A block can be granted, transferred, and returned")
     func blockHolder() throws {
         let first = try #require(block().decide(current: nil, version: 0).written)
         #expect(first.holder == Fixture.verizon)
@@ -73,7 +73,7 @@ struct AdministrationTests {
     }
 
     @Test(
-        "A block without a number to allocate cannot be granted, but can be given back",
+        "A block with no allocatable numbers cannot be granted, but can be returned",
         arguments: [
             ("1212555-0", .fictionalExchange), ("1212958", .reservedExchange), ("1911234", .unassignableAreaCode),
         ] as [(BlockPrefix, NumberingPlanRule)]
@@ -83,7 +83,7 @@ struct AdministrationTests {
         #expect(block(prefix, holder: nil).decide(current: nil, version: 0).written != nil)
     }
 
-    @Test("A code N11 can be granted: that is what makes it held")
+    @Test("An N11 code can be granted, which makes it a held block")
     func serviceCode() {
         #expect(block("1212411").decide(current: nil, version: 0).written != nil)
     }
@@ -111,13 +111,16 @@ struct AdministrationTests {
         #expect(closing.decide(current: record, version: 1).written?.status == .closed)
     }
 
-    @Test("An area code that the plan excludes cannot be opened", arguments: ["1-911", "1-290", "1-112", "1-55"])
+    @Test(
+        "An area code that the numbering plan excludes cannot be opened",
+        arguments: ["1-911", "1-290", "1-112", "1-55"]
+    )
     func areaCodeRules(code: AreaCode) {
         #expect(areaCode(code).decide(current: nil, version: 0).refusal?.code == "rule")
     }
 
     @Test(
-        "Texts of an area code are plain and short",
+        "An area code's text fields must be short, plain text",
         arguments: ["", "a\u{7}", "\u{202E}YN", String(repeating: "x", count: 10_000)]
     )
     func areaCodeTexts(text: String) {
@@ -130,7 +133,7 @@ struct AdministrationTests {
     }
 
     @Test(
-        "A position is on the globe",
+        "A position must have valid coordinates",
         arguments: [(90_000_001, 0), (-90_000_001, 0), (0, 180_000_001), (0, .min)] as [(Int32, Int32)]
     )
     func position(latitude: Int32, longitude: Int32) {
@@ -150,7 +153,7 @@ struct AdministrationTests {
         #expect(closing.decide(current: record, version: 1).written?.isActive == false)
     }
 
-    @Test("A pseudo code is no company", arguments: ["0000", "NONE", "MULT"])
+    @Test("A pseudo-OCN cannot be added as a company", arguments: ["0000", "NONE", "MULT"])
     func pseudoCode(code: OCN) {
         #expect(ocn(code).decide(current: nil, version: 0).refusal?.field == "ocn")
     }

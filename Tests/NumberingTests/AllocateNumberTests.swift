@@ -2,7 +2,7 @@ import Numbering
 import Testing
 
 struct AllocateNumberTests {
-    @Test("A number without a record goes to whoever asks")
+    @Test("A number with no record is allocated to the first caller")
     func fresh() throws {
         let record = try #require(Fixture.allocation().decide(current: nil, version: 0).written)
         #expect(record.number == Fixture.number)
@@ -30,7 +30,7 @@ struct AllocateNumberTests {
         #expect(record.requests.entry(for: "first")?.version == 1)
     }
 
-    @Test("Values for the new record are taken over")
+    @Test("The request's field values are copied into the new record")
     func values() throws {
         var command = Fixture.allocation()
         command.changes = try NumberChanges(["cnam": "JANE DOE", "type": "mobile"])
@@ -40,7 +40,7 @@ struct AllocateNumberTests {
     }
 
     @Test(
-        "Who comes second hears who has the number, and since when",
+        "A second caller is told who holds the number and since when",
         arguments: [NumberState.assigned, .suspended, .intermediate]
     )
     func taken(state: NumberState) {
@@ -49,14 +49,14 @@ struct AllocateNumberTests {
         #expect(decision.refusal == .taken(holder: Fixture.verizon, since: "2025-06-01T00:00:00Z"))
     }
 
-    @Test("The holder cannot take the number again either")
+    @Test("The holder cannot allocate the number a second time")
     func takenByOneself() {
         let decision = Fixture.allocation().decide(current: Fixture.record(), version: 3)
         #expect(decision.refusal?.code == "taken")
     }
 
     @Test(
-        "Other states refuse",
+        "Allocation is rejected in all other states",
         arguments: [
             (.administrative, .state(.administrative)),
             (.quarantined, .state(.quarantined)),
@@ -71,13 +71,13 @@ struct AllocateNumberTests {
         #expect(command.decide(current: current, version: 1).refusal == refusal)
     }
 
-    @Test("Without an end, a number ages and is reserved for ever", arguments: [NumberState.aging, .reserved])
+    @Test("Aging or a reservation with no end date never expires", arguments: [NumberState.aging, .reserved])
     func endless(state: NumberState) {
         #expect(!Fixture.record(state).isAvailable(at: .latest))
     }
 
     @Test(
-        "When aging or a reservation has run out, nothing of the last holder is left",
+        "After aging or a reservation expires, none of the previous holder's data remains",
         arguments: [NumberState.aging, .reserved, .available]
     )
     func availableAgain(state: NumberState) throws {
@@ -100,20 +100,20 @@ struct AllocateNumberTests {
         #expect(record.requests.entry(for: "x")?.version == 5)
     }
 
-    @Test("A reservation is for its carrier")
+    @Test("Only the carrier that reserved a number can allocate it")
     func ownReservation() {
         let current = Fixture.record(.reserved, until: "2026-02-01T00:00:00Z")
         #expect(Fixture.allocation().decide(current: current, version: 1).written?.state == .assigned)
     }
 
-    // MARK: - Repetition
+    // MARK: - Idempotent retries
 
-    @Test("A repeated request hears success, not that the number is taken")
+    @Test("A retried request succeeds instead of reporting that the number is taken")
     func repetition() throws {
         let command = Fixture.allocation()
         let record = try #require(command.decide(current: nil, version: 0).written)
         #expect(command.decide(current: record, version: 1).repeated == record)
-        // At another node, later, by another key of the same carrier.
+        // Retry later, on another node, with another key of the same carrier.
         var retry = command
         retry.context.now = Fixture.noon.adding(days: 1)
         retry.context.node = 9
@@ -122,7 +122,7 @@ struct AllocateNumberTests {
         #expect(retry.decide(current: record, version: 1).repeated == record)
     }
 
-    @Test("The allocation is remembered even after the ring has forgotten it")
+    @Test("An allocation is recognized even after it has dropped out of the request ring")
     func repetitionAfterManyUpdates() throws {
         let command = Fixture.allocation()
         var record = try #require(command.decide(current: nil, version: 0).written)
@@ -139,7 +139,7 @@ struct AllocateNumberTests {
         #expect(command.decide(current: record, version: 9).repeated == record)
     }
 
-    @Test("Another carrier that happens on the same request id does not hear success")
+    @Test("Another carrier that happens to use the same request ID does not get a success")
     func collision() throws {
         let record = try #require(Fixture.allocation().decide(current: nil, version: 0).written)
         let other = Fixture.allocation(Fixture.context("first", Fixture.carrier(Fixture.telnyx)), to: Fixture.telnyx)
@@ -149,7 +149,7 @@ struct AllocateNumberTests {
         #expect(other.decide(current: forgotten, version: 1).refusal == .taken(holder: Fixture.verizon, since: Fixture.noon))
     }
 
-    @Test("Two subscribers of one registrar are not one another")
+    @Test("Two subscribers of the same registrar are treated as different callers")
     func subscribersCollide() throws {
         var first = Fixture.subscriber(of: nil)
         first.actor = "ann@mail.example"
@@ -162,10 +162,10 @@ struct AllocateNumberTests {
         #expect(command.decide(current: record, version: 1).refusal == .taken(holder: Fixture.verizon, since: Fixture.noon))
     }
 
-    // MARK: - Refusals
+    // MARK: - Rejections
 
     @Test(
-        "Who may not allocate for an OCN is denied",
+        "A caller without permission to allocate for an OCN is denied",
         arguments: [
             (Fixture.carrier(Fixture.telnyx), .otherOCN),
             (Fixture.subscriber(of: "+12125550199"), .quotaReached),
@@ -178,7 +178,7 @@ struct AllocateNumberTests {
     }
 
     @Test(
-        "A system administrator allocates to any OCN, a subscriber a first number at the registrar",
+        "A system administrator can allocate to any OCN; a subscriber can get a first number from the registrar",
         arguments: [
             Fixture.administrator, Fixture.subscriber(of: nil),
         ]
@@ -188,14 +188,14 @@ struct AllocateNumberTests {
         #expect(decision.written?.ocn == Fixture.verizon)
     }
 
-    @Test("A subscriber cannot set what only carriers may")
+    @Test("A subscriber cannot set carrier-only fields")
     func subscriberFields() throws {
         var command = Fixture.allocation(Fixture.context("x", Fixture.subscriber(of: nil)))
         command.changes = try NumberChanges(["notes": "mine"])
         #expect(command.decide(current: nil, version: 0).refusal?.field == "notes")
     }
 
-    @Test("The OCN must be in the table, active, and a company's")
+    @Test("The OCN must exist, be active, and belong to a company")
     func ocn() {
         var command = Fixture.allocation(Fixture.context("x", Fixture.administrator))
         command.ocnRecord = nil
@@ -209,7 +209,7 @@ struct AllocateNumberTests {
         #expect(command.decide(current: nil, version: 0).refusal == .ocnUnknown("MULT"))
     }
 
-    @Test("The plan's rules apply to allocation")
+    @Test("Numbering plan rules apply to allocation")
     func rules() {
         let decision = Fixture.allocation(number: "+19112340000").decide(current: nil, version: 0)
         #expect(decision.refusal?.brokenRule == .unassignableAreaCode)
@@ -224,7 +224,7 @@ struct AllocateNumberTests {
         )
     }
 
-    @Test("A held block is its holder's")
+    @Test("Only a block's holder can allocate from it")
     func heldBlock() {
         let facts = CodeFacts(areaCode: Fixture.open, blockHolder: Fixture.telnyx)
         #expect(
@@ -238,14 +238,14 @@ struct AllocateNumberTests {
         #expect(own.decide(current: nil, version: 0).written?.originalOCN == Fixture.telnyx)
     }
 
-    @Test("A taken number in somebody's block is said to be taken")
+    @Test("An allocated number in a held block is reported as taken")
     func contaminated() {
         let facts = CodeFacts(areaCode: Fixture.open, blockHolder: Fixture.telnyx)
         let command = Fixture.allocation(Fixture.context("x", Fixture.carrier("6529")), to: "6529", facts: facts)
         #expect(command.decide(current: Fixture.record(), version: 1).refusal?.code == "taken")
     }
 
-    @Test("The version the caller saw must be the present one")
+    @Test("The expected version must match the current version")
     func ifMatch() {
         let current = Fixture.record(.available)
         let stale = Fixture.allocation(Fixture.context(ifMatch: 0)).decide(current: current, version: 4)
@@ -254,7 +254,7 @@ struct AllocateNumberTests {
         #expect(Fixture.allocation(Fixture.context(ifMatch: 0)).decide(current: nil, version: 0).written != nil)
     }
 
-    @Test("Time never goes back from one version to the next")
+    @Test("Time never goes backward from one version to the next")
     func slowClock() throws {
         var current = Fixture.record(.available)
         current.provenance.time = "2026-02-01T00:00:00Z"

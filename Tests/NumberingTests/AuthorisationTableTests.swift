@@ -2,7 +2,7 @@ import Numbering
 import Testing
 
 struct AuthorisationTableTests {
-    /// The table a second time: subscriber, carrier, OCN manager, administrator.
+    /// An independent copy of the permission table. Columns: subscriber, carrier, OCN manager, administrator.
     static let expected: [(Operation, [Permission])] = [
         (.showNumber, [.any, .any, .any, .any]),
         (.findNumbers, [.any, .any, .any, .any]),
@@ -65,7 +65,7 @@ struct AuthorisationTableTests {
         (.assignMailDomains, [.denied, .denied, .denied, .any]),
         (.eraseData, [.denied, .ownOCN, .ownOCN, .any]),
     ]
-    /// What a customer may otherwise than a subscriber.
+    /// Where a customer's permissions differ from a subscriber's.
     static let customers: [Operation: Permission] = [
         .allocateNumber: .denied, .setPassword: .ownAccount, .setPasskey: .ownAccount,
         .manageSessions: .ownAccount,
@@ -81,7 +81,7 @@ struct AuthorisationTableTests {
         #expect(AuthorisationTable.permission(for: operation, role: .customer) == customer)
     }
 
-    /// Each role meets its own and another's resource; what happens must follow from the permission alone.
+    /// Tests each role against its own resource and another party's. The permission alone must determine the result.
     @Test("Every role and operation is decided by its permission", arguments: Operation.allCases, Role.allCases)
     func decisions(operation: Operation, role: Role) {
         let own = AuthorisationTable.Resource(
@@ -113,7 +113,7 @@ struct AuthorisationTableTests {
         #expect(may(operation, newcomer, own) == mayNewcomer)
     }
 
-    @Test("A carrier without an OCN owns nothing, not even what nobody holds")
+    @Test("A carrier without an OCN owns nothing, not even unheld resources")
     func nobodyIsNotOwn() {
         let caller = Caller(role: .carrier, actor: "a")
         #expect(!may(.updateNumber, caller, .common))
@@ -133,7 +133,7 @@ struct AuthorisationTableTests {
         #expect(Operation.allCases.allSatisfy { !may($0, caller, own) })
     }
 
-    @Test("Nobody gives a role above the own", arguments: Role.allCases, Role.allCases)
+    @Test("A caller cannot grant a role higher than their own", arguments: Role.allCases, Role.allCases)
     func granting(giver: Role, role: Role) {
         let rank: [Role] = [.auditor, .subscriber, .carrier, .ocnManager, .systemAdministrator]
         if giver.mayGrant(role), giver != .systemAdministrator {

@@ -1,10 +1,10 @@
 import Numbering
 import Testing
 
-/// Business days against a calendar on the wall; those of real zones are among the registry's tests.
+/// Checks business days against known calendar dates. The registry's tests cover real time zones.
 struct BusinessCalendarTests {
     @Test(
-        "Federal holidays are no business days, on the day they are kept",
+        "Federal holidays are not business days on the date they are observed",
         arguments: [
             "2026-01-01", "2026-01-19", "2026-02-16", "2026-05-25", "2026-06-19", "2026-07-03", "2026-09-07",
             "2026-10-12", "2026-11-11", "2026-11-26", "2026-12-25", "2027-07-05", "2027-12-24", "2028-12-25",
@@ -18,7 +18,7 @@ struct BusinessCalendarTests {
         #expect(calendar.end(ofBusinessDays: 1, after: morning.adding(milliseconds: -7_200_000)) > same)
     }
 
-    @Test("An operator's own holidays count, and days beside them are ordinary ones")
+    @Test("Operator-defined holidays count, and adjacent days stay business days")
     func ownHolidays() {
         let calendar = BusinessCalendar(zone: .utc, holidays: ["2026-12-24", "no date"])
         #expect(calendar.end(ofBusinessDays: 1, after: "2026-12-24T09:00:00Z") == "2026-12-29T00:00:00Z")
@@ -26,7 +26,7 @@ struct BusinessCalendarTests {
         #expect(calendar.noonOfBusinessDay(before: "2026-12-29T00:00:00Z") == "2026-12-23T12:00:00Z")
     }
 
-    @Test("A day whose midnight clocks leave out ends with the change, and one with two midnights with the second")
+    @Test("A day ends at the clock change if midnight is skipped, and at the second midnight if it repeats")
     func changes() {
         let zone = CivilZone(
             name: "Test",

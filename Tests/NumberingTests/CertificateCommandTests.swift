@@ -1,7 +1,7 @@
 import Numbering
 import Testing
 
-@Suite("Certificates of carriers, and lists of revoked ones")
+@Suite("Carrier certificates and revocation lists")
 struct CertificateCommandTests {
     private static let certificate = NumberCertificate(
         pemChain: "chain",
@@ -16,7 +16,7 @@ struct CertificateCommandTests {
         return add.decide(current: current, version: current == nil ? 0 : 1)
     }
 
-    @Test("One that is there is not added again, and one that was removed never comes back")
+    @Test("An existing certificate is not added twice, and a removed one cannot be added again")
     func removal() throws {
         guard case .write(let added) = add("a", after: nil), case .repeated(added, _) = add("b", after: added) else {
             Issue.record("it is not added once")
@@ -31,7 +31,7 @@ struct CertificateCommandTests {
         #expect(add("d", after: removed) == .refuse(.revoked(since: removed.provenance.time)))
     }
 
-    @Test("Later lists have greater numbers, and the same time and certificates make the same list in any order")
+    @Test("Later lists have higher numbers; the same time and certificates give the same list in any order")
     func lists() {
         let (day, minute) = (Int64(86_400_000), Int64(60_000))
         let start = Fixture.noon

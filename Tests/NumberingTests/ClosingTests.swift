@@ -1,7 +1,7 @@
 import Numbering
 import Testing
 
-/// OCNs, area codes and blocks on their way to be closed.
+/// Two-phase deactivation of OCNs, area codes, and blocks.
 struct ClosingTests {
     private static let voters: [UInt16] = [1, 2, 3]
 
@@ -35,7 +35,7 @@ struct ClosingTests {
     }
 
     @Test(
-        "A deactivated OCN gets no numbers at once, and is inactive for certain when every voter has taken both steps"
+        "A deactivated OCN stops getting numbers at once, and is inactive once every voter completes both phases"
     )
     func steps() throws {
         var record = try closing()
@@ -55,12 +55,12 @@ struct ClosingTests {
         }
         #expect(record.closing == nil)
         #expect(!record.isActive)
-        // The nodes' words push no client's request out.
+        // The nodes' acknowledgments do not evict client requests from the request ring.
         #expect(record.requests.entries.map(\.request.id.text) == ["off"])
         #expect(put(false, "off").decide(current: record, version: version).repeated == record)
     }
 
-    @Test("No node fences before all have confirmed")
+    @Test("No node fences until all nodes have confirmed")
     func order() throws {
         var record = try closing()
         record = try #require(advance(.confirm, 1).decide(current: record, version: 2).written)
@@ -69,7 +69,7 @@ struct ClosingTests {
         #expect(record.closing?.waitingFor(.confirm, voters: Self.voters) == [2, 3])
     }
 
-    @Test("A word for an earlier closing does not count for a later one")
+    @Test("An acknowledgment of an earlier deactivation does not count for a later one")
     func restarted() throws {
         let first = try closing()
         let active = try #require(put(true, "on").decide(current: first, version: 2).written)
@@ -81,7 +81,7 @@ struct ClosingTests {
         #expect(advance(.confirm, 1, began: 4).decide(current: second, version: 4).written?.closing?.confirmed == [1])
     }
 
-    @Test("What else is said about a closing OCN leaves the closing as it is")
+    @Test("Other updates to an OCN do not affect a deactivation in progress")
     func edited() throws {
         var record = try closing()
         record = try #require(advance(.confirm, 1).decide(current: record, version: 2).written)
@@ -93,7 +93,7 @@ struct ClosingTests {
         #expect(edited.company == "Other")
     }
 
-    @Test("Only the registry's own say so counts")
+    @Test("Only the registry itself can acknowledge a deactivation")
     func denied() throws {
         var command = advance(.confirm, 1)
         command.context.caller = Fixture.carrier()
@@ -101,18 +101,18 @@ struct ClosingTests {
         #expect(command.decide(current: record, version: 2).refusal?.code == "denied")
     }
 
-    @Test("Two changes of one record that chose the same request id are not one request")
+    @Test("Two different changes to a record with the same request ID are not treated as one request")
     func digest() throws {
         let record = try closing()
         var other = put(false, "off")
         other.draft.company = "Other"
         #expect(other.decide(current: record, version: 2).refusal == .requestIDReused(.manageOCNs))
-        // What happened in between does not make a repetition another request.
+        // A retry is still recognized after other changes to the record.
         let active = try #require(put(true, "on").decide(current: record, version: 2).written)
         #expect(put(false, "off").decide(current: active, version: 3).repeated == active)
     }
 
-    @Test("An area code that is closed, and a block that changes hands, are closed with the same care")
+    @Test("Closing an area code and transferring a block use the same two phases")
     func others() throws {
         var draft = AreaCodeDraft()
         draft.status = .open
@@ -151,7 +151,7 @@ struct ClosingTests {
         BlockRecord(prefix: "1212234-1", holder: holder, provenance: Fixture.provenance())
     }
 
-    @Test("A block is granted to one who holds it already or when nobody does, and to nobody else")
+    @Test("A block can be granted only if it is unheld or the recipient already holds it")
     func grant() {
         let grant = block(.grant, holder: Fixture.verizon)
         #expect(grant.decide(current: nil, version: 0).written?.closing == Closing(began: 1))
@@ -160,7 +160,7 @@ struct ClosingTests {
         #expect(grant.decide(current: held(by: Fixture.telnyx), version: 1).refusal == .blockHeldBy(Fixture.telnyx))
     }
 
-    @Test("Only a held block is transferred, donated or reclaimed")
+    @Test("Only a held block can be transferred, donated, or reclaimed")
     func unheld() {
         for command in [
             block(.transfer, holder: Fixture.telnyx), block(.donate(inUse: 0), holder: nil),
@@ -174,7 +174,7 @@ struct ClosingTests {
         }
     }
 
-    @Test("A block is donated with at most a tenth of its numbers in use, and reclaimed with any")
+    @Test("A block can be donated with at most 10% of its numbers in use, and reclaimed at any utilization")
     func contamination() {
         let current = held(by: Fixture.verizon)
         #expect(block(.donate(inUse: 100), holder: nil).decide(current: current, version: 1).written != nil)
@@ -186,7 +186,7 @@ struct ClosingTests {
         #expect(block(.reclaim, holder: nil).decide(current: current, version: 1).written != nil)
     }
 
-    @Test("Nobody gets a number of a block that changes hands, and others hear whose it will be")
+    @Test("No number is allocated from a block during a transfer, and other carriers are told its next holder")
     func changing() {
         let facts = CodeFacts(areaCode: Fixture.open, blockHolder: Fixture.verizon, isBlockChanging: true)
         #expect(Fixture.allocation(facts: facts).decide(current: nil, version: 0).refusal == .blockChanging)
@@ -200,7 +200,7 @@ struct ClosingTests {
         #expect(Fixture.allocation(facts: pool).decide(current: nil, version: 0).refusal == .blockChanging)
     }
 
-    @Test("A list of blocks waits for nobody")
+    @Test("Importing a block list does not wait for other nodes")
     func lists() {
         #expect(
             block(.correction, holder: Fixture.verizon, isFenced: false).decide(current: nil, version: 0).written?

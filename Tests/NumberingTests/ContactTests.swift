@@ -1,7 +1,7 @@
 import Numbering
 import Testing
 
-/// Where a subscriber is reached: claims, their codes, and what a change of contact means for ports.
+/// Subscriber contacts: pending contacts, verification codes, and how a contact change affects ports.
 struct ContactTests {
     static let mail = ContactAddress.mail(known(MailAddress("jane@example.net"), "mail"))
     static let other = ContactAddress.mail(known(MailAddress("mallory@example.net"), "mail"))
@@ -59,7 +59,7 @@ struct ContactTests {
         try #require(verify().decide(current: claimed(), version: 2).written)
     }
 
-    @Test("A contact counts when its code has come back, and not before")
+    @Test("A contact takes effect only after its code is verified")
     func verification() throws {
         let claimed = try Self.claimed()
         #expect(claimed.contacts.addresses.isEmpty && claimed.contacts.claim?.address == Self.mail)
@@ -72,7 +72,7 @@ struct ContactTests {
         #expect(Self.verify(id: "again").decide(current: record, version: 3).refusal == .wrongCode)
     }
 
-    @Test("P6: a code of a contact lasts ten minutes and five tries")
+    @Test("P6: a contact's verification code is valid for ten minutes and five attempts")
     func limits() throws {
         var record = try Self.claimed()
         let end = Fixture.noon.adding(milliseconds: 600_000)
@@ -87,7 +87,7 @@ struct ContactTests {
         #expect(Self.verify(id: "right").decide(current: record, version: 7).refusal == .wrongCode)
     }
 
-    @Test("A code that was replaced, compared with nothing, or for nothing does not count")
+    @Test("A code is rejected if it was replaced, was never compared, or has no pending contact")
     func replaced() throws {
         let record = try Self.claimed()
         #expect(Self.verify(compared: [5]).decide(current: record, version: 2).refusal == .wrongCode)
@@ -95,7 +95,7 @@ struct ContactTests {
         #expect(Self.verify(compared: nil).decide(current: Self.record(), version: 2).refusal == .wrongCode)
     }
 
-    @Test("One code a minute for a number, wherever it is to go; another one takes its place")
+    @Test("A number gets one code per minute, whatever the destination, and a new code replaces the old one")
     func interval() throws {
         let record = try Self.claimed()
         let next = Fixture.noon.adding(milliseconds: 60_000)
@@ -107,7 +107,7 @@ struct ContactTests {
         #expect(Self.verify(id: "c", now: next).decide(current: replaced, version: 3).refusal == .wrongCode)
     }
 
-    @Test("The same request is the same code; the number itself is no contact of its own")
+    @Test("A retried request keeps the same code, and a number cannot be its own contact")
     func repetition() throws {
         let record = try Self.claimed()
         #expect(Self.set(hash: [9]).decide(current: record, version: 2).repeated == record)
@@ -117,7 +117,7 @@ struct ContactTests {
         }
     }
 
-    @Test("A new contact or none makes ports wait for a day; the same one verified again does not")
+    @Test("Changing or removing a contact holds ports for a day; verifying the same contact again does not")
     func care() throws {
         let day = Fixture.noon.adding(days: 1)
         var before = try Self.verified()
@@ -144,7 +144,7 @@ struct ContactTests {
         #expect(calm.portState == .completed)
     }
 
-    @Test("Removing what waits for its code changes nothing that counts, and removing nothing changes nothing")
+    @Test("Removing a pending contact keeps the verified one, and removing a missing contact has no effect")
     func removal() throws {
         let claimed = try Self.claimed()
         let record = try #require(Self.remove().decide(current: claimed, version: 2).written)
@@ -153,7 +153,7 @@ struct ContactTests {
     }
 
     @Test(
-        "Subscriber and administrators may; the carrier says where, and can neither verify nor remove; nobody else may"
+        "Subscribers and administrators manage contacts; the carrier can only propose one; others are denied"
     )
     func rights() throws {
         func decisions(_ caller: Caller) throws -> [Decision<NumberRecord>] {
@@ -178,7 +178,7 @@ struct ContactTests {
         #expect(gaining[0].refusal == .notHolder && gaining.dropFirst().map(\.refusal) == denials)
     }
 
-    @Test("A number without a subscriber has no contact, and a hold against updates holds here too")
+    @Test("A number without a subscriber has no contact, and an update lock also applies to contacts")
     func states() throws {
         #expect(Self.set().decide(current: nil, version: 0).refusal == .notAssigned)
         let until = Fixture.noon.adding(days: 40)
@@ -192,7 +192,7 @@ struct ContactTests {
         #expect(Self.set(Fixture.administrator).decide(current: locked, version: 1).written != nil)
     }
 
-    @Test("Contacts stay with the subscriber in a port, which voids a code under way; a release ends them")
+    @Test("A port keeps the subscriber's contacts but voids a pending code; a release removes them")
     func lives() throws {
         var record = try Self.verified()
         record.portProtection = .none
@@ -210,7 +210,7 @@ struct ContactTests {
         #expect(try #require(release.decide(current: record, version: 4).written).contacts == .none)
     }
 
-    @Test("A code in place of a forgotten password goes to a contact only if there is one that was verified")
+    @Test("A password reset code goes to a contact only if that contact is verified")
     func reset() throws {
         var issue = AccessCodeTests.issue("forgot", PortFixture.subscriber, purpose: .passwordReset)
         issue.contact = .mail
@@ -220,7 +220,7 @@ struct ContactTests {
         #expect(issue.decide(current: try Self.verified(), version: 3).refusal == .notFound)
     }
 
-    @Test("Who takes a number with a proven mail address has it as contact, which asks for no care")
+    @Test("A verified email address used to get a number becomes its contact, with no hold period")
     func subscription() throws {
         var allocate = Fixture.allocation()
         allocate.contact = MailAddress("jane@example.net")
@@ -228,9 +228,9 @@ struct ContactTests {
         #expect(record.contacts.addresses == [Self.mail] && record.portProtection == .none)
     }
 
-    // MARK: - A gaining carrier that is closed
+    // MARK: - Deactivated gaining carrier
 
-    @Test("A port to a carrier that is closed fails, names the cause, and can't be begun again")
+    @Test("A port to a deactivated carrier fails with that cause and cannot be restarted")
     func closedCarrier() throws {
         let node = Caller(role: .systemAdministrator, actor: "node:7")
         func stop(_ record: NumberRecord, to ocn: OCN = Fixture.telnyx) -> Decision<NumberRecord> {

@@ -31,7 +31,7 @@ struct CustomerTests {
         return draft
     }
 
-    @Test("An id has one spelling, whatever the letters", arguments: ["9104-7K4M2XQD", "073h-7k4m2xqd"])
+    @Test("A customer ID has one canonical form, regardless of case", arguments: ["9104-7K4M2XQD", "073h-7k4m2xqd"])
     func ids(text: String) throws {
         let id = try #require(CustomerID(text))
         #expect(id.description == text.uppercased() && id.ocn.description == text.prefix(4).uppercased())
@@ -42,7 +42,7 @@ struct CustomerTests {
         }
     }
 
-    @Test("A draft leaves what it does not say; names and references have rules")
+    @Test("A draft leaves omitted fields unchanged, and names and references are validated")
     func drafts() throws {
         let record = try #require(put(draft("Acme Inc.", "A-1077")).written)
         #expect(record.name == "Acme Inc." && record.reference == "A-1077" && record.contact == nil)
@@ -58,7 +58,7 @@ struct CustomerTests {
         #expect(put(change, over: old).refusal?.field == "contact.mail")
     }
 
-    @Test("A carrier's customers are its own business alone")
+    @Test("Only a carrier can access its own customers")
     func strangers() {
         for caller in [Fixture.carrier(Fixture.telnyx), Fixture.administrator, Self.person] {
             guard case .denied = put(draft("Acme"), by: caller).refusal else {
@@ -68,7 +68,7 @@ struct CustomerTests {
         }
     }
 
-    @Test("A number names a customer of its own carrier, by id, and no other")
+    @Test("A number can refer, by ID, only to a customer of its own carrier")
     func naming() throws {
         let other = CustomerID(ocn: Fixture.telnyx, bits: 1)
         for (text, isRight) in [(Fixture.customer.description, true), (other.description, false), ("A-1077", false)] {
@@ -94,7 +94,7 @@ struct CustomerTests {
         #expect(update.decide(current: Fixture.record(), version: 1).written?.customer == Fixture.customer)
     }
 
-    @Test("A customer looks after its numbers as a subscriber does, and after nobody else's", arguments: [true, false])
+    @Test("A customer manages its own numbers like a subscriber, and no other numbers", arguments: [true, false])
     func looksAfter(isOwn: Bool) throws {
         var record = Fixture.record()
         if !isOwn { record.customer = CustomerID(ocn: Fixture.verizon, bits: 8) }
@@ -110,7 +110,7 @@ struct CustomerTests {
             ClearPIN(context: context, number: Fixture.number).decide(current: record, version: 1),
         ]
         for decision in decisions { #expect(isOwn ? decision.written != nil : decision.refusal == .notHolder) }
-        // What is the carrier's stays the carrier's.
+        // The customer cannot change carrier-only fields.
         let notes = UpdateNumber(
             context: context,
             number: Fixture.number,
@@ -123,7 +123,7 @@ struct CustomerTests {
         #expect(!NumberField.reference.isVisible(to: Self.person, in: record))
     }
 
-    @Test("One PIN for many numbers is for the customer's alone, and tells nobody of each")
+    @Test("A shared PIN applies only to the customer's numbers and sends no per-number notifications")
     func sharedPIN() throws {
         let set = SetPIN(
             context: Fixture.context("pin"),

@@ -1,10 +1,10 @@
 import Numbering
 import Testing
 
-@Suite("Numbers with digits that stand together")
+@Suite("Numbers that contain a run of digits")
 struct DigitRunTests {
     @Test(
-        "The next one is the one that a look at every number finds",
+        "The next match is the same one that a brute-force search finds",
         arguments: [[0], [1, 2, 1], [5, 5], [0, 0, 0, 7], [2, 9, 9, 9], [1, 2, 1, 2, 5, 5, 5, 9, 9, 9, 8]] as [[UInt8]]
     )
     func next(digits: [UInt8]) throws {
@@ -24,7 +24,7 @@ struct DigitRunTests {
         }
     }
 
-    @Test("There is none after the last, and none with more digits than a number has")
+    @Test("There is no match after the last one, or for a run longer than the number")
     func none() throws {
         let number = try #require(TelephoneNumber(digits: "12125550123"))
         let run = try #require(DigitRun([1, 2, 1, 2, 5, 5, 5, 0, 1, 2, 2]))

@@ -5,7 +5,7 @@ struct FieldEditTests {
     static let long = String(repeating: "x", count: 10_000)
 
     @Test(
-        "Good values are taken over as they are",
+        "Valid values are stored unchanged",
         arguments: [
             (.cnam, "JANE DOE"), (.cnam, "A"), (.cnam, "FIFTEEN CHARS 1"), (.cnam, "ACME  "), (.cnam, "~!"),
             (.locationZIP, "10025"), (.locationZIP, "10025-1234"), (.locationZIP, "K1A0B1"), (.locationZIP, "K1A 0B1"),
@@ -27,7 +27,7 @@ struct FieldEditTests {
     }
 
     @Test(
-        "Some values are written in one way",
+        "Some values are normalized",
         arguments: [
             (.routingNumber, "2125550000", "+12125550000"), (.routingNumber, "+1 (212) 555-0000", "+12125550000"),
             (.routingNumber, "+44 20 7946 0958", "+442079460958"),
@@ -53,7 +53,7 @@ struct FieldEditTests {
     }
 
     @Test(
-        "Bad values are refused with field and rule",
+        "Invalid values are rejected with the field and the rule",
         arguments: [
             (.cnam, [" JANE", "SIXTEEN CHARS 12", "JOSÉ", "📞", "A\u{7}", "A\nB", "A\u{200F}B", "Ａ", "\u{7F}"]),
             (
@@ -114,7 +114,7 @@ struct FieldEditTests {
     }
 
     @Test(
-        "A refused caller name says what is wrong, and which name would be taken",
+        "A rejected caller name comes with the reason and a suggested valid name",
         arguments: [
             ("JOSÉ", "\"É\"", "JOSE"), ("JOSE\u{301}", "U+0301", "JOSE"), ("JANE\tDOE", "U+0009", "JANE DOE"),
             ("Straße 4", "\"ß\"", "Strasse 4"),
@@ -133,7 +133,7 @@ struct FieldEditTests {
     }
 
     @Test(
-        "What people and their programs write is what they mean",
+        "Common ways of writing a value are interpreted as intended",
         arguments: [
             (.cnam, "O’BRIEN–SONS", "O'BRIEN-SONS"), (.cnam, "“ACME”", "\"ACME\""),
             (.cnam, "JANE\u{A0}DOE", "JANE DOE"),
@@ -148,13 +148,13 @@ struct FieldEditTests {
         #expect(try applied(field, text).text(of: field) == meant)
     }
 
-    @Test("Where no readable name is left, none is offered")
+    @Test("No name is suggested if nothing readable remains")
     func unreadableCallerName() throws {
         let error = try #require(thrown { () throws(FieldError) in try FieldEdit(.cnam, text: "山田") })
         #expect(!error.rule.contains("; try "))
     }
 
-    @Test("Combining marks do not smuggle a long text through a limit")
+    @Test("Combining marks cannot be used to exceed a length limit")
     func combiningMarks() {
         // Few enough bytes for the limit, too many scalars.
         let short = "a" + String(repeating: "\u{301}", count: 150)
@@ -165,7 +165,7 @@ struct FieldEditTests {
     }
 
     @Test(
-        "Fields that are not the holder's cannot be changed",
+        "Fields that the holder does not own cannot be changed",
         arguments: NumberField.allCases.filter { $0.editors == .registry }
     )
     func registryFields(field: NumberField) {
@@ -182,14 +182,14 @@ struct FieldEditTests {
         #expect((error?.field.count ?? 0) <= 43)
     }
 
-    @Test("An error shows the value's beginning, made visible")
+    @Test("An error shows the start of the value, with invisible characters escaped")
     func excerpt() {
         let error = thrown { () throws(FieldError) in try FieldEdit(.cnam, text: "A\u{202E}\n" + Self.long) }
         #expect(error?.value == "A\\u{202e}\\u{a}" + String(repeating: "x", count: 37) + "...")
     }
 
     @Test(
-        "An error never shows a secret, nor what might be one",
+        "An error never shows a secret or a value that might be one",
         arguments: ["pin", "password", "accesscode", "passwrd"]
     )
     func secrets(name: String) {
@@ -198,14 +198,14 @@ struct FieldEditTests {
         #expect("\(String(describing: error))".contains("480215") == false)
     }
 
-    @Test("Tags are sorted, each once")
+    @Test("Tags are sorted and deduplicated")
     func tags() throws {
         #expect(try applied(.tags, "b, a,b,,c").tags == ["a", "b", "c"])
         let twenty = (10..<30).map { "t\($0)" }
         #expect(try applied(.tags, twenty.joined(separator: ",")).tags == twenty)
     }
 
-    @Test("Reachability is sorted, and a URI alone will do")
+    @Test("Reachability entries are sorted, and a bare URI is accepted")
     func reachability() throws {
         let text = "200 1 sip sip:b|mailto:a@b.example | 100 5 sip sip:a"
         let entries = try applied(.reachability, text).reachability
@@ -214,14 +214,14 @@ struct FieldEditTests {
         )
     }
 
-    @Test("The delivered name is in capitals, the entered one as entered")
+    @Test("The delivered caller name is uppercase, and the entered name is kept as typed")
     func deliveredName() throws {
         let record = try applied(.cnam, "Jane Doe")
         #expect(record.cnam == "Jane Doe")
         #expect(record.deliveredCNAM == "JANE DOE")
     }
 
-    @Test("Edits come in the order of the fields, whatever the dictionary's")
+    @Test("Edits are in field order, regardless of dictionary order")
     func order() throws {
         let changes = try NumberChanges(["tags": "a", "cnam": "A", "rao": "036", "otc": "012345"])
         #expect(changes.edits.map(\.field) == [.cnam, .otc, .rao, .tags])

@@ -2,10 +2,10 @@ import Numbering
 import Testing
 
 struct HookTests {
-    // MARK: - Addresses
+    // MARK: - URLs
 
     @Test(
-        "An address has one spelling, with host and port as a client takes them",
+        "A webhook URL is normalized, with the host and port that a client would use",
         arguments: [
             ("https://Carrier.Example/Events?key=1", "https://carrier.example/Events?key=1", "carrier.example", 443),
             ("HTTPS://carrier.example", "https://carrier.example/", "carrier.example", 443),
@@ -21,7 +21,7 @@ struct HookTests {
     }
 
     @Test(
-        "What a client could take for another host is no address",
+        "A URL whose host a client could misread is rejected",
         arguments: [
             "", "carrier.example", "ftp://carrier.example/", "https://", "https:///events",
             "https://jane@carrier.example/",
@@ -37,7 +37,7 @@ struct HookTests {
 
     // MARK: - Events
 
-    /// What each carrier is told, as `9104 port`.
+    /// The events that each carrier receives, such as `9104 port`.
     private func told(_ record: NumberRecord, after former: NumberRecord?) -> [String] {
         record.events(after: former).flatMap { event in event.carriers.map { "\($0) \(event.kind.rawValue)" } }
     }
@@ -54,7 +54,7 @@ struct HookTests {
         return record
     }
 
-    @Test("Each carrier hears of what it gets, gives back and changes, and of nobody else's")
+    @Test("A carrier gets events for the numbers it gains, releases, and updates, and for no others")
     func lifeOfANumber() {
         let taken = record(.allocateNumber)
         #expect(told(taken, after: nil) == ["9104 allocate"])
@@ -68,7 +68,7 @@ struct HookTests {
     }
 
     @Test(
-        "What people do with PINs, passwords and contacts is told to nobody",
+        "PIN, password, and contact changes produce no events",
         arguments: [
             Operation.setPIN, .clearPIN, .refusePIN, .setContact, .verifyContact, .removeContact, .setPassword, .logIn,
             .inviteSubscriber, .manageSessions,
@@ -78,7 +78,7 @@ struct HookTests {
         #expect(told(record(operation), after: record(.allocateNumber)).isEmpty)
     }
 
-    @Test("Both carriers of a port hear of each of its steps; afterwards the new one alone")
+    @Test("Both carriers get an event for each step of a port; afterward only the gaining carrier gets events")
     func ports() {
         let taken = record(.allocateNumber)
         var asked = record(.requestPort)
@@ -109,7 +109,7 @@ struct HookTests {
         #expect(told(emptied, after: asked) == ["9104 port", "073H port", "9104 release"], "with an open port")
     }
 
-    // MARK: - Hooks
+    // MARK: - Webhooks
 
     private func add(_ caller: Caller, ocn: OCN?, kinds: [NumberEvent.Kind] = [.update]) throws -> Decision<HookRecord>
     {
@@ -123,7 +123,7 @@ struct HookTests {
         try #require(try add(Fixture.carrier(), ocn: Fixture.verizon).written)
     }
 
-    @Test("A carrier's hook is about its own numbers, an administrator's can be about all")
+    @Test("A carrier's webhook covers its own numbers, and an administrator's can cover all numbers")
     func owners() throws {
         #expect(try made().ocn == Fixture.verizon)
         for ocn in [nil, Fixture.telnyx] {
@@ -145,13 +145,13 @@ struct HookTests {
         return try #require(change.decide(current: hook, version: 1).written)
     }
 
-    /// What somebody is told of an operation on a number of that carrier.
+    /// The result that a caller gets for an operation on one of that carrier's numbers.
     private func event(_ operation: Operation, _ ocn: OCN = Fixture.verizon) throws -> NumberEvent {
         let former = operation == .allocateNumber ? nil : record(.allocateNumber, ocn: ocn)
         return try #require(record(operation, ocn: ocn).events(after: former).first)
     }
 
-    @Test("It hears of what its carrier asked for, from then on, and of nothing while it is paused")
+    @Test("A webhook gets the events it subscribed to from its creation on, and none while paused")
     func hearing() throws {
         let hook = try made()
         let (own, taken) = (try event(.updateNumber), try event(.allocateNumber))
@@ -169,7 +169,7 @@ struct HookTests {
         #expect(started.hears(own, at: later) && !started.hears(own, at: hook.createdAt))
     }
 
-    @Test("The secret before signs along for a day, and nothing of a removed hook is left")
+    @Test("The previous secret stays valid for a day, and removing a webhook clears its data")
     func secrets() throws {
         let hook = try made()
         let renewed = try change(hook, "new", at: hook.createdAt) { $0.secret = [2] }

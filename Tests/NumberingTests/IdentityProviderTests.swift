@@ -22,7 +22,7 @@ struct IdentityProviderTests {
             Issue.record("\(decision)")
             throw Unwritten()
         }
-        // As if it were long ago.
+        // Pretend that the creation was long ago.
         record.requests = RequestRing()
         return record
     }
@@ -40,7 +40,7 @@ struct IdentityProviderTests {
         )
     }
 
-    @Test("A provider serves the addresses of its carrier's domains, and may be the only way in")
+    @Test("A provider handles addresses in its carrier's domains, and can be the only login method")
     func serving() throws {
         var record = try complete()
         #expect(record.mailDomains == ["a.example", "b.example"])
@@ -54,7 +54,7 @@ struct IdentityProviderTests {
         #expect(!record.isRequired && !record.serves("jane@a.example"))
     }
 
-    @Test("An OCN manager sets the provider, and takes no mail domain")
+    @Test("An OCN manager can set the provider but cannot claim an email domain")
     func domains() throws {
         let record = try written(
             put(by: Self.manager) { edit in
@@ -70,7 +70,7 @@ struct IdentityProviderTests {
         #expect(put(by: Fixture.carrier()) { $0.isRequired = false } != .write(record))
     }
 
-    @Test("A new issuer, or none, ends what the former one opened, and does not get its secret")
+    @Test("Changing or removing the issuer ends its sessions, and a new issuer does not inherit the secret")
     func change() throws {
         let record = try complete()
         let same = try written(put(over: record) { $0.clientSecret = [2] })
@@ -83,7 +83,7 @@ struct IdentityProviderTests {
         #expect(put(over: none) { $0.isRemoval = true } == .refuse(.notFound))
     }
 
-    @Test("What could never work is refused by its field")
+    @Test("Invalid settings are rejected with the field name")
     func fields() throws {
         let record = try complete()
         let changes: [(String, (inout IdentityProviderEdit) -> Void)] = [
@@ -104,7 +104,7 @@ struct IdentityProviderTests {
         #expect(error.field == "required")
     }
 
-    @Test("An account is its first person's, until it is given free or the provider is another one")
+    @Test("An account stays linked to its first identity until it is unlinked or the provider changes")
     func binding() throws {
         var account = AccountRecord(
             mail: "jane@a.example",

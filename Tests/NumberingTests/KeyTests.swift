@@ -10,7 +10,7 @@ struct KeyTests {
     }
 
     @Test(
-        "Nothing else is an OCN",
+        "Invalid OCNs are rejected",
         arguments: ["", "910", "91044", "073h", "07 H", "07-H", "ÅBCD", "٩١٠٤", "91\u{0}4", "undefined"]
     )
     func notAnOCN(text: String) {
@@ -22,7 +22,7 @@ struct KeyTests {
         #expect(OCN(packed: packed) == nil)
     }
 
-    @Test("Codes that stand for no company cannot hold numbers", arguments: ["0000", "NONE", "MULT"])
+    @Test("Pseudo-OCNs cannot hold numbers", arguments: ["0000", "NONE", "MULT"])
     func pseudoCodes(ocn: OCN) {
         #expect(!ocn.isAllocatable)
         #expect(Fixture.verizon.isAllocatable)
@@ -36,7 +36,7 @@ struct KeyTests {
     }
 
     @Test(
-        "An area code is a country and digits",
+        "An area code consists of a country code and digits",
         arguments: [("212", "1-212"), ("1-212", "1-212"), ("44-20", "44-20"), ("39-06", "39-06")]
     )
     func areaCode(text: String, canonical: String) throws {
@@ -44,7 +44,7 @@ struct KeyTests {
     }
 
     @Test(
-        "Nothing else is an area code",
+        "Invalid area codes are rejected",
         arguments: ["", "21", "2122", "1-", "-212", "01-212", "1000-2", "+1-212", "1-2a2", "1-1234567", "1-212-3"]
     )
     func notAnAreaCode(text: String) {
@@ -64,13 +64,13 @@ struct KeyTests {
         #expect(block.exchange == 555)
     }
 
-    @Test("A block is written as it is read", arguments: ["1212555", "1212555-0", "1212555-9", "1999999-9"])
+    @Test("A block round-trips through its text form", arguments: ["1212555", "1212555-0", "1212555-9", "1999999-9"])
     func blockText(text: String) throws {
         #expect(try #require(BlockPrefix(text)).description == text)
     }
 
     @Test(
-        "Nothing else is a block",
+        "Invalid blocks are rejected",
         arguments: [
             "", "212555", "2212555", "12125551", "1212555-", "1212555-a", "1212555-10", "1212555:1", "+1212555",
             "0212555",
@@ -80,14 +80,14 @@ struct KeyTests {
         #expect(BlockPrefix(text) == nil)
     }
 
-    @Test("A number is enclosed by its thousands-block and its code, in this order")
+    @Test("A number's enclosing blocks are its thousands-block and then its CO code")
     func enclosing() {
         #expect(BlockPrefix.enclosing(Fixture.number) == ["1212555-0", "1212555"])
         #expect(BlockPrefix.enclosing("+12125559999") == ["1212555-9", "1212555"])
         #expect(BlockPrefix.enclosing("+442079460000").isEmpty)
     }
 
-    @Test("A code sorts before its blocks, and these before the next code")
+    @Test("A CO code sorts before its blocks, which sort before the next CO code")
     func blockOrder() {
         let sorted: [BlockPrefix] = ["1212555", "1212555-0", "1212555-9", "1212556"]
         #expect(Array(sorted.reversed()).sorted() == sorted)
@@ -102,7 +102,7 @@ struct KeyTests {
     }
 
     @Test(
-        "Nothing else is a request id",
+        "Invalid request IDs are rejected",
         arguments: [
             "", " a", "a b", "a\n", "é", "🆔", "a\u{202E}", String(repeating: "x", count: 65),
             String(repeating: "x", count: 10_000),
@@ -112,11 +112,11 @@ struct KeyTests {
         #expect(RequestID(text) == nil)
     }
 
-    @Test("Identifiers are written as UUID and in base 32")
+    @Test("Identifiers can be formatted as a UUID and in base 32")
     func identifier() {
         let identifier = Identifier(high: 0x0190_F3C2_7B1D_7C3A, low: 0x9D52_6B1C_8E4F_2A10)
         #expect(identifier.uuid == "0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10")
-        // Checked by hand with Python: the 128-bit number in base 32, digits of Crockford's alphabet.
+        // Checked with Python: the 128-bit number in base 32, using Crockford's alphabet.
         #expect(identifier.base32 == "01J3SW4YRXFGX9TMKB3J74YAGG")
         #expect(Identifier(high: .max, low: .max).base32 == "7ZZZZZZZZZZZZZZZZZZZZZZZZZ")
         #expect(Identifier(high: 0, low: 1).base32 == "00000000000000000000000001")

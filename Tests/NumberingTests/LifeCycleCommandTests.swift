@@ -1,13 +1,13 @@
 import Numbering
 import Testing
 
-/// What the commands of the life cycle write, besides the state.
+/// What the life cycle commands write in addition to the state.
 struct LifeCycleCommandTests {
     private let until: Timestamp = "2027-01-01T00:00:00Z"
 
     // MARK: - Reserve
 
-    @Test("A reservation lasts as many days as asked, and is nothing but that", arguments: [1, 30, 180])
+    @Test("A reservation lasts the requested number of days and sets nothing else", arguments: [1, 30, 180])
     func reserve(days: Int) throws {
         let record = try #require(Fixture.reservation(days: days).decide(current: nil, version: 0).written)
         #expect(record.state == .reserved)
@@ -20,7 +20,7 @@ struct LifeCycleCommandTests {
     }
 
     @Test(
-        "A reservation is bounded by law: 180 days, toll-free 45",
+        "A reservation is limited by law to 180 days, or 45 for toll-free numbers",
         arguments: [
             ("+12125550123", 0), ("+12125550123", -1), ("+12125550123", 181), ("+18005550199", 46),
             ("+18005550199", .max),
@@ -33,7 +33,7 @@ struct LifeCycleCommandTests {
         #expect(command.refusalWithoutRecord?.field == "days")
     }
 
-    @Test("Nothing of the last holder is left in a reservation, and a repetition does not prolong it")
+    @Test("A reservation keeps none of the previous holder's data, and a retry does not extend it")
     func reserveAgain() throws {
         let command = Fixture.reservation()
         let record = try #require(
@@ -49,7 +49,7 @@ struct LifeCycleCommandTests {
         #expect(later.decide(current: record, version: 5).refusal == .requestIDReused(.reserveNumber))
     }
 
-    @Test("The rules of allocation are those of reservation and administrative use")
+    @Test("Allocation rules also apply to reservations and administrative use")
     func entitlement() throws {
         var claim = Fixture.claim(to: Fixture.verizon)
         claim.ocnRecord = Fixture.ocnRecord(Fixture.verizon, isActive: false)
@@ -76,7 +76,7 @@ struct LifeCycleCommandTests {
         SetAdministrative(context: context, claim: claim, id: Fixture.id, gusi: Fixture.gusi)
     }
 
-    @Test("Only the registry uses a number for no carrier")
+    @Test("Only the registry can put a number in administrative use without a carrier")
     func registryUse() throws {
         var claim = Fixture.claim(to: Fixture.verizon)
         claim.ocn = nil
@@ -88,7 +88,7 @@ struct LifeCycleCommandTests {
         #expect(record.ocn == nil)
     }
 
-    @Test("A carrier allocates from its own reservation, with a new GUSI and everything else new")
+    @Test("Allocating a reserved number creates a new GUSI and fresh data")
     func allocateReserved() throws {
         let reserved = try #require(Fixture.reservation().decide(current: nil, version: 0).written)
         var command = Fixture.allocation(Fixture.context("take", now: Fixture.noon.adding(days: 2)))
@@ -102,7 +102,7 @@ struct LifeCycleCommandTests {
 
     // MARK: - Reclaim
 
-    @Test("The last holder reclaims: data are as they were left, what the release ended stays ended")
+    @Test("Reclaiming restores the last holder's data, but not what the release revoked")
     func reclaim() throws {
         let release = ReleaseNumber(context: Fixture.context("away"), number: Fixture.number, gusi: Fixture.gusi)
         let aging = try #require(release.decide(current: Fixture.record(), version: 1).written)
@@ -116,7 +116,7 @@ struct LifeCycleCommandTests {
         #expect(command.decide(current: record, version: 3).repeated == record)
     }
 
-    @Test("Not even an administrator reclaims for a carrier that was not the last")
+    @Test("Even an administrator can reclaim a number only for its last carrier")
     func reclaimForeign() {
         let context = Fixture.context("x", Fixture.administrator)
         let command = ReclaimNumber(context: context, claim: Fixture.claim(to: Fixture.telnyx))
@@ -124,7 +124,7 @@ struct LifeCycleCommandTests {
         #expect(command.decide(current: aging, version: 1).refusal == .aging(until: until))
     }
 
-    @Test("An inactive OCN reclaims nothing, and an active one also in another's block")
+    @Test("An inactive OCN cannot reclaim, and an active one can reclaim even in another carrier's block")
     func reclaimInactive() {
         var claim = Fixture.claim(to: Fixture.verizon)
         claim.facts.blockHolder = Fixture.telnyx
@@ -139,7 +139,7 @@ struct LifeCycleCommandTests {
         )
     }
 
-    @Test("Aging that has run out can't be reclaimed: the number is everybody's")
+    @Test("A number cannot be reclaimed after aging ends, because it is available to everyone")
     func reclaimLate() {
         let command = ReclaimNumber(context: Fixture.context(), claim: Fixture.claim(to: Fixture.verizon))
         let aging = Fixture.record(.aging, until: Fixture.noon)
@@ -163,7 +163,7 @@ struct LifeCycleCommandTests {
         #expect(suspend.decide(current: resumed, version: 3).repeated == resumed)
     }
 
-    @Test("A delegate is written down, must be known and active, and not the holder itself")
+    @Test("A delegate is recorded, and must be a known, active carrier other than the holder")
     func intermediate() throws {
         func command(_ delegate: OCN?, _ record: OCNRecord?) -> SetIntermediate {
             SetIntermediate(
@@ -242,13 +242,13 @@ struct LifeCycleCommandTests {
             }
             #expect(set.decide(current: Fixture.record(), version: 1).written?.locks == lock)
             #expect(lift.decide(current: locked, version: 1).written?.locks == [])
-            // Asked for what is so already: success, and nothing is written.
+            // Requesting the current state succeeds and writes nothing.
             #expect(set.decide(current: locked, version: 1).repeated == locked)
             #expect(lift.decide(current: Fixture.record(), version: 1).repeated == Fixture.record())
         }
     }
 
-    @Test("Other locks stay as they are, and none named is a mistake")
+    @Test("Other locks are unchanged, and a request that names no lock is an error")
     func lockSets() throws {
         var current = Fixture.record()
         current.locks = [.subscriberPort, .registryRelease]
@@ -262,7 +262,7 @@ struct LifeCycleCommandTests {
     // MARK: - All
 
     @Test(
-        "The version the caller saw must be the present one, for every operation",
+        "Every operation requires the expected version to match the current version",
         arguments: LifeCycleTests.operations
     )
     func ifMatch(operation: Numbering.Operation) throws {
@@ -278,7 +278,7 @@ struct LifeCycleCommandTests {
         #expect(decision?.refusal == .versionMismatch(current: 3))
     }
 
-    @Test("A key without the scope can do none of it", arguments: LifeCycleTests.operations)
+    @Test("A key without the scope cannot perform any of these operations", arguments: LifeCycleTests.operations)
     func scopes(operation: Numbering.Operation) throws {
         var caller = Fixture.administrator
         caller.scopes = Numbering.Operation.allCases.filter { $0 != operation }

@@ -1,17 +1,17 @@
 import Numbering
 import Testing
 
-/// Every state, operation and role against a table that was written from the rules, not from the code.
+/// Checks every state, operation, and role against a table written from the rules, not from the code.
 struct LifeCycleTests {
     static let operations: [Operation] = [
         .reserveNumber, .allocateNumber, .reclaimNumber, .suspendNumber, .resumeNumber, .releaseNumber,
         .setIntermediate, .setAdministrative, .quarantineNumber, .updateNumber, .lockNumber, .unlockNumber,
     ]
 
-    /// Columns as in `operations`. `>state`: it is done and the number is in that state then; `-`: nobody has the
-    /// number; `nh`: the caller does not hold it; any other word: the code of the refusal.
+    /// The columns follow `operations`. `>state` means success, with the resulting state. `-` means that the number has
+    /// no holder, and `nh` that the caller is not the holder. Any other word is a rejection code.
     ///
-    /// The number is, or was last, that of OCN 9104; the row `unheld` is a quarantined number that nobody ever had.
+    /// The current or last holder is OCN 9104. The `unheld` row is a quarantined number that never had a holder.
     static let table = """
         subscriber of the number
         available      denied    denied    denied    denied     denied    -          denied        denied          denied       -               -               -
@@ -79,7 +79,7 @@ struct LifeCycleTests {
         var testDescription: String { "\(caller), \(state), \(operation)" }
     }
 
-    /// The table's entries; an OCN manager is to find what a carrier finds.
+    /// The table's entries. An OCN manager must get the same results as a carrier.
     static let entries: [Entry] = {
         var entries: [Entry] = []
         for section in table.split(separator: "\n\n") {
@@ -115,7 +115,7 @@ struct LifeCycleTests {
         }
     }
 
-    @Test("Time that has run out leaves a number available to every operation", arguments: entries)
+    @Test("Every operation treats a number as available once its aging or reservation has expired", arguments: entries)
     func elapsed(entry: Entry) throws {
         guard entry.state == "available" else { return }
         let caller = try #require(Self.caller(entry.caller))
@@ -125,7 +125,7 @@ struct LifeCycleTests {
         }
     }
 
-    @Test("Each row of the life cycle has a source, and somebody to whom it is open", arguments: LifeCycle.moves)
+    @Test("Each life cycle transition has a source state and a party that can perform it", arguments: LifeCycle.moves)
     func reached(move: LifeCycleMove) {
         let states = move.guards.contains(.unheld) ? ["unheld"] : [move.from.rawValue]
         #expect(!move.source.isEmpty)

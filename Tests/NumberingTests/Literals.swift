@@ -1,6 +1,6 @@
 import Numbering
 
-// Literals keep the tables readable; a wrong one is a mistake in the test and stops it.
+// Literals keep the tables readable. An invalid literal is a bug in the test and traps.
 
 extension TelephoneNumber: ExpressibleByStringLiteral {
     public init(stringLiteral text: String) {

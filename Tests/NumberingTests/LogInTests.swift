@@ -1,7 +1,7 @@
 import Numbering
 import Testing
 
-/// Passwords, codes and lock-outs, as decided in the holder's register.
+/// Passwords, codes, and lockouts, as decided in the holder's record.
 struct LogInTests {
     static let hash: [UInt8] = [7]
 
@@ -26,7 +26,7 @@ struct LogInTests {
         )
     }
 
-    /// The record after wrong attempts, each of which must be counted.
+    /// The record after failed attempts, each of which must be counted.
     static func afterFailures(
         _ count: Int,
         _ start: AccountRecord,
@@ -41,7 +41,7 @@ struct LogInTests {
         return account
     }
 
-    @Test("The right password opens, and writes nothing when nothing was wrong before")
+    @Test("The correct password logs in, and writes nothing if there were no failed attempts")
     func right() throws {
         let account = try Self.account()
         let decision = Self.attempt("a", account.caller, isCorrect: true).decide(current: account, version: 1)
@@ -51,7 +51,7 @@ struct LogInTests {
         #expect(cleared.written?.passwordAttempts == AttemptCounter.none)
     }
 
-    @Test("Five wrong passwords lock, and then nothing opens and nothing counts until the lock ends")
+    @Test("Five wrong passwords cause a lockout, during which attempts fail and are not counted")
     func lockOut() throws {
         let account = try Self.account()
         let locked = try Self.afterFailures(5, account)
@@ -65,7 +65,7 @@ struct LogInTests {
         #expect(later.written?.passwordAttempts == AttemptCounter.none)
     }
 
-    @Test("Each lock is twice as long as the one before, up to a day", arguments: 1...14)
+    @Test("Each lockout is twice as long as the previous one, up to a day", arguments: 1...14)
     func doubling(lock: Int) throws {
         var account = try Self.account()
         account.passwordAttempts = AttemptCounter(failures: UInt32(lock * 5 - 5))
@@ -74,13 +74,13 @@ struct LogInTests {
         #expect(locked.passwordAttempts.lockedUntil == Fixture.noon.adding(milliseconds: Int64(minutes) * 60_000))
     }
 
-    @Test("Of many attempts at once the register lets five wrong ones through, whatever came with them")
+    @Test("Only five of many concurrent wrong attempts are counted, and the rest are locked out")
     func flood() throws {
         var account = try Self.account()
         var version: UInt64 = 1
         var counted = 0
         for index in 0..<1_000 {
-            // All were compared with the same hash before any was decided; the 6th is right.
+            // All attempts were compared with the same hash before any was decided. The sixth is correct.
             let id = known(RequestID("flood-\(index)"), "")
             let attempt = Self.attempt(id, account.caller, isCorrect: index >= 5)
             switch attempt.decide(current: account, version: version) {
@@ -95,7 +95,7 @@ struct LogInTests {
         #expect(counted == 5)
     }
 
-    @Test("An attempt that is repeated counts once")
+    @Test("A retried attempt counts once")
     func repetition() throws {
         let account = try Self.account()
         let attempt = Self.attempt("same", account.caller, isCorrect: false)
@@ -104,7 +104,7 @@ struct LogInTests {
         #expect(once.passwordAttempts.failures == 1)
     }
 
-    @Test("Without a password, with another's hash, disabled or unknown, nothing opens")
+    @Test("Login fails with no password, a different stored hash, or a disabled or unknown account")
     func nothingOpens() throws {
         var account = try Self.account()
         func refusal(_ current: AccountRecord?, hash: [UInt8]? = Self.hash) -> Refusal? {
@@ -120,7 +120,7 @@ struct LogInTests {
         #expect(refusal(account) == .wrongCredentials)
     }
 
-    @Test("Guesses at a number without a password count too, as its version is public")
+    @Test("Attempts on a number with no password also count, because its version is public")
     func noPassword() throws {
         var record = Fixture.record()
         record.password = nil
@@ -128,7 +128,7 @@ struct LogInTests {
         #expect(attempt.decide(current: record, version: 1).written?.passwordAttempts.failures == 1)
     }
 
-    @Test("A subscriber logs in to a number that is held, and to no other", arguments: NumberState.allCases)
+    @Test("A subscriber can log in only to a number that has a holder", arguments: NumberState.allCases)
     func subscriber(state: NumberState) {
         var record = Fixture.record(state, until: .latest)
         record.password = Self.hash
@@ -151,7 +151,7 @@ struct LogInTests {
         #expect(differences(from: Fixture.record(), to: record).allSatisfy { $0.old == nil && $0.new == "changed" })
     }
 
-    @Test("The next holder of a number inherits neither password nor lock-out nor sessions")
+    @Test("A number's next holder does not inherit its password, lockout, or sessions")
     func nextHolder() throws {
         var record = Fixture.record(.aging, until: Fixture.noon)
         record.password = Self.hash

@@ -3,7 +3,7 @@ import Testing
 
 struct MailAddressTests {
     @Test(
-        "Mail addresses are read, in small letters",
+        "Email addresses are parsed and lowercased",
         arguments: [
             ("jane@carrier-a.example", "jane@carrier-a.example"), ("Jane.Doe+x@A.Example", "jane.doe+x@a.example"),
             ("root@localhost", "root@localhost"), ("a'b@c.d", "a'b@c.d"), ("1@2.3", "1@2.3"),
@@ -16,7 +16,7 @@ struct MailAddressTests {
     }
 
     @Test(
-        "Everything else is refused",
+        "Invalid email addresses are rejected",
         arguments: [
             "", "@", "a@", "@b", "a@b@c", "a b@c.d", "a@b c", "a..b@c", ".a@c", "a.@c", "a@-b", "a@b-", "a@.b",
             "a@b.", "a@b..c", "\"a\"@b", "a@[1.2.3.4]", "é@b.c", "a@é.c", "a@b\n", "a\u{0}@b", "a,b@c", "a/b@c:1",

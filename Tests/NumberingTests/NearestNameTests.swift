@@ -5,7 +5,7 @@ struct NearestNameTests {
     static let names = NumberField.allCases.filter { $0.editors != .registry }.map(\.name)
 
     @Test(
-        "A misspelt field is recognised",
+        "A misspelled field name is recognized",
         arguments: [
             ("cname", "cnam"), ("CNAM", "cnam"), ("zip", "location_zip"), ("locationZIP", "location_zip"),
             ("certificat", "certificate"), ("note", "notes"), ("businessClass", "business_class"), ("tpye", "type"),
@@ -16,7 +16,7 @@ struct NearestNameTests {
     }
 
     @Test(
-        "What is like no name, or like several, has no nearest one",
+        "Text that resembles no name, or several, gets no suggestion",
         arguments: ["", "x", "shoe_size", "📞", "loc", String(repeating: "c", count: 10_000)]
     )
     func far(text: String) {

@@ -1,7 +1,7 @@
 import Numbering
 import Testing
 
-@Suite("Notices about numbers")
+@Suite("Number notifications")
 struct NoticeTests {
     private static let number = known(TelephoneNumber(e164: "+12125550123"), "number")
     private static let verizon = known(OCN("9104"), "OCN")
@@ -52,7 +52,7 @@ struct NoticeTests {
         record.notices(after: nil) { "Company \($0)" }
     }
 
-    @Test("A number says nothing of an order that it is in: the order does, once for all")
+    @Test("A number in a port order sends no notification of its own; the order sends one for all")
     func orders() {
         let steps: [(Numbering.Operation, PortState)] = [
             (.requestPort, .requested), (.completePort, .completed), (.completePort, .cancelled),
@@ -64,7 +64,7 @@ struct NoticeTests {
         }
     }
 
-    @Test("Each step of a port is told to those whom it concerns")
+    @Test("Each step of a port notifies the affected parties")
     func steps() {
         let everybody: [NumberNotice.Audience] = [.subscriber, .customer, .losingCarrier, .gainingCarrier]
         let steps: [(Numbering.Operation, PortState?, String, [NumberNotice.Audience])] = [
@@ -88,7 +88,7 @@ struct NoticeTests {
         #expect(!Self.record(.allocateNumber).causesNotices)
     }
 
-    @Test("A port that was completed along with something else is told of once, however many versions tell of it")
+    @Test("A port completed along with another change is reported once, even if several versions show it")
     func folded() {
         var later = Self.record(.suspendNumber, .completed)
         later.provenance.time = Self.noon.adding(days: 2)
@@ -112,7 +112,7 @@ struct NoticeTests {
         #expect(notices.first?.losing == Self.verizon && notices.first?.gaining == Self.telnyx)
     }
 
-    @Test("A contact that was changed or removed is told to the subscriber, a claim or a wrong code is not")
+    @Test("The subscriber is notified of a changed or removed contact, but not of a pending one or a wrong code")
     func contacts() {
         for (operation, isSet) in [(Numbering.Operation.verifyContact, true), (.removeContact, false)] {
             var record = Self.record(operation)
@@ -127,7 +127,7 @@ struct NoticeTests {
         #expect(!claim.causesNotices)
     }
 
-    @Test("Five wrong PINs are told to the subscriber, fewer are not")
+    @Test("The subscriber is notified after five wrong PINs, and not before")
     func wrongPINs() {
         var record = Self.record(.refusePIN)
         record.portProtection.attempts = AttemptCounter(failures: 4)
@@ -137,7 +137,7 @@ struct NoticeTests {
         #expect(Self.notices(record).map(\.event) == [.wrongPINs(number: Self.number, until: until)])
     }
 
-    @Test("Whose number is given back is told so; a reservation that ends was nobody's")
+    @Test("The subscriber is notified of a release, but the end of a reservation notifies no one")
     func released() {
         var record = Self.record(.releaseNumber)
         record.state = .available

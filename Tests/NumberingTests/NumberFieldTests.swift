@@ -2,7 +2,7 @@ import Numbering
 import Testing
 
 struct NumberFieldTests {
-    @Test("The fields have the names of the data structure")
+    @Test("Field names match the data structure specification")
     func names() {
         let names = """
             id number cnam ocn assignee certificate location_zip location otc rao bsp collect alt_spid \
@@ -13,8 +13,8 @@ struct NumberFieldTests {
         #expect(NumberField.allCases.map(\.name) == names.split(separator: " ").map(String.init))
     }
 
-    /// Class and editors: C the carrier, Sub the subscriber, Reg the registry's commands.
-    /// A certificate is the carrier's to hand in; the registry checks it before it is an edit.
+    /// Each field's class and editors: C is the carrier, Sub the subscriber, and Reg the registry's commands. The
+    /// carrier submits a certificate, and the registry validates it before it becomes an edit.
     static let rules = """
         id P Reg
         number P Reg
@@ -52,7 +52,10 @@ struct NumberFieldTests {
         customer O C
         """
 
-    @Test("Each field has the class and the editors of the data structure", arguments: rules.split(separator: "\n"))
+    @Test(
+        "Each field's class and editors match the data structure specification",
+        arguments: rules.split(separator: "\n")
+    )
     func rule(line: Substring) throws {
         let words = line.split(separator: " ").map(String.init)
         let field = try #require(NumberField(rawValue: words[0]))
@@ -81,14 +84,17 @@ struct NumberFieldTests {
         (Caller(role: .auditor, actor: "a"), [.public, .semiRestricted, .personal, .restricted]),
     ]
 
-    @Test("Everybody sees the classes meant for them, and nobody a secret", arguments: NumberField.allCases)
+    @Test(
+        "Each viewer sees the permitted field classes, and secrets are never visible",
+        arguments: NumberField.allCases
+    )
     func visibility(field: NumberField) {
         for (caller, classes) in Self.visibility {
             #expect(field.isVisible(to: caller, in: Fixture.record()) == classes.contains(field.access))
         }
     }
 
-    @Test("What nobody holds has no carrier to show restricted fields to")
+    @Test("No carrier sees the restricted fields of an unheld number")
     func nobodysFields() {
         var record = Fixture.record()
         record.ocn = nil
@@ -97,7 +103,7 @@ struct NumberFieldTests {
         }
     }
 
-    @Test("PIN, password and access code are secret; notes are the carrier's; the name is public")
+    @Test("The PIN, password, and access code are secret; notes are carrier-only; the name is public")
     func classes() {
         #expect(NumberField.allCases.filter { $0.access == .secret } == [.pin, .password, .accessCode])
         #expect(NumberField.allCases.filter { $0.access == .restricted } == [.notes, .tags])
@@ -113,12 +119,12 @@ struct NumberFieldTests {
         #expect(!field.editors.include(.auditor))
     }
 
-    @Test("No secret has a text", arguments: NumberField.allCases.filter { $0.access == .secret })
+    @Test("Secret fields have no text representation", arguments: NumberField.allCases.filter { $0.access == .secret })
     func noSecretText(field: NumberField) {
         #expect(Fixture.record().text(of: field) == nil)
     }
 
-    @Test("The history says what changed, and of secrets only that they did")
+    @Test("The history shows what changed, but not the values of secrets")
     func differences() {
         let old = Fixture.record()
         var new = old
@@ -142,7 +148,7 @@ struct NumberFieldTests {
         #expect(Numbering.differences(from: new, to: new).isEmpty)
     }
 
-    @Test("The first version's changes are all its values")
+    @Test("The first version lists all of its values as changes")
     func firstVersion() {
         let record = Fixture.record()
         let changes = Numbering.differences(from: nil, to: record)

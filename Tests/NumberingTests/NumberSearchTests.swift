@@ -3,7 +3,7 @@ import Replication
 import Testing
 
 struct NumberSearchTests {
-    @Test("Letters stand for the digits of their keys")
+    @Test("Letters map to their keypad digits")
     func keypad() {
         let letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
         let digits = "22233344455566677778889999".utf8.map { $0 - 0x30 }
@@ -13,7 +13,7 @@ struct NumberSearchTests {
     }
 
     @Test(
-        "A pattern has digits, words, and places to fill in",
+        "A pattern can contain digits, words, and wildcards",
         arguments: [
             ("flowers", "3569377"), ("(GO) 1-2.3", "46123"), ("", ""), ("421XXXX", "421XXXX"), ("nxx-xxxx", "NXXXXXX"),
             ("NNX", "NNX"), ("55?-1**4", "55X1XX4"), ("555-####", "555XXXX"), ("TAXI", "8294"), ("EXXON", "39966"),
@@ -29,7 +29,7 @@ struct NumberSearchTests {
     }
 
     @Test(
-        "A character that no pattern has is named",
+        "The error names a character that is invalid in a pattern",
         arguments: [("a%b", "\"%\""), ("é", "\"é\""), ("1\u{202E}2", "U+202E")]
     )
     func foreignCharacter(text: String, name: String) {
@@ -49,8 +49,8 @@ struct NumberSearchTests {
         #expect(thrown { () throws(FieldError) in try NumberPattern(endsWith: text) }?.field == "endsWith")
     }
 
-    /// The slow twin looks at every number of one code, one after the other.
-    @Test("The search finds what looking at every number finds", arguments: 0..<40 as Range<UInt64>)
+    /// The reference implementation checks every number in a CO code, one by one.
+    @Test("The search returns the same results as a brute-force scan", arguments: 0..<40 as Range<UInt64>)
     func slowTwin(seed: UInt64) throws {
         var random = SplitMix64(seed: seed)
         let code: BlockPrefix = "1212234"
@@ -74,7 +74,7 @@ struct NumberSearchTests {
         var search = NumberSearch(block: code, pattern: pattern)
         var found: [TelephoneNumber] = []
         var seen = 0
-        // Small pages and few steps, each page by a new search from the last one's cursor.
+        // Use small pages and few steps. Each page is a new search from the previous page's cursor.
         while let position = search.position {
             search = NumberSearch(block: code, pattern: pattern, from: position)
             found += search.next(
@@ -91,14 +91,14 @@ struct NumberSearchTests {
     }
 
     @Test(
-        "What a number contains is found in it",
+        "A contains pattern reports the range of its first match",
         arguments: [("PIZZA", 2..<7), ("4NX", 0..<3), ("4XX2", 3..<7), ("", 0..<0), ("11", nil)]
     )
     func firstMatch(text: String, range: Range<Int>?) throws {
         #expect(try NumberPattern(contains: text).firstMatch(in: [4, 4, 7, 4, 9, 9, 2]) == range)
     }
 
-    @Test("A search of an area code starts at its first code and ends with it")
+    @Test("An area code search starts at the first CO code and stops at the end of the area code")
     func areaCode() {
         var search = NumberSearch(areaCode: 212)
         #expect(
@@ -116,7 +116,7 @@ struct NumberSearchTests {
         #expect(search.next(limit: 5, maximumSteps: 10, verdict: everything, firstTaken: nothing).isEmpty)
     }
 
-    @Test("The plan's very last numbers are reached")
+    @Test("The search reaches the last numbers of the numbering plan")
     func lastNumbers() throws {
         var search = NumberSearch(areaCode: 999, pattern: try NumberPattern(startsWith: "9999999"))
         #expect(search.next(limit: 5, maximumSteps: 10, verdict: everything, firstTaken: nothing) == ["+19999999999"])
@@ -130,7 +130,7 @@ struct NumberSearchTests {
         #expect(search.position == nil)
     }
 
-    @Test("Parts that contradict each other find nothing")
+    @Test("Contradictory criteria find nothing")
     func contradiction() throws {
         let pattern = try NumberPattern(startsWith: "2345", endsWith: "9999")
         var search = NumberSearch(areaCode: 212, pattern: pattern)
@@ -138,7 +138,7 @@ struct NumberSearchTests {
         #expect(search.position == nil)
     }
 
-    @Test("Policy leaves the fictional numbers of 555 and skips whole codes")
+    @Test("The policy allows the fictional 555 numbers and skips entire CO codes")
     func policy() {
         let facts = CodeFacts(areaCode: Fixture.open)
         var asked: [BlockPrefix] = []
@@ -165,7 +165,7 @@ struct NumberSearchTests {
         #expect(asked == asked.sorted())
     }
 
-    @Test("A permitted range that begins behind its block does not lead past the next one unasked")
+    @Test("A permitted range that starts after its block does not skip the check of the next block")
     func rangeBehindBlock() {
         var search = NumberSearch(block: "1212234")
         let found = search.next(
@@ -186,7 +186,7 @@ struct NumberSearchTests {
 
     private func randomDigits(_ alphabet: String, upTo count: Int, _ random: inout SplitMix64) -> String {
         var text = ""
-        // Mostly short, or nothing would ever be found.
+        // Most patterns are short, or nothing would ever match.
         for _ in 0..<count where Int.random(in: 0..<3, using: &random) == 0 {
             text.append(alphabet.randomElement(using: &random) ?? "2")
         }

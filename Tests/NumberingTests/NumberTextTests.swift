@@ -4,13 +4,13 @@ import Testing
 
 @Suite("Numbers as people write them")
 struct NumberTextTests {
-    /// The digits, behind a plus sign where a country code was given; or the refusal.
+    /// The digits, with a leading plus sign if a country code was given, or the error.
     private func reading(_ text: String, isNorthAmerican: Bool = true) -> Result<String, PhoneNumberError> {
         Result { () throws(PhoneNumberError) in try NumberText(text, isNorthAmerican: isNorthAmerican).plain }
     }
 
     @Test(
-        "Letters that look like digits are digits beside digits, and words are dialled by their keys",
+        "Look-alike letters next to digits are read as digits, and words are converted to keypad digits",
         arguments: [
             ("212-555-O1OO", "2125550100"), ("212-555-01OO", "2125550100"), ("2l2-555-0l23", "2125550123"),
             ("l 212 555 0123", "12125550123"), ("I-212-555-0123", "12125550123"), ("212-555-OOOO", "2125550000"),
@@ -24,7 +24,7 @@ struct NumberTextTests {
     }
 
     @Test(
-        "Letters that are no part of the number are refused",
+        "Letters that are not part of the number are rejected",
         arguments: [
             "212-5550 fax", "(212) 5550 fax", "2125550 fax", "2125550fax", "1 212-5550 FAX", "212-555-0123 mobile",
             "+49 30 123456 fax", "+44 20 7946 fax", "212-555-01A3", "call 212-555-0123", "hello", "212-555-XXXX",
@@ -36,7 +36,7 @@ struct NumberTextTests {
     }
 
     @Test(
-        "Marks that nobody sees, and gaps of every kind, change nothing",
+        "Invisible characters and all kinds of whitespace are ignored",
         arguments: [
             "\u{202A}+1 (212) 555-0123\u{202C}", "\u{200B}12125550123", "\u{FEFF}1 212 555 0123",
             "+1\u{2060}2125550123",
@@ -55,7 +55,7 @@ struct NumberTextTests {
     }
 
     @Test(
-        "A character that belongs in no number is named",
+        "The error names a character that is invalid in a number",
         arguments: [
             ("\u{202E}3210555212", "\u{202E}"), ("\u{1F4DE}2125550123", "\u{1F4DE}"), ("*67 2125550123", "*"),
             ("#31#2125550123", "#"), ("212:555:0123", ":"), ("2125550123'; DROP TABLE", "'"), ("212\0 5550123", "\0"),
@@ -68,7 +68,7 @@ struct NumberTextTests {
     }
 
     @Test(
-        "Extensions are refused, and passed over where a number is only looked up",
+        "Extensions are rejected, except in lookups, which ignore them",
         arguments: [
             "212-555-0123 ext. 7", "212-555-0123 x7", "212-555-0123x7", "212-555-0123, ext 7", "212-555-0123 #7",
             "212-555-0123,7", "(212) 555-0123 poste 7", "212-555-0123 Extension: 7", "tel:212-555-0123;ext=7",
@@ -81,7 +81,7 @@ struct NumberTextTests {
     }
 
     @Test(
-        "A country code that is missing is asked for",
+        "A missing country code produces an error that asks for one",
         arguments: [
             "+201 555 0123", "+(201) 555-0123", "+201-555-0123", "+201 5550123", "+701 555 0123", "011 201 555 0123",
             "(21) 2345-6789", "020 7946 0958", "01 23 45 67 89", "0114 960 0123", "0123456789",
@@ -92,7 +92,7 @@ struct NumberTextTests {
     }
 
     @Test(
-        "Numbers abroad keep their country code, however it is dialled",
+        "International numbers keep their country code, however it is dialed",
         arguments: [
             ("+20 155 50144", "+2015550144"), ("+2015550144", "+2015550144"), ("+20 1 555 0144", "+2015550144"),
             ("+354 555 1234", "+3545551234"), ("+45 22 34 56 78", "+4522345678"),
@@ -107,7 +107,7 @@ struct NumberTextTests {
     }
 
     @Test(
-        "A 1 that is there twice counts once",
+        "A doubled leading 1 counts once",
         arguments: [
             "+1 1 212 555 0123", "1 1 212 555 0123", "+1 +1 212 555 0123", "1 +1 212 555 0123", "+1+2125550123",
             "1+212-555-0123", "+1 (1) 212 555 0123",
@@ -118,7 +118,7 @@ struct NumberTextTests {
     }
 
     @Test(
-        "What a spreadsheet makes of a number is read as long as no digit is lost",
+        "A number reformatted by a spreadsheet is accepted if no digit was lost",
         arguments: [
             ("12125550123.0", .success("12125550123")), ("2125550123.00", .success("2125550123")),
             ("12125550123,0", .success("12125550123")), ("12,125,550,123.00", .success("12125550123")),
@@ -129,7 +129,7 @@ struct NumberTextTests {
             ("1.21256E+10", .failure(.rounded)), ("1.212555012E+10", .failure(.rounded)),
             ("12125550123.5", .failure(.decimals)), ("1212555012.3", .failure(.decimals)),
             ("1.21255501235E+10", .failure(.decimals)),
-            // A digit is missing: what stands behind the point must not take its place.
+            // A digit is missing, and the digits after the decimal point must not replace it.
             ("212555012.0", .success("212555012")), ("1212555012.0", .failure(.tooShort)),
             ("212555.0123", .success("2125550123")), ("1212555.0123", .success("12125550123")),
         ] as [(String, Result<String, PhoneNumberError>)]
@@ -139,7 +139,7 @@ struct NumberTextTests {
     }
 
     @Test(
-        "What is no number has a reason",
+        "Invalid numbers are rejected with a reason",
         arguments: [
             ("", .empty), (" \t\n", .empty), ("\u{200B}", .empty), ("---", .notANumber), ("+", .notANumber),
             ("212+", .notANumber), ("1 212 555", .tooShort),
@@ -150,15 +150,15 @@ struct NumberTextTests {
         #expect(reading(text) == .failure(error))
     }
 
-    @Test("Elsewhere a number may begin with 0")
+    @Test("Numbers in other countries can start with 0")
     func otherRegion() {
         #expect(reading("020 7946 0958", isNorthAmerican: false) == .success("02079460958"))
         #expect(reading("(0)30 123456", isNorthAmerican: false) == .success("030123456"))
         #expect(reading("0113 496 0000", isNorthAmerican: false) == .success("01134960000"))
     }
 
-    /// Whatever is written between the digits of a number, they are the number's or there is none.
-    @Test("Marks between digits never make another number", arguments: 0..<50 as Range<UInt64>)
+    /// Whatever appears between a number's digits, the result is either that number or an error.
+    @Test("Characters between digits never produce a different number", arguments: 0..<50 as Range<UInt64>)
     func neverAnother(seed: UInt64) {
         var random = SplitMix64(seed: seed)
         let marks = [" ", "-", ".", "\u{2022}", "\u{200B}", ")", "(", "/", ",", "+", "#", "", "", "", "", "\u{202F}"]

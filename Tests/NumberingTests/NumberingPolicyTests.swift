@@ -6,7 +6,7 @@ struct NumberingPolicyTests {
     struct Example: Sendable, CustomTestStringConvertible {
         var number: TelephoneNumber
         var rule: NumberingPlanRule?
-        /// What the sentence must name.
+        /// What the error message must mention.
         var naming = ""
         var kind: AreaCodeKind? = .geographic
         var status = AreaCodeStatus.open
@@ -104,7 +104,7 @@ struct NumberingPolicyTests {
         Example(number: "+18005550199", rule: .tollFreeReserved, kind: .nongeographic),
     ]
 
-    @Test("Each number is permitted or breaks its rule, naming the digits", arguments: examples)
+    @Test("Each number is permitted, or breaks its rule with a message that names the digits", arguments: examples)
     func verdict(example: Example) {
         let violation = thrown { () throws(RuleViolation) in
             try example.policy.check(example.number, facts: example.facts)
@@ -120,14 +120,14 @@ struct NumberingPolicyTests {
         #expect(Self.examples.contains { $0.rule == rule })
     }
 
-    @Test("The rules have the names of the domain's table")
+    @Test("Rule names match the domain's rule table")
     func names() {
         #expect(NumberingPlanRule.allCases.map(\.rawValue) == (1...9).map { "N\($0)" })
     }
 
-    /// The slow twin judges every hundredth number of the block by itself.
+    /// The reference implementation checks every hundredth number of the block individually.
     @Test(
-        "A block's verdict is that of its numbers",
+        "A block's verdict matches the verdicts of its numbers",
         arguments: [
             "1212234", "1212234-5", "1212555", "1212555-0", "1212555-1", "1212958", "1212411", "1911234", "1800555",
             "1800555-0", "1888555-0", "1212134", "1290234-1",
@@ -177,7 +177,7 @@ struct NumberingPolicyTests {
         #expect(thrown { () throws(RuleViolation) in try policy.check("+12129580000", facts: facts) } == nil)
     }
 
-    @Test("The narrowest block that has a record says who holds a number, even when nobody does")
+    @Test("The most specific block with a record determines a number's holder, even if that block is unheld")
     func narrowestBlockDecides() {
         let code = BlockRecord(prefix: "1212234", holder: Fixture.verizon, provenance: Fixture.provenance())
         let held = BlockRecord(prefix: "1212234-1", holder: Fixture.telnyx, provenance: Fixture.provenance())

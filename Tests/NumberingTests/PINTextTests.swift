@@ -4,7 +4,7 @@ import Testing
 struct PINTextTests {
     static let pin = known(PINText(bits: 0x3_1415_9265_3589_79), "bits")
 
-    @Test("A generated PIN has twelve digits and a check character, in groups of four, and reads back")
+    @Test("A generated PIN has twelve digits and a check character, in groups of four, and round-trips")
     func form() throws {
         let text = Self.pin.text
         #expect(text.utf8.count == 16 && text.split(separator: "-").map(\.count) == [4, 4, 4, 1])
@@ -15,7 +15,7 @@ struct PINTextTests {
     }
 
     @Test(
-        "A PIN that was pasted brings its surroundings with it",
+        "Characters around a pasted PIN are ignored",
         arguments: ["\u{FEFF}PIN\r\n", " PIN\t", "\u{200B}PIN\u{A0}"]
     )
     func pasted(frame: String) throws {
@@ -25,7 +25,7 @@ struct PINTextTests {
         }
     }
 
-    @Test("Every wrong digit and every pair of neighbours that changed places shows, as a slip and not as a guess")
+    @Test("Any wrong digit or swap of adjacent digits is detected as a typo, not counted as a guess")
     func slips() throws {
         let characters = Array(Self.pin.text.replacing("-", with: ""))
         for index in 0..<12 {
@@ -41,7 +41,7 @@ struct PINTextTests {
         }
     }
 
-    @Test("60 bits make a PIN unless its check character is none of the digits", arguments: 0..<200 as Range<UInt64>)
+    @Test("60 bits form a PIN unless the check character is not a digit", arguments: 0..<200 as Range<UInt64>)
     func bits(value: UInt64) throws {
         let bits = value &* 0x9E37_79B9_7F4A_7C15
         let pin = PINText(bits: bits)
@@ -59,7 +59,7 @@ struct PINTextTests {
     }
 
     @Test(
-        "Anything else is no PIN, and the error does not show it",
+        "Any other text is an invalid PIN, and the error does not show it",
         arguments: [
             "", "12345", "48021A", "7Q4M-K2XD", "7Q4M-K2XD-9F3T-55", "not a PIN!", String(repeating: "1", count: 99),
         ]
@@ -70,7 +70,7 @@ struct PINTextTests {
     }
 
     @Test(
-        "A PIN that anybody would try first can't be chosen",
+        "An easily guessed PIN cannot be chosen",
         arguments: ["111111", "123456", "987654", "212555", "550123"]
     )
     func weak(text: String) throws {

@@ -1,10 +1,10 @@
 import Numbering
 import Testing
 
-/// A number of OCN 9104 on its way to 073H, and the commands of porting in their usual form.
+/// A number being ported from OCN 9104 to 073H, and the porting commands with typical arguments.
 enum PortFixture {
     static let policy = PortingPolicy()
-    /// New York's of 2026.
+    /// New York's calendar for 2026.
     static let calendar = BusinessCalendar(
         zone: CivilZone(
             name: "America/New_York",
@@ -29,7 +29,7 @@ enum PortFixture {
         }
     }
 
-    /// As the table of the tests wants it; `wasDisputed` for a conflict only.
+    /// In the form that the test table needs. `wasDisputed` applies only to a conflict.
     static func port(_ state: PortState, at time: Timestamp = Fixture.noon) -> NumberPort? {
         guard state != .idle else { return nil }
         let begun = time.adding(milliseconds: -7 * 3_600_000)

@@ -1,19 +1,20 @@
 import Numbering
 import Testing
 
-/// Every state of a port, operation and caller against a table that was written from the rules, not from the code.
+/// Checks every port state, operation, and caller against a table written from the rules, not from the code.
 ///
-/// The number is OCN 9104's, the port goes to 073H, and it is Saturday noon. A cancelled port was cancelled by its
-/// gaining carrier while it was asked for; a conflict is seven hours old, for a cause that both can end.
+/// The number is being ported from OCN 9104 to 073H, and it is noon on Saturday. A canceled port was canceled by its
+/// gaining carrier while in the requested state. A conflict is seven hours old and has a cause that either carrier can
+/// resolve.
 struct PortLifeCycleTests {
     static let operations: [Numbering.Operation] = [
         .requestPort, .handOverNumber, .approvePort, .rejectPort, .disputePort, .cancelPort, .restorePort,
         .resubmitPort, .setPIN, .clearPIN, .releaseNumber,
     ]
 
-    /// Columns as in `operations`, `requestPort` with a right PIN. `>state`: it is done and the port is in that state
-    /// then; `done`: it is done and the port stays as it was; `nh`: the caller has no part in it; any other word: the
-    /// code of the refusal.
+    /// The columns follow `operations`, and `requestPort` has the correct PIN. `>state` means success, with the port's
+    /// resulting state. `done` means success with no change of state, and `nh` that the caller is not a party to the
+    /// port. Any other word is a rejection code.
     static let table = """
         subscriber
         idle      >completed    denied        denied     denied     denied       port-state    port-state    denied        done          done     done
@@ -97,7 +98,7 @@ struct PortLifeCycleTests {
         return entries
     }()
 
-    @Test("The table has every state, operation and caller, and the code's table no other operation")
+    @Test("The table covers every state, operation, and caller, and the code has no other operation")
     func complete() {
         #expect(Self.entries.count == 5 * PortState.allCases.count * Self.operations.count)
         let moves = Set(PortLifeCycle.moves.map(\.operation))
@@ -112,7 +113,7 @@ struct PortLifeCycleTests {
         #expect(PortFixture.outcome(decision, before: record) == entry.expected)
     }
 
-    @Test("An OCN manager does what a carrier does", arguments: entries.filter { $0.caller == "losing" })
+    @Test("An OCN manager gets the same results as a carrier", arguments: entries.filter { $0.caller == "losing" })
     func manager(entry: Entry) {
         let manager = Caller(role: .ocnManager, ocn: Fixture.verizon, actor: "manager@carrier.example")
         let record = PortFixture.record(entry.state)
@@ -120,10 +121,10 @@ struct PortLifeCycleTests {
         #expect(PortFixture.outcome(decision, before: record) == entry.expected)
     }
 
-    @Test("Each edge of a port's life has a source, a party, and something that the tests reach")
+    @Test("Each port transition has a source state and a party, and the tests cover it")
     func edges() {
         let reached = Set(Self.entries.filter { $0.expected.hasPrefix(">") }.map { "\($0.operation)\($0.expected)" })
-        // These need another moment, another history, or time alone; tests beside this one have them.
+        // These need a different time or history, or are triggered by time alone. Other tests cover them.
         let elsewhere: Set<String> = [
             "requestPort>cooling", "requestPort>requested", "approvePort>completed", "restorePort>cooling",
             "restorePort>approved", "restorePort>conflict", "resubmitPort>approved", "completePort>completed",

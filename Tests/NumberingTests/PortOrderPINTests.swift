@@ -1,7 +1,7 @@
 import Numbering
 import Testing
 
-/// Orders for which the numbers' one PIN was shown.
+/// Port orders authorized by a PIN that all of their numbers share.
 extension PortOrderTests {
     private static let hash: [UInt8] = [7, 7]
 
@@ -25,7 +25,7 @@ extension PortOrderTests {
         return try #require(place(dueAt: dueAt, pin: pin).decide(current: nil, version: 0).written)
     }
 
-    @Test("The PIN is compared when a number is bound, and used up; nobody is asked then")
+    @Test("The PIN is checked and consumed when a number is bound, and no approval is needed")
     func binding() throws {
         let order = try placed()
         let bound = try #require(bind(number(Self.numbers[0], Self.hash), order).written)
@@ -42,7 +42,7 @@ extension PortOrderTests {
     }
 
     @Test(
-        "The losing carrier can stop what it does not serve or nobody asked for, until noon before, and put nothing off"
+        "The losing carrier can stop an unserved or unauthorized port until noon the day before, but not delay it"
     )
     func losingDesk() throws {
         let order = try #require(advance(try placed(), .ask(without: [:])))
@@ -54,7 +54,7 @@ extension PortOrderTests {
         #expect(change(order, .move(to: order.dueAt.adding(days: 1)), PortFixture.losing).refusal?.code == "field")
     }
 
-    @Test("The gaining carrier can choose another time, but not one in which nobody could stop it")
+    @Test("The gaining carrier can reschedule, but must leave time to stop the port")
     func otherTime() throws {
         let order = try #require(advance(try placed(), .ask(without: [:])))
         let tomorrow = Fixture.noon.adding(days: 1)
@@ -63,7 +63,7 @@ extension PortOrderTests {
         #expect(change(order, .move(to: tooEarly), PortFixture.gaining).refusal?.code == "field")
     }
 
-    @Test("A customer stops what is the customer's, and a subscriber the own number")
+    @Test("A customer can stop the port of its own numbers, and a subscriber that of their own number")
     func stopping() throws {
         let order = try requested()
         let customer = CustomerID(ocn: Fixture.verizon, bits: 7)
@@ -87,7 +87,7 @@ extension PortOrderTests {
         #expect(stop(subscriber, nil, Array(Self.numbers[0...1])).refusal == .notHolder)
     }
 
-    @Test("What an order has let go of is not asked for again by itself: nothing would come of it")
+    @Test("A number dropped from an order cannot be requested again individually, as that would have no effect")
     func notAgain() throws {
         let order = try requested()
         let rejected = try #require(change(order, .reject(.notAuthorised), PortFixture.losing).written)
@@ -103,7 +103,7 @@ extension PortOrderTests {
         #expect(again.decide(current: free, version: 3).refusal == .portState(.rejected))
     }
 
-    // MARK: - Notices
+    // MARK: - Notifications
 
     private func told(_ order: PortOrderRecord, after former: PortOrderRecord) -> [String] {
         order.notices(after: former).map { notice in
@@ -112,7 +112,7 @@ extension PortOrderTests {
         }
     }
 
-    @Test("Each step is told once, to those who did not do it")
+    @Test("Each step sends one notification, to the parties that did not perform it")
     func notices() throws {
         let placed = try #require(place().decide(current: nil, version: 0).written)
         let asked = try #require(advance(placed, .ask(without: ["port-lock": [Self.numbers[2]]])))

@@ -1,7 +1,7 @@
 import Numbering
 import Testing
 
-/// Orders for many numbers: what the desks may do, what time does, and that the order alone decides.
+/// Port orders: what each carrier can do, what happens over time, and that the order is authoritative.
 struct PortOrderTests {
     static let numbers: [TelephoneNumber] = ["+12125550123", "+12125550124", "+12125550199"]
     static let minute: Int64 = 60_000
@@ -29,7 +29,7 @@ struct PortOrderTests {
         return place
     }
 
-    /// An order that the losing carrier has been asked for.
+    /// An order that is waiting for the losing carrier's response.
     func requested(dueAt: Timestamp = dueAt) throws -> PortOrderRecord {
         let placed = try #require(place(dueAt: dueAt).decide(current: nil, version: 0).written)
         return try #require(advance(placed, .ask(without: [:])))
@@ -51,7 +51,7 @@ struct PortOrderTests {
         _ numbers: [TelephoneNumber]? = nil,
         at now: Timestamp = Fixture.noon
     ) -> Decision<PortOrderRecord> {
-        // Agreeing comes first in these tests.
+        // These tests approve the order first.
         ChangePortOrder(
             context: Fixture.context(step == .approve ? "approve" : "change", caller, now: now),
             step: step,
@@ -85,7 +85,7 @@ struct PortOrderTests {
         return try #require(bind.decide(current: self.number(number), version: 1).written)
     }
 
-    @Test("An order is placed once, by the gaining carrier, for a time that is ahead")
+    @Test("An order is placed once, by the gaining carrier, with a future due date")
     func placing() throws {
         let order = try #require(place().decide(current: nil, version: 0).written)
         #expect(order.state == .placing && order.numbers == Self.numbers && order.reference == "PO-7")
@@ -100,7 +100,7 @@ struct PortOrderTests {
         }
     }
 
-    @Test("The losing carrier agrees for all or for some; nobody answers for the others, and they are out")
+    @Test("The losing carrier approves all numbers or some; the others get no response and are dropped")
     func answers() throws {
         let order = try requested(dueAt: Fixture.noon.adding(days: 1))
         #expect(change(order, .approve, PortFixture.gaining).refusal == .notHolder)
@@ -113,7 +113,7 @@ struct PortOrderTests {
         #expect(order.settled(at: order.dueAt).state == .expired)
     }
 
-    @Test("Silence agrees after a business day, but not to a time sooner than the rules have it")
+    @Test("An order is auto-approved after one business day, but not for an earlier date than the rules allow")
     func silence() throws {
         let order = try requested()
         #expect(order.settled(at: order.respondBy).state == .approved)
@@ -121,7 +121,7 @@ struct PortOrderTests {
         #expect(soon.settled(at: soon.respondBy).state == .expired)
     }
 
-    @Test("A rejection names only what was given; what was agreed to has the causes of a conflict, and a last hour")
+    @Test("A rejection can cite only submitted data; an approved order allows only conflict causes, until a cutoff")
     func rejections() throws {
         let order = try requested()
         let mismatch = change(order, .reject(.postalCodeMismatch), PortFixture.losing)
@@ -146,7 +146,7 @@ struct PortOrderTests {
     }
 
     @Test(
-        "An earlier time has to be agreed to anew, a later one does not; the losing desk can put it off for some days"
+        "An earlier due date needs new approval and a later one does not; the losing carrier can delay a few days"
     )
     func moves() throws {
         let agreed = try #require(change(try requested(), .approve, PortFixture.losing).written)
@@ -160,7 +160,7 @@ struct PortOrderTests {
         #expect(moved?.dueAt == soon.dueAt.adding(days: 1))
     }
 
-    @Test("A minute before its time nothing changes an order any more")
+    @Test("An order cannot be changed in the last minute before it is due")
     func closing() throws {
         let agreed = try #require(change(try requested(), .approve, PortFixture.losing).written)
         let before = agreed.closesAt.adding(milliseconds: -1)
@@ -169,20 +169,20 @@ struct PortOrderTests {
             let refusal = change(agreed, step, PortFixture.gaining, at: agreed.closesAt).refusal
             #expect(refusal == .portTooLate(since: agreed.closesAt))
         }
-        // What was written down counts for a node whose clock is behind, too.
+        // The recorded state also applies on a node whose clock is behind.
         let moving = try #require(advance(agreed, .settle, at: agreed.closesAt))
         #expect(moving.state == .moving)
         #expect(change(moving, .cancel, Fixture.administrator).refusal == .portTooLate(since: agreed.closesAt))
     }
 
-    @Test("A bound number moves when its order says so, at its time, with no change of its own")
+    @Test("A bound number is ported at its order's due date, without a write to its own record")
     func bound() throws {
         let order = try requested()
         let record = try bound(order)
         #expect(record.boundOrder == order.id && record.settled(at: .latest) == record)
         #expect(record.settled(at: .latest, under: order) == record)
         let agreed = try #require(change(order, .approve, PortFixture.losing).written)
-        // Due, but not written down: a change that was under way may still be found first.
+        // Due but not yet recorded, so a change that was in flight can still win.
         #expect(record.settled(at: Self.dueAt, under: agreed) == record)
         let moving = agreed.settled(at: Self.dueAt)
         #expect(record.settled(at: Self.dueAt.adding(milliseconds: -1), under: moving).ocn == Fixture.verizon)
@@ -191,7 +191,7 @@ struct PortOrderTests {
         let cancelled = try #require(change(order, .cancel, PortFixture.gaining, [record.number]).written)
         let free = record.settled(at: Fixture.noon, under: cancelled)
         #expect(free.portState == .cancelled && free.boundOrder == nil)
-        // The order moves a number once, and binds none that came to its carrier later.
+        // An order ports a number once, and does not bind a number that its carrier gained later
         let bind = BindNumber(
             context: Fixture.context("node", Fixture.administrator),
             order: order,
@@ -202,7 +202,7 @@ struct PortOrderTests {
         #expect(bind.decide(current: free, version: 4).refusal != nil)
     }
 
-    @Test("No command takes a number out of an order that counts on it; all others work")
+    @Test("No command can remove a number from an order that depends on it; all other commands work")
     func guarding() throws {
         let order = try requested()
         let record = try bound(order)
@@ -231,7 +231,7 @@ struct PortOrderTests {
         #expect(decide(release.decide, under: cancelled).written?.state == .aging)
     }
 
-    @Test("An order is over when all its numbers say so, and not before its time")
+    @Test("An order finishes when all of its numbers have, and not before its due date")
     func completing() throws {
         let agreed = try #require(change(try requested(), .approve, PortFixture.losing).written)
         let moving = agreed.settled(at: agreed.closesAt)
@@ -242,7 +242,7 @@ struct PortOrderTests {
         #expect(completed.fate(of: Self.numbers[0]) == .moves(at: Self.dueAt))
     }
 
-    @Test("Numbers that could not be bound are out, with the reason; the others are asked for")
+    @Test("Numbers that cannot be bound are dropped with a reason, and the rest are requested")
     func unbound() throws {
         let placed = try #require(place().decide(current: nil, version: 0).written)
         let order = try #require(advance(placed, .ask(without: ["port-lock": [Self.numbers[2]]])))

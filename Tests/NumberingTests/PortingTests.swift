@@ -1,13 +1,13 @@
 import Numbering
 import Testing
 
-/// What a port does to a number, what time does to a port, and what protects both.
+/// How a port changes a number, how a port advances over time, and the safeguards for both.
 struct PortingTests {
     static let hour: Int64 = 3_600_000
 
     // MARK: - With a PIN
 
-    @Test("A right PIN moves the number, once: certificate void, GUSI kept, PIN used up, carrier's data gone")
+    @Test("The correct PIN ports once: certificate voided, GUSI kept, PIN consumed, carrier data cleared")
     func rightPIN() throws {
         var current = PortFixture.record()
         current.allocatedBy = RequestMark(id: "old", digest: 1)
@@ -22,7 +22,7 @@ struct PortingTests {
         #expect(record.reference == nil && record.customer == nil)
         #expect(record.reachability.isEmpty && record.allocatedBy == nil)
         #expect(record.portState == .completed && record.provenance.operation == .requestPort)
-        // The same PIN again opens nothing.
+        // The PIN cannot be reused.
         let again = PortFixture.request(
             Fixture.carrier("6529"),
             .init(comparedHash: nil, isCorrect: false),
@@ -30,11 +30,11 @@ struct PortingTests {
             to: "6529"
         )
         #expect(again.decide(current: record, version: 4).written?.provenance.operation == .refusePIN)
-        // Repeated, the request says what it brought about.
+        // A retry returns the original result.
         #expect(PortFixture.request().decide(current: record, version: 4).repeated == record)
     }
 
-    @Test("A delegation ends with a port, as a ported number is not intermediate")
+    @Test("A port ends a delegation, because a ported number is not intermediate")
     func intermediate() throws {
         var current = PortFixture.record()
         current.state = .intermediate
@@ -44,7 +44,7 @@ struct PortingTests {
     }
 
     @Test(
-        "Five wrong PINs lock for an hour, the right one included; the answer is the same without a PIN",
+        "Five wrong PINs block even the correct one for an hour; the response is the same if no PIN is set",
         arguments: [true, false]
     )
     func lockOut(hasPIN: Bool) throws {
@@ -69,7 +69,7 @@ struct PortingTests {
         #expect((later.written?.portState == .completed) == hasPIN)
     }
 
-    @Test("A request id that was used for a wrong PIN stays wrong, whatever PIN comes with it later")
+    @Test("A request ID that was used with a wrong PIN keeps failing, even with a different PIN")
     func requestIDOfAWrongPIN() throws {
         let wrong = PortFixture.request(PortFixture.gaining, PortFixture.wrongPIN)
         let record = try #require(wrong.decide(current: PortFixture.record(), version: 3).written)
@@ -78,7 +78,7 @@ struct PortingTests {
         #expect(record.requests.entry(for: "try")?.operation == .refusePIN)
     }
 
-    @Test("A PIN that was replaced after it was compared counts for nothing")
+    @Test("A PIN that was replaced after it was checked is rejected")
     func replaced() {
         var record = PortFixture.record()
         record.pin?.hash = [2]
@@ -87,7 +87,7 @@ struct PortingTests {
         #expect(PortFixture.request().decide(current: record, version: 3).refusal == .secretReplaced)
     }
 
-    @Test("A PIN ends with its time; nothing matches a PIN that is not there")
+    @Test("A PIN expires, and nothing matches when no PIN is set")
     func expired() throws {
         let current = PortFixture.record()
         let end = try #require(current.pin?.expiresAt)
@@ -102,7 +102,7 @@ struct PortingTests {
         #expect(none.decide(current: without, version: 3).written?.provenance.operation == .refusePIN)
     }
 
-    @Test("An inactive or unknown carrier gets nothing, and every lock against porting holds for everybody")
+    @Test("An inactive or unknown carrier cannot port in, and every port lock applies to all callers")
     func obstacles() {
         var request = PortFixture.request()
         request.gainingRecord = Fixture.ocnRecord(Fixture.telnyx, isActive: false)
@@ -119,9 +119,9 @@ struct PortingTests {
         }
     }
 
-    // MARK: - Cooling
+    // MARK: - Hold period
 
-    @Test("A chosen PIN, or PIN or contact changed within a week, cools for a day; a generated one moves at once")
+    @Test("A chosen PIN, or a PIN or contact change within a week, holds the port for a day; a generated PIN does not")
     func cooling() throws {
         let day = Fixture.noon.adding(days: 1)
         var chosen = PortFixture.record()
@@ -144,7 +144,7 @@ struct PortingTests {
         #expect(PortFixture.request().decide(current: old, version: 3).written?.portState == .completed)
     }
 
-    @Test("Replacing or clearing a good PIN asks for care, getting the first one does not")
+    @Test("Replacing or clearing a valid PIN triggers the hold period, but getting the first PIN does not")
     func pinChanges() throws {
         var current = PortFixture.record()
         let replaced = PortFixture.setPIN(PortFixture.subscriber).decide(current: current, version: 3).written
@@ -159,7 +159,7 @@ struct PortingTests {
         #expect(first?.portProtection.pinChangedAt == nil)
     }
 
-    @Test("The subscriber stops a port that cools, and the gaining carrier can't undo that; the subscriber can")
+    @Test("The subscriber can stop a port in its hold period, and can undo that, but the gaining carrier cannot")
     func stopped() throws {
         let cooling = PortFixture.record(.cooling)
         let stop = PortFixture.move(.cancel, PortFixture.subscriber).decide(current: cooling, version: 3)
@@ -180,7 +180,7 @@ struct PortingTests {
     }
 
     @Test(
-        "A cancellation is undone in the state that it was in",
+        "Undoing a cancellation restores the port's previous state",
         arguments: [PortState.requested, .approved, .conflict]
     )
     func restored(state: PortState) throws {
@@ -192,7 +192,7 @@ struct PortingTests {
         #expect(restore.decide(current: cancel.written, version: 4).written?.portState == state)
     }
 
-    @Test("A lock by subscriber or registry stops a port and clears the PIN; the losing carrier's stops nothing")
+    @Test("A subscriber or registry lock stops a port and clears the PIN; a losing carrier's lock does not stop it")
     func lockWhilePending() throws {
         for (caller, state) in [
             (PortFixture.subscriber, PortState.cancelled), (Fixture.administrator, .cancelled),
@@ -212,7 +212,7 @@ struct PortingTests {
 
     @Test("A request without PIN waits for the losing carrier: one business day for a simple port, four for another")
     func requested() throws {
-        // Saturday: counts as of Monday, whose end is Tuesday 00:00 Eastern.
+        // A Saturday request counts as received on Monday, which ends on Tuesday at 00:00 Eastern.
         let simple = PortFixture.request(PortFixture.gaining, nil).decide(current: PortFixture.record(), version: 3)
         let port = try #require(simple.written?.port)
         #expect(port.state == .requested && !port.hasPIN)
@@ -223,7 +223,7 @@ struct PortingTests {
         #expect(other?.respondBy == "2026-02-03T05:00:00Z" && other?.dueAt == "2026-02-06T05:00:00Z")
     }
 
-    @Test("Silence approves or refuses, as the policy at the time of the request says")
+    @Test("An unanswered request is approved or rejected according to the policy at the time of the request")
     func silence() throws {
         let current = PortFixture.record()
         let asked = PortFixture.request(PortFixture.gaining, nil, isSimple: false).decide(current: current, version: 3)
@@ -251,7 +251,7 @@ struct PortingTests {
         #expect(approve(nil).written?.port?.approvedAt == Fixture.noon)
     }
 
-    @Test("Nobody rejects what was not given, and a port that is asked for again still says why it was rejected")
+    @Test("A rejection cannot cite data that was not submitted, and a resubmitted port keeps the rejection reason")
     func missingDetails() throws {
         var record = PortFixture.record(.requested)
         let reject = PortFixture.move(.reject(.postalCodeMismatch), PortFixture.losing)
@@ -265,13 +265,13 @@ struct PortingTests {
         #expect(again.formerCause == .postalCodeMismatch)
     }
 
-    @Test("Only permitted causes count", arguments: PortCause.allCases)
+    @Test("Only permitted causes are accepted", arguments: PortCause.allCases)
     func causes(cause: PortCause) throws {
         var record = PortFixture.record(.requested)
         record.port?.details = try PortDetails(accountNumber: "4711", postalCode: "10025")
         let reject = PortFixture.move(.reject(cause), PortFixture.losing).decide(current: record, version: 3)
         let dispute = PortFixture.move(.dispute(cause), PortFixture.losing).decide(current: record, version: 3)
-        // No passcode was shown, or the number would have moved.
+        // No passcode was submitted, or the number would have been ported.
         let permitsRejection = cause.permitsRejection && cause != .passcodeMismatch
         #expect((reject.written?.port?.cause == cause) == permitsRejection)
         #expect((reject.refusal?.field == "cause") == !permitsRejection)
@@ -279,10 +279,10 @@ struct PortingTests {
         #expect((cause.permitsRejection || cause.permitsConflict) == (cause != .gainingCarrierInactive))
     }
 
-    @Test("T4: no conflict after noon of the business day before, none twice, six hours' wait, some causes the loser's")
+    @Test("T4: one conflict, by noon of the prior business day; six-hour wait; some causes are the losing carrier's")
     func conflict() throws {
         let approved = PortFixture.record(.approved)
-        // Due at the end of Thursday, so Wednesday noon Eastern is the end.
+        // The port is due at the end of Thursday, so the cutoff is Wednesday at noon Eastern.
         let noon: Timestamp = "2026-02-04T17:00:00Z"
         func dispute(
             _ record: NumberRecord,
@@ -319,7 +319,7 @@ struct PortingTests {
         #expect(lifted.written?.portState == .approved)
     }
 
-    @Test("A rejected port is asked for again within 30 days, with new deadlines")
+    @Test("A rejected port can be resubmitted within 30 days, with new deadlines")
     func resubmission() throws {
         let rejected = PortFixture.record(.rejected)
         let again = PortFixture.move(.resubmit, PortFixture.gaining).decide(current: rejected, version: 3)
@@ -329,9 +329,9 @@ struct PortingTests {
         #expect(late.refusal == .portTooLate(since: end))
     }
 
-    // MARK: - Time alone
+    // MARK: - Passage of time
 
-    @Test("Whoever touches a number whose port is due finds it moved; two nodes that complete it do it once")
+    @Test("Any command on a number completes its due port first, and two nodes complete it only once")
     func completion() throws {
         let cooling = PortFixture.record(.cooling)
         let due = try #require(cooling.port?.dueAt)
@@ -345,7 +345,7 @@ struct PortingTests {
         #expect(early.decide(current: cooling, version: 3).repeated == cooling)
         let carrier = CompletePort(context: Fixture.context("c", PortFixture.gaining, now: due))
         #expect(carrier.decide(current: cooling, version: 3).refusal != nil)
-        // Its old carrier's command comes too late, the new one's works.
+        // The losing carrier's command is too late, and the gaining carrier's succeeds.
         func suspend(_ caller: Caller) -> Decision<NumberRecord> {
             SuspendNumber(context: Fixture.context("s", caller, now: due), number: Fixture.number)
                 .decide(current: cooling, version: 3)
@@ -354,7 +354,7 @@ struct PortingTests {
         #expect(suspend(PortFixture.gaining).written?.ocn == Fixture.telnyx)
     }
 
-    @Test("A number that the registry holds back is not moved by time, and a hold stops its port")
+    @Test("A quarantine cancels a number's port, so the number is not ported when the due date passes")
     func quarantined() throws {
         let quarantine = QuarantineNumber(
             context: Fixture.context("q", Fixture.administrator),
@@ -369,7 +369,7 @@ struct PortingTests {
 
     // MARK: - The gaining carrier's counter
 
-    @Test("Twenty wrong PINs of a carrier lock it for an hour, and twenty under way are waited for")
+    @Test("Twenty wrong PINs lock a carrier out for an hour, and with twenty in flight further attempts wait")
     func attemptsOfACarrier() throws {
         var record = Fixture.ocnRecord(Fixture.telnyx)
         func count(_ event: CountPortAttempt.Event, now: Timestamp = Fixture.noon) -> Decision<OCNRecord> {

@@ -7,7 +7,7 @@ struct ReleaseNumberTests {
     }
 
     @Test(
-        "A released number ages by its class",
+        "A released number's aging period depends on its class",
         arguments: [
             (nil, "2026-04-01T12:00:00.123Z"), (.residential, "2026-04-01T12:00:00.123Z"),
             (.business, "2027-01-31T12:00:00.123Z"),
@@ -29,7 +29,7 @@ struct ReleaseNumberTests {
         #expect(record.requests.entry(for: "first")?.version == 3)
     }
 
-    @Test("What proves, moves or leads to the holder ends with the holding; the rest stays for a reclaim")
+    @Test("A release clears credentials, reachability, and customer links, and keeps the rest for a reclaim")
     func proofs() throws {
         var current = Fixture.record()
         current.locks = [.subscriberPort, .carrierPort, .registryPort]
@@ -60,14 +60,17 @@ struct ReleaseNumberTests {
         #expect(record.stateUntil == "2026-04-15T00:00:00Z")
     }
 
-    @Test("Aging stays within the law", arguments: [(44, 90), (91, 90), (45, 44), (45, 366), (0, 0), (-1, 90)])
+    @Test(
+        "The aging period stays within the legal limits",
+        arguments: [(44, 90), (91, 90), (45, 44), (45, 366), (0, 0), (-1, 90)]
+    )
     func policyLimits(residentialDays: Int, businessDays: Int) {
         #expect(AgingPolicy(residentialDays: residentialDays, businessDays: businessDays) == nil)
         #expect(AgingPolicy(residentialDays: 45, businessDays: 365) != nil)
     }
 
     @Test(
-        "Who does not hold the number cannot give it back",
+        "A caller who does not hold the number cannot release it",
         arguments: [Fixture.carrier(Fixture.telnyx), Fixture.subscriber(of: "+12125550199")]
     )
     func notHolder(caller: Caller) {
@@ -77,7 +80,7 @@ struct ReleaseNumberTests {
     }
 
     @Test(
-        "Carrier, subscriber and administrator can give it back",
+        "The carrier, the subscriber, and an administrator can release a number",
         arguments: [
             Fixture.carrier(), Fixture.subscriber(of: Fixture.number), Fixture.administrator,
             Caller(role: .ocnManager, ocn: Fixture.verizon, actor: "m"),
@@ -88,7 +91,7 @@ struct ReleaseNumberTests {
     }
 
     @Test(
-        "Other states refuse",
+        "Release is rejected in all other states",
         arguments: [
             (.aging, .aging(until: "2027-01-01T00:00:00Z")),
             (.quarantined, .state(.quarantined)),
@@ -100,7 +103,7 @@ struct ReleaseNumberTests {
         #expect(release(Fixture.context()).decide(current: current, version: 1).refusal == refusal)
     }
 
-    @Test("A reservation and an administrative number are available at once, without a trace of their data")
+    @Test("A reserved or administrative number becomes available immediately, with its data cleared")
     func unused() throws {
         for state in [NumberState.reserved, .administrative] {
             let current = Fixture.record(state, until: state == .reserved ? "2027-01-01T00:00:00Z" : nil)
@@ -114,12 +117,12 @@ struct ReleaseNumberTests {
         }
     }
 
-    @Test("A number without a record cannot be given back")
+    @Test("A number with no record cannot be released")
     func notAssigned() {
         #expect(release(Fixture.context()).decide(current: nil, version: 0).refusal == .notAssigned)
     }
 
-    @Test("The registry's lock keeps a number where it is")
+    @Test("A registry lock prevents a release")
     func locked() {
         var current = Fixture.record()
         current.locks = [.registryRelease]
@@ -128,14 +131,14 @@ struct ReleaseNumberTests {
         #expect(release(context).decide(current: current, version: 1).written != nil)
     }
 
-    @Test("A repeated release does not start aging anew")
+    @Test("A retried release does not restart aging")
     func repetition() throws {
         let record = try #require(release(Fixture.context()).decide(current: Fixture.record(), version: 2).written)
         let later = Fixture.context(now: Fixture.noon.adding(days: 30), ifMatch: 2)
         #expect(release(later).decide(current: record, version: 3).repeated == record)
     }
 
-    @Test("The version the caller saw must be the present one")
+    @Test("The expected version must match the current version")
     func ifMatch() {
         let decision = release(Fixture.context(ifMatch: 9)).decide(current: Fixture.record(), version: 3)
         #expect(decision.refusal == .versionMismatch(current: 3))

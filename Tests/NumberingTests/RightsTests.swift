@@ -1,16 +1,16 @@
 import Numbering
 import Testing
 
-/// Every role, every operation, own and foreign resource: what must happen, written down a second time, without a look at
-/// the table in the code.
+/// The expected result for every role and operation, on the caller's own resources and on others'. It is written
+/// independently of the table in the code.
 struct RightsTests {
-    /// One letter for each of the cases below, in their order: `y` may, `-` may not.
+    /// One letter for each of the cases below, in order: `y` is allowed and `-` is denied.
     ///
-    ///     own       number, OCN and account are the caller's own
-    ///     foreign   they are another carrier's and person's
-    ///     nobody    nobody holds it
+    /// - own: The number, OCN, and account belong to the caller.
+    /// - foreign: They belong to another carrier and person.
+    /// - nobody: The resource has no holder.
     static let rights: [(operation: Numbering.Operation, subscriber: String, carrier: String, manager: String)] = [
-        // own, foreign, nobody of each role; a system administrator's are below.
+        // The own, foreign, and nobody cases for each role. System administrators are covered below.
         (.showNumber, "yyy", "yyy", "yyy"),
         (.findNumbers, "yyy", "yyy", "yyy"),
         // A subscriber who has a number gets no second one.
@@ -74,21 +74,21 @@ struct RightsTests {
         (.eraseData, "---", "y--", "y--"),
     ]
 
-    /// What a customer may for whatever is its own.
+    /// What a customer can do with its own resources.
     static let customers: Set<Numbering.Operation> = [
         .updateNumber, .releaseNumber, .lockNumber, .unlockNumber, .readHistory, .setContact, .verifyContact,
         .removeContact, .setPassword, .setPasskey, .manageSessions, .setPIN, .clearPIN, .requestPort, .refusePIN,
         .cancelPort, .restorePort, .listOwnNumbers, .setCustomerPIN,
     ]
     static let everybodys: Set<Numbering.Operation> = [.showNumber, .findNumbers, .logIn]
-    /// What an auditor may.
+    /// What an auditor can do.
     static let reading: Set<Numbering.Operation> = [
         .showNumber, .findNumbers, .readHistory, .listHoldings, .showCluster, .readChanges, .listPorts, .logIn,
     ]
 
-    /// What a system administrator may not: speak for another person.
+    /// What a system administrator cannot do: act as another person.
     static let personal: Set<Numbering.Operation> = [.setPassword, .setPasskey, .manageSessions]
-    /// Nor look at a carrier's customers.
+    /// A system administrator also cannot view a carrier's customers.
     static let carriers: Set<Numbering.Operation> = [.manageCustomers, .listOwnNumbers, .setCustomerPIN]
 
     static let own = AuthorisationTable.Resource(
@@ -121,7 +121,7 @@ struct RightsTests {
     }
 
     @Test(
-        "Who may do what to whose, as the product says",
+        "Each role's permissions match the product specification",
         arguments: Numbering.Operation.allCases,
         Role.allCases
     )
@@ -149,7 +149,7 @@ struct RightsTests {
         }
     }
 
-    @Test("An API key without the scope opens nothing, whatever its role", arguments: Numbering.Operation.allCases)
+    @Test("An API key without the scope is denied, regardless of its role", arguments: Numbering.Operation.allCases)
     func scopes(operation: Numbering.Operation) {
         for role in Role.allCases {
             var caller = Self.caller(role)
@@ -162,7 +162,7 @@ struct RightsTests {
         }
     }
 
-    @Test("Who looks after whose account, as the product says", arguments: Role.allCases, Role.allCases)
+    @Test("Account management permissions match the product specification", arguments: Role.allCases, Role.allCases)
     func administering(administrator: Role, role: Role) {
         let may: [Role: Set<Role>] = [
             .subscriber: [], .customer: [], .carrier: [.customer], .ocnManager: [.carrier, .customer],

@@ -17,7 +17,7 @@ struct RouteTests {
         Fixture.telnyx: carrier(Fixture.telnyx, .init(standard: telnyxSwitch)),
     ]
 
-    /// Verizon's block around the number, with a switch of its own.
+    /// Verizon's block that contains the number, with its own LRN.
     static let block = BlockRecord(
         prefix: "1212555-0",
         holder: Fixture.verizon,
@@ -34,7 +34,7 @@ struct RouteTests {
         NumberRoute(of: Fixture.number, record: record, blocks: blocks, at: now) { tables[$0] }
     }
 
-    @Test("A number's own routing number counts, else its block's, else its carrier's")
+    @Test("A number uses its own LRN, then its block's, then its carrier's")
     func order() {
         var record = PortFixture.record()
         record.routingNumber = "+13125550000"
@@ -46,7 +46,7 @@ struct RouteTests {
         #expect(!Self.route(record).isPorted)
     }
 
-    @Test("A carrier has other switches for some area codes")
+    @Test("A carrier can set different LRNs for some area codes")
     func areas() {
         let routing = CarrierRouting(
             standard: Self.verizonSwitch,
@@ -58,13 +58,13 @@ struct RouteTests {
         #expect(routing.routingNumber(for: "+442079460958") == Self.verizonSwitch)
     }
 
-    @Test("Nobody's number leads nowhere", arguments: [NumberState.available, .reserved, .aging, .quarantined])
+    @Test("An unheld number has no route", arguments: [NumberState.available, .reserved, .aging, .quarantined])
     func unused(state: NumberState) {
         #expect(Self.route(Fixture.record(state, until: .latest)).ocn == nil)
         #expect(Self.route(nil).ocn == nil)
     }
 
-    /// Ways of a number to another carrier, each with the version that moves it.
+    /// The ways a number can move to another carrier, each with the version that moves it.
     static let ways: [(name: String, port: @Sendable (NumberRecord) -> NumberRecord?)] = [
         ("PIN", { request(tables[Fixture.telnyx]).decide(current: $0, version: 3).written }),
         (
@@ -102,7 +102,7 @@ struct RouteTests {
     }
 
     @Test(
-        "From the version that moves a number on, calls go to the gaining carrier, whatever a node has heard",
+        "Once a version ports a number, calls route to the gaining carrier, whatever else a node knows",
         arguments: ways.indices
     )
     func ported(way: Int) throws {
@@ -111,7 +111,7 @@ struct RouteTests {
         let moved = try #require(Self.ways[way].port(record))
         #expect(moved.ocn == Fixture.telnyx && moved.routingNumber == nil)
         let later = Fixture.noon.adding(days: 40)
-        // Of the gaining carrier: all, that it exists, nothing.
+        // What the node knows about the gaining carrier: everything, only that it exists, or nothing.
         for known in [Self.tables, [Fixture.telnyx: Fixture.ocnRecord(Fixture.telnyx)], [:]] {
             for blocks in [[], [Self.block]] {
                 let route = Self.route(moved, blocks: blocks, knowing: known, at: later)
@@ -119,12 +119,12 @@ struct RouteTests {
                 #expect(route.routingNumber == Self.telnyxSwitch, "\(Self.ways[way].name), \(known.count) known")
             }
         }
-        // It follows its carrier, which changes its switch some day.
+        // The route follows the carrier when the carrier changes its LRN.
         let changed = [Fixture.telnyx: Self.carrier(Fixture.telnyx, .init(standard: "+19175559999"))]
         #expect(Self.route(moved, knowing: changed, at: later).routingNumber == "+19175559999")
     }
 
-    @Test("A number that was given back has forgotten its switch when its carrier takes it again")
+    @Test("A released number does not keep its LRN when its carrier allocates it again")
     func released() throws {
         var record = PortFixture.record()
         record.routingNumber = Self.verizonSwitch
@@ -135,7 +135,7 @@ struct RouteTests {
         #expect(Self.route(released).ocn == nil)
     }
 
-    @Test("A carrier says where its calls go, and nothing else about itself")
+    @Test("A carrier can update its own routing, but no other part of its record")
     func ownRouting() throws {
         var draft = OCNDraft()
         draft.routingNumber = .some(Self.verizonSwitch)
@@ -164,7 +164,7 @@ struct RouteTests {
         }
     }
 
-    @Test("A block's holder says where its calls go, until the block is another's")
+    @Test("A block's holder sets its routing, which lasts until the block is transferred")
     func blockRouting() throws {
         func set(_ caller: Caller) -> Decision<BlockRecord> {
             SetBlockRouting(context: Fixture.context("x", caller), routingNumber: "+12125552000")

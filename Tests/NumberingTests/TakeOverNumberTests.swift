@@ -1,7 +1,7 @@
 import Numbering
 import Testing
 
-/// Numbers as another system has them.
+/// Migrating numbers from another system's inventory.
 struct TakeOverNumberTests {
     private static func command(
         _ entry: InventoryEntry,
@@ -26,7 +26,7 @@ struct TakeOverNumberTests {
 
     private static func changes(_ values: [String: String]) throws -> NumberChanges { try NumberChanges(values) }
 
-    @Test("Everything that the inventory says is in the record, and the history says where it came from")
+    @Test("The record contains all inventory data, and the history names the source")
     func fields() throws {
         let entry = InventoryEntry(
             state: .suspended,
@@ -45,7 +45,7 @@ struct TakeOverNumberTests {
     }
 
     @Test(
-        "Another carrier's block stands in the way, unless the number was ported",
+        "A number in another carrier's block is rejected unless it was ported",
         arguments: [
             (InventoryEntry(), false), (InventoryEntry(originalOCN: "9104"), false),
             (InventoryEntry(isPorted: true), true),
@@ -60,7 +60,7 @@ struct TakeOverNumberTests {
     }
 
     @Test(
-        "Every state that somebody's number can be in is taken over, and again without a change",
+        "Numbers in every held state can be migrated, and migrating them again changes nothing",
         arguments: NumberState.allCases
     )
     func states(state: NumberState) throws {
@@ -71,14 +71,14 @@ struct TakeOverNumberTests {
         }
         let record = try #require(decision.written)
         #expect(record.effectiveState(at: Fixture.noon) == state)
-        // Days later: an end that nobody named stays where it was.
+        // Days later, a default end date stays the same.
         let later = Fixture.noon.adding(days: 5)
         let again = Self.command(InventoryEntry(state: state), request: "second", now: later)
         #expect(again.decide(current: record, version: 1).repeated == record)
     }
 
     @Test(
-        "A corrected row corrects what came by a take-over, and nothing that was changed since or is another carrier's"
+        "A corrected row updates a migrated number, unless it has changed since or belongs to another carrier"
     )
     func corrections() throws {
         let first = InventoryEntry(changes: try Self.changes(["cnam": "JANE"]))
@@ -103,7 +103,7 @@ struct TakeOverNumberTests {
         #expect(Self.command(first, request: "second").decide(current: changed, version: 2).repeated == changed)
     }
 
-    @Test("A request that is repeated is what it was")
+    @Test("A retried request returns its original result")
     func repetition() throws {
         let command = Self.command(InventoryEntry())
         let record = try #require(command.decide(current: nil, version: 0).written)
@@ -113,7 +113,7 @@ struct TakeOverNumberTests {
     }
 
     @Test(
-        "What can't be is refused, and the field is named",
+        "Invalid data is rejected with the field name",
         arguments: [
             ("ported_from", InventoryEntry(portedFrom: "9104")),
             ("created_at", InventoryEntry(since: "2026-02-01T00:00:00Z")),
@@ -127,7 +127,7 @@ struct TakeOverNumberTests {
         #expect(Self.command(entry).decide(current: nil, version: 0).refusal?.field == field)
     }
 
-    @Test("Only system administrators may, and somebody has to have the number")
+    @Test("Only system administrators can migrate a number, and it must have a holder")
     func rights() {
         let carrier = Self.command(InventoryEntry(), caller: Fixture.carrier())
         #expect(

@@ -3,7 +3,7 @@ import Testing
 
 struct TelephoneNumberTests {
     @Test(
-        "Digits and number stand for each other",
+        "A number round-trips through its digits",
         arguments: ["1", "9", "12125550123", "441632960961", "999999999999999"]
     )
     func roundTrip(digits: String) throws {
@@ -16,7 +16,7 @@ struct TelephoneNumberTests {
     }
 
     @Test(
-        "Only digits are digits",
+        "Non-digit characters are rejected",
         arguments: [
             "", "0", "012125550123", "1234567890123456", "99999999999999999999999", "+12125550123", "1212555012a",
             " 12125550123", "12125550123 ", "1-212", "١٢٣", "1２3", "12\u{202E}34", "1\u{0}2", "📞",
@@ -35,7 +35,7 @@ struct TelephoneNumberTests {
         #expect(TelephoneNumber(e164: text) == nil)
     }
 
-    @Test("A value outside 1 to 15 digits is no number", arguments: [0, 1_000_000_000_000_000, UInt64.max])
+    @Test("A value outside 1 to 15 digits is not a number", arguments: [0, 1_000_000_000_000_000, UInt64.max])
     func valueRange(value: UInt64) {
         #expect(TelephoneNumber(value: value) == nil)
     }
@@ -46,7 +46,7 @@ struct TelephoneNumberTests {
         #expect(!(greater < smaller))
     }
 
-    @Test("A number under +1 falls into its parts")
+    @Test("A +1 number splits into its NANP parts")
     func parts() throws {
         let nanp = try #require(Fixture.number.nanp)
         #expect(nanp.areaCode == 212)
@@ -57,7 +57,7 @@ struct TelephoneNumberTests {
     }
 
     @Test(
-        "Other lengths and countries have no such parts",
+        "Numbers of other lengths or countries have no NANP parts",
         arguments: ["+1212555012", "+121255501234", "+442079460000"]
     )
     func noParts(number: TelephoneNumber) {
@@ -65,7 +65,7 @@ struct TelephoneNumberTests {
         #expect(number.areaCode == nil)
     }
 
-    @Test("Counting on stays within the count of digits")
+    @Test("Incrementing a number never changes its length")
     func advancing() {
         #expect(Fixture.number.advanced(by: 1000) == "+12125551123")
         #expect(Fixture.number.advanced(by: -1) == "+12125550122")

@@ -20,8 +20,8 @@ struct TimestampTests {
         #expect(Timestamp(text)?.millisecondsSinceEpoch == milliseconds)
     }
 
-    /// The slow twin counts the days of every month, one after the other, by the leap-year rule.
-    @Test("Every day of 500 years has its date")
+    /// The reference implementation counts the days of each month in turn, using the leap-year rule.
+    @Test("Every day in 500 years maps to the correct date")
     func slowTwin() {
         var days: UInt64 = 0
         var wrong: [String] = []
@@ -43,7 +43,7 @@ struct TimestampTests {
         #expect(wrong.isEmpty)
     }
 
-    @Test("What is written can be read", arguments: 0..<50 as Range<UInt64>)
+    @Test("Formatted timestamps can be parsed back", arguments: 0..<50 as Range<UInt64>)
     func roundTrip(seed: UInt64) {
         var random = SplitMix64(seed: seed)
         for _ in 0..<100 {
@@ -53,7 +53,7 @@ struct TimestampTests {
     }
 
     @Test(
-        "Fractions of a second count to the millisecond",
+        "Fractional seconds have millisecond precision",
         arguments: [("", 0), (".1", 100), (".12", 120), (".123", 123), (".1239", 123), (".000000001", 0)]
     )
     func fractions(fraction: String, milliseconds: UInt64) {
@@ -61,7 +61,7 @@ struct TimestampTests {
     }
 
     @Test(
-        "Nothing else is an instant",
+        "Invalid timestamps are rejected",
         arguments: [
             "", "2026-01-31", "2026-01-31T12:00:00", "2026-01-31T12:00:00+00:00", "2026-01-31t12:00:00Z",
             "2026-01-31 12:00:00Z", "2026-02-29T00:00:00Z", "2026-04-31T00:00:00Z", "2026-13-01T00:00:00Z",
@@ -77,7 +77,7 @@ struct TimestampTests {
     }
 
     @Test(
-        "People write times with any zone, with or without seconds",
+        "Times can have any zone, with or without seconds",
         arguments: [
             "2026-01-31T12:00:00Z", "2026-01-31T07:00:00-05:00", "2026-01-31T07:00-05:00", "2026-01-31T17:30+05:30",
             "2026-01-31T12:00:00.000+00:00", "2026-01-31 12:00:00 UTC", "2026-01-31 12:00Z", "2026-01-31t12:00:00z",
@@ -89,14 +89,14 @@ struct TimestampTests {
         #expect(Timestamp(typed: text) == "2026-01-31T12:00:00Z")
     }
 
-    @Test("A day is its beginning or its end where a day will do")
+    @Test("Where a date is accepted, it means the start or the end of that day")
     func day() {
         #expect(Timestamp(typed: "2026-01-31", day: .beginning) == "2026-01-31T00:00:00Z")
         #expect(Timestamp(typed: "2026-01-31", day: .end) == "2026-01-31T23:59:59.999Z")
         #expect(Timestamp(typed: "2026-01-31") == nil)
     }
 
-    @Test("A time without a zone is by the clocks of a place, where a form says which")
+    @Test("A time without a zone uses the zone that the form specifies")
     func place() {
         let zone = CivilZone(
             name: "America/New_York",
@@ -110,7 +110,7 @@ struct TimestampTests {
         #expect(zone.reading("2026-02-08T03:00:00Z") == "2026-02-07T22:00:00Z")
     }
 
-    @Test("Every offset is the same instant", arguments: 0..<20 as Range<UInt64>)
+    @Test("The same instant can be written with any offset", arguments: 0..<20 as Range<UInt64>)
     func offsets(seed: UInt64) {
         var random = SplitMix64(seed: seed)
         for _ in 0..<100 {
@@ -126,7 +126,7 @@ struct TimestampTests {
     }
 
     @Test(
-        "Nobody knows when other texts are",
+        "Other text is not parsed as a time",
         arguments: [
             "", "2026-01-31T12:00:00", "2026-01-31T12:00", "2026-01-31T12Z", "31.01.2026", "01/31/2026", "2026-02-30",
             "2026-01-31T12:00:00+24:00", "2026-01-31T12:00:00-05:60", "2026-01-31T12:00:00 EST",
@@ -139,7 +139,7 @@ struct TimestampTests {
         #expect(Timestamp(typed: text, day: .end) == nil)
     }
 
-    @Test("Days are 24 hours, held within the calendar")
+    @Test("A day is 24 hours, and results are clamped to the calendar's range")
     func adding() {
         let instant: Timestamp = "2026-01-31T12:00:00.123Z"
         #expect(instant.adding(days: 45) == "2026-03-17T12:00:00.123Z")

@@ -34,7 +34,7 @@ struct UpdateNumberTests {
     }
 
     @Test(
-        "Who does not hold the number is refused",
+        "A caller who does not hold the number is rejected",
         arguments: [
             Fixture.carrier(Fixture.telnyx), Fixture.subscriber(of: "+12125550199"), Fixture.subscriber(of: nil),
         ]
@@ -52,7 +52,7 @@ struct UpdateNumberTests {
         #expect(decision.refusal == .denied(.outsideScopes(.updateNumber)))
     }
 
-    @Test("The subscriber changes own fields only")
+    @Test("A subscriber can change only subscriber fields")
     func subscriber() throws {
         let context = Fixture.context("x", Fixture.subscriber(of: Fixture.number))
         #expect(try update(context).decide(current: Fixture.record(), version: 1).written?.cnam == "ACME")
@@ -60,7 +60,7 @@ struct UpdateNumberTests {
         #expect(refused.refusal?.field == "rao")
     }
 
-    @Test("A number that nobody has cannot be changed")
+    @Test("An unheld number cannot be updated")
     func notAssigned() throws {
         #expect(try update(Fixture.context()).decide(current: nil, version: 0).refusal == .notAssigned)
         for state in [NumberState.available, .aging, .reserved] {
@@ -70,7 +70,7 @@ struct UpdateNumberTests {
     }
 
     @Test(
-        "States that rest or are held back refuse",
+        "Updates are rejected while a number is aging, reserved, or quarantined",
         arguments: [
             (.aging, .aging(until: "2027-01-01T00:00:00Z")),
             (.reserved, .state(.reserved)),
@@ -82,13 +82,13 @@ struct UpdateNumberTests {
         #expect(try update(Fixture.context()).decide(current: current, version: 1).refusal == refusal)
     }
 
-    @Test("A system administrator changes numbers that are held back too")
+    @Test("A system administrator can also update numbers that the registry holds back")
     func administrator() throws {
         let context = Fixture.context("x", Fixture.administrator)
         #expect(try update(context).decide(current: Fixture.record(.quarantined), version: 1).written?.cnam == "ACME")
     }
 
-    @Test("The registry's lock stops everybody but the registry")
+    @Test("A registry lock blocks every caller except the registry")
     func locked() throws {
         var current = Fixture.record()
         current.locks = [.registryUpdate]
@@ -99,7 +99,7 @@ struct UpdateNumberTests {
         #expect(try update(Fixture.context()).decide(current: current, version: 1).written != nil)
     }
 
-    @Test("The version the caller saw must be the present one")
+    @Test("The expected version must match the current version")
     func ifMatch() throws {
         let decision = try update(Fixture.context(ifMatch: 2)).decide(current: Fixture.record(), version: 3)
         #expect(decision.refusal == .versionMismatch(current: 3))
@@ -112,7 +112,7 @@ struct UpdateNumberTests {
         #expect(command.decide(current: record, version: 4).repeated == record)
     }
 
-    @Test("A request id cannot be used for something else")
+    @Test("A request ID cannot be reused for a different request")
     func reuse() throws {
         let record = try #require(try update(Fixture.context()).decide(current: Fixture.record(), version: 1).written)
         let other = try update(Fixture.context(), ["cnam": "OTHER"]).decide(current: record, version: 2)
