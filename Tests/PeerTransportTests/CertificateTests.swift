@@ -9,7 +9,7 @@ import Testing
     private static let now = Date(timeIntervalSince1970: 1_800_000_000)
     private static let day: TimeInterval = 24 * 3600
 
-    @Test("A node's certificate says whose it is and until when")
+    @Test("A node's certificate states its owner and expiration")
     func issues() throws {
         let authority = try ClusterAuthority.create(clusterID: "north", now: CertificateTests.now)
         let node = try authority.issueNodeCertificate(
@@ -28,7 +28,7 @@ import Testing
         #expect(summary.daysLeft(now: CertificateTests.now.addingTimeInterval(90.5 * CertificateTests.day)) == -1)
     }
 
-    @Test("An authority outlives its process as PEM")
+    @Test("A CA can be saved as PEM and loaded again")
     func reopens() throws {
         let made = try ClusterAuthority.create(clusterID: "north", now: CertificateTests.now)
         let authority = try ClusterAuthority(certificatePEM: made.certificatePEM, privateKeyPEM: made.privateKeyPEM)
@@ -42,7 +42,7 @@ import Testing
         }
     }
 
-    @Test("A node's certificate is no authority and ends no later than the authority")
+    @Test("A node's certificate is not a CA and expires no later than the CA")
     func isBounded() throws {
         let authority = try ClusterAuthority.create(clusterID: "north", now: CertificateTests.now)
         let node = try authority.issueNodeCertificate(
@@ -60,7 +60,7 @@ import Testing
         #expect(ends[0] == ends[1])
     }
 
-    @Test("A renewed certificate is for the same key, node and hosts, whether or not the old one has ended")
+    @Test("A renewed certificate has the same key, node, and hosts, whether or not the old one has expired")
     func renews() throws {
         let authority = try ClusterAuthority.create(clusterID: "north", now: CertificateTests.now)
         let old = try authority.issueNodeCertificate(
@@ -88,7 +88,7 @@ import Testing
         }
     }
 
-    @Test("A key's file is its owner's alone and never overwritten")
+    @Test("A key file is accessible only to its owner and is never overwritten")
     func keepsSecrets() throws {
         let folder = try TestCluster.makeFolder()
         defer { try? FileManager.default.removeItem(atPath: folder) }
@@ -104,7 +104,7 @@ import Testing
         #expect(throws: PeerTransportError.self) { try SecretFile.create("x", at: "\(folder)/none/node.key") }
     }
 
-    @Test("A node doesn't start with somebody else's certificate")
+    @Test("A node does not start with another node's certificate")
     func checksIdentity() throws {
         let cluster = try TestCluster()
         let files = try cluster.issue(NodeID(2), name: "n2")
@@ -113,7 +113,7 @@ import Testing
         }
     }
 
-    @Test("Certificates and keys that were saved on Windows mean the same")
+    @Test("Certificates and keys that were saved on Windows load correctly")
     func readsForeignFiles() throws {
         let cluster = try TestCluster()
         let files = try cluster.issue(NodeID(1), name: "n1")

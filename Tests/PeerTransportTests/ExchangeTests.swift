@@ -88,7 +88,7 @@ struct ExchangeTests {
         #expect(nodes[1].log.messages == messages)
     }
 
-    @Test("Messages to an unknown node are lost, and said to be")
+    @Test("Messages to an unknown node are dropped and reported as lost")
     func unknownNode() throws {
         let cluster = try TestCluster()
         let node = try TestNode(NodeID(1), of: cluster, peers: [NodeID(2)])

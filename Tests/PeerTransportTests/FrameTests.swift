@@ -23,7 +23,7 @@ import PeerTransport
         return frames
     }
 
-    @Test("Frames come out whole wherever the pieces end")
+    @Test("Frames are reassembled wherever the input is split")
     func reassembles() throws {
         let frames: [[UInt8]] = [[1], [2, 3, 4], Array(repeating: 5, count: 70), [6, 7]]
         let bytes = FrameTests.framed(frames)
@@ -36,7 +36,7 @@ import PeerTransport
         #expect(try FrameTests.read(bytes.map { [$0] }) == frames)
     }
 
-    @Test("A frame of the limit is taken, a longer one and an empty one are not")
+    @Test("A frame at the size limit is accepted, and a longer or empty one is not")
     func limits() throws {
         #expect(try FrameTests.read([[0, 0, 0, 2, 8, 9]], limit: 2) == [[8, 9]])
         #expect(throws: FrameReader.Failure.tooLong(3, limit: 2)) { try FrameTests.read([[0, 0, 0, 3]], limit: 2) }
@@ -46,7 +46,7 @@ import PeerTransport
         #expect(throws: FrameReader.Failure.empty) { try FrameTests.read([[0, 0, 0, 0]]) }
     }
 
-    /// Undoes the writer's chunk, which must be HTTP's: size, CRLF, bytes, CRLF.
+    /// Decodes the writer's chunk, which must be in HTTP chunked format: size, CRLF, bytes, CRLF.
     private static func unchunked(_ buffer: ByteBuffer) throws -> [UInt8] {
         let bytes = Array(buffer.readableBytesView)
         let end = try #require(bytes.firstIndex(of: UInt8(ascii: "\r")))
@@ -65,14 +65,14 @@ import PeerTransport
         return (try FrameTests.read(frames.map { try unchunked($0.buffer) }), tooLong)
     }
 
-    @Test("What the writer makes is what the reader takes, in order")
+    @Test("The reader decodes what the writer encodes, in order")
     func roundTrip() throws {
         let (frames, tooLong) = try FrameTests.frames(20, frameMessages: 100, frameBytes: 1000)
         #expect(frames.count == 1 && tooLong == 0)
         #expect(try TestCodec.decode(frames[0]).map { TestCodec.encode([$0]) }.count == 20)
     }
 
-    @Test("No frame is above a limit, and only what fits in none is left out")
+    @Test("No frame exceeds the limit, and only a message too large for any frame is dropped")
     func splits() throws {
         let (byCount, none) = try FrameTests.frames(20, frameMessages: 7, frameBytes: 1000)
         #expect(try byCount.map { try TestCodec.decode($0).count } == [7, 7, 6] && none == 0)

@@ -20,12 +20,15 @@ import PeerTransport
         isPeer: { [NodeID(2), NodeID(3)].contains($0) }
     )
 
-    @Test("A hello reads what it wrote")
+    @Test("A hello round-trips")
     func roundTrip() throws {
         #expect(try Hello(HelloTests.hello.headers) == HelloTests.hello)
     }
 
-    @Test("A missing, doubled or unreadable header is named", arguments: HelloTests.hello.headers.map(\.name))
+    @Test(
+        "A missing, duplicate, or unreadable header is named in the error",
+        arguments: HelloTests.hello.headers.map(\.name)
+    )
     func malformed(name: String) {
         let good = HelloTests.hello.headers
         for bad in [[], ["x y"], ["1", "1"]] {
@@ -54,13 +57,13 @@ import PeerTransport
         }
     }
 
-    @Test("A hello is accepted when everything fits, and refused for each thing that doesn't")
+    @Test("A hello is accepted if everything matches, and refused for each mismatch")
     func checks() {
         let stranger = PeerIdentity(clusterID: "north", node: NodeID(9))
         let myself = PeerIdentity(clusterID: "north", node: NodeID(1))
         #expect(HelloTests.verdict { _ in } == nil)
         #expect(HelloTests.verdict { $0.clusterID = "south" } == .wrongCluster)
-        // A peer may be behind, or ahead; a stranger may be ahead: it belongs to an epoch that this node will hear of.
+        // A peer can be behind or ahead. An unknown node can be ahead, in an epoch that this node has yet to learn of.
         #expect(HelloTests.verdict { $0.epoch = 2 } == nil)
         #expect(HelloTests.verdict { $0.epoch = 4 } == nil)
         #expect(HelloTests.verdict(stranger) { ($0.node, $0.epoch) = (NodeID(9), 4) } == nil)
@@ -75,7 +78,7 @@ import PeerTransport
         #expect(HelloTests.verdict(myself) { $0.node = NodeID(1) } == .notAPeer)
     }
 
-    @Test("A problem survives its journey")
+    @Test("A problem round-trips through its wire form")
     func problems() throws {
         let problem = PeerProblem(.wrongEpoch(current: 5))
         #expect(PeerProblem(json: problem.json) == problem)

@@ -33,7 +33,7 @@ struct LifeTests {
         }
     }
 
-    @Test("A shutdown is quick while peers are away")
+    @Test("A shutdown is quick while peers are down")
     func shutdownAlone() async throws {
         let cluster = try TestCluster()
         let node = try TestNode(NodeID(1), of: cluster, peers: [NodeID(2), NodeID(3)])
@@ -44,7 +44,7 @@ struct LifeTests {
         #expect(ContinuousClock.now - end < .seconds(30))
     }
 
-    @Test("Cancelling the task stops a transport too")
+    @Test("Canceling the task also stops a transport")
     func cancellation() async throws {
         let cluster = try TestCluster()
         let nodes = try pair(cluster)
@@ -58,7 +58,7 @@ struct LifeTests {
         }
     }
 
-    @Test("A taken port is said at the start")
+    @Test("A port that is in use is reported at startup")
     func takenPort() async throws {
         let cluster = try TestCluster()
         let first = try TestNode(NodeID(1), of: cluster, peers: [NodeID(2)])
@@ -70,7 +70,7 @@ struct LifeTests {
         }
     }
 
-    @Test("New certificates serve new connections; files that can't be used change nothing")
+    @Test("New certificates apply to new connections, and unusable files change nothing")
     func reload() async throws {
         let cluster = try TestCluster()
         let files = try cluster.issueExpired(NodeID(1), name: "n1")
@@ -92,8 +92,8 @@ struct LifeTests {
         }
     }
 
-    /// `isSuccessor`: the new authority has a key of its own; else it is the old one for another ten years.
-    @Test("Nodes of the old and of the new authority trust each other while it is changed", arguments: [false, true])
+    /// If `isSuccessor` is true, the new CA has its own key. Otherwise, it is the old CA renewed for ten years.
+    @Test("Nodes on the old and the new CA trust each other during a CA rotation", arguments: [false, true])
     func changesAuthority(isSuccessor: Bool) async throws {
         let cluster = try TestCluster()
         let old = try cluster.authority.certificatePEM
@@ -104,7 +104,7 @@ struct LifeTests {
         var second = try cluster.issue(NodeID(2), name: "n2", by: new)
         second.authority = "\(cluster.folder)/new.pem"
         try SecretFile.createPublic(new.certificatePEM, at: second.authority)
-        // A new key has to be known to all before it is used.
+        // Every node must know a new key before it is used.
         if isSuccessor { first.authority = second.authority }
         let one = try TestNode(NodeID(1), of: cluster, peers: [NodeID(2)], credentials: first)
         let two = try TestNode(NodeID(2), of: cluster, peers: [NodeID(1)], credentials: second)

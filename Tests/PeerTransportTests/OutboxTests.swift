@@ -54,7 +54,7 @@ import PeerTransport
     }
 
     @Test(
-        "Waits double up to the limit, with jitter, and start again after a reset",
+        "The backoff doubles up to the limit, with jitter, and starts over after a reset",
         arguments: 0..<50 as Range<UInt64>
     )
     func backOff(seed: UInt64) {

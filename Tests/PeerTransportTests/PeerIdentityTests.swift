@@ -3,7 +3,7 @@ import PeerTransport
 import Testing
 
 @Suite struct PeerIdentityTests {
-    @Test("An identity reads what it wrote")
+    @Test("An identity round-trips")
     func roundTrip() {
         let identity = PeerIdentity(clusterID: "north-1", node: NodeID(63))
         #expect(identity.uri == "e164://north-1/node/63")
@@ -11,7 +11,7 @@ import Testing
     }
 
     @Test(
-        "Anything but the exact form is no identity",
+        "Anything other than the exact format is not an identity",
         arguments: [
             "", "e164://", "e164://a/node/0", "e164://a/node/64", "e164://a/node/01", "e164://a/node/+1",
             "e164://a/node/1/", "e164://a/node/1?x", "E164://a/node/1", "e164:/a/node/1", "e164://a/nodes/1",

@@ -35,7 +35,7 @@ struct RefusalTests {
     }
 
     @Test(
-        "A hello that doesn't fit is answered with a problem that says why",
+        "A mismatched hello is answered with a problem that gives the reason",
         arguments: [
             Case(change: ["e164-cluster": "other-cluster"], status: 403, code: "wrong-cluster"),
             Case(change: ["e164-node": "3"], status: 403, code: "wrong-certificate"),
@@ -72,7 +72,7 @@ struct RefusalTests {
         #expect(answer.contains("foreign-store"))
     }
 
-    @Test("P2: a certificate of another authority ends the handshake")
+    @Test("P2: a certificate from another CA fails the handshake")
     func otherAuthority() async throws {
         let (answer, node) = try await RefusalTests.converse(RawPeer.request(RawPeer.hello)) { cluster in
             let other = try ClusterAuthority.create(clusterID: cluster.clusterID, now: Date())
@@ -82,7 +82,7 @@ struct RefusalTests {
         await node.log.waitForLog("peer connection failed", "node/2 was not issued by this cluster's CA")
     }
 
-    @Test("An expired certificate ends the handshake")
+    @Test("An expired certificate fails the handshake")
     func expired() async throws {
         let (answer, node) = try await RefusalTests.converse(RawPeer.request(RawPeer.hello)) { cluster in
             try cluster.issueExpired(NodeID(2), name: "expired")
@@ -140,7 +140,7 @@ struct RefusalTests {
         }
     }
 
-    @Test("Another store doesn't speak for a node whose store is known")
+    @Test("A different store cannot speak for a node whose store is known")
     func otherStore() async throws {
         let cluster = try TestCluster()
         let one = try TestNode(NodeID(1), of: cluster, peers: [NodeID(2)])

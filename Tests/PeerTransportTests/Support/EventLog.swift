@@ -15,7 +15,7 @@ enum Event: Hashable, Sendable {
     case logged(Logger.Level, String, reason: String)
 }
 
-/// A receiver that remembers everything, and lets a test wait for an event instead of sleeping.
+/// A receiver that records everything, and lets a test wait for an event instead of sleeping.
 final class EventLog: PeerReceiver {
     private struct Waiter {
         let id: Int
@@ -37,7 +37,7 @@ final class EventLog: PeerReceiver {
         events.compactMap { if case .message(let message, _, _) = $0 { message } else { nil } }
     }
 
-    /// Forgets what came so far, so that a test can wait for the next of its kind.
+    /// Clears the events so far, so that a test can wait for the next one of a kind.
     func clear() { content.withLock { $0.events = [] } }
 
     func add(_ new: [Event]) {
@@ -50,7 +50,7 @@ final class EventLog: PeerReceiver {
         for waiter in met { waiter.continuation.resume() }
     }
 
-    /// Returns when the condition holds, or when the test's time is over.
+    /// Returns when the condition is true or the test times out.
     func wait(until isMet: @escaping @Sendable ([Event]) -> Bool) async {
         let id = content.withLock { content in
             content.nextID += 1
@@ -106,7 +106,7 @@ final class EventLog: PeerReceiver {
     func messagesDropped(_ count: Int, to node: NodeID) { add([.dropped(count, to: node)]) }
 }
 
-/// Puts log lines among the events.
+/// Records log lines as events.
 struct EventLogHandler: LogHandler {
     let log: EventLog
     var metadata: Logger.Metadata = [:]

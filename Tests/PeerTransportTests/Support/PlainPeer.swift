@@ -1,7 +1,7 @@
 import NIOCore
 import NIOPosix
 
-/// Somebody who doesn't speak TLS.
+/// A peer that does not use TLS.
 struct PlainPeer {
     let port: Int
 

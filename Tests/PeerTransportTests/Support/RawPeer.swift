@@ -3,12 +3,12 @@ import NIOPosix
 import NIOSSL
 import PeerTransport
 
-/// A peer that says over TLS whatever a test wants, and hears everything until the other side closes.
+/// A peer that sends whatever a test specifies over TLS, and reads until the other side closes.
 struct RawPeer {
     let port: Int
     let credentials: PeerCredentialFiles
 
-    /// A good hello of node 2 to node 1 of `TestCluster`.
+    /// A valid hello from node 2 to node 1 of `TestCluster`.
     static let hello: [String: String] = [
         "e164-protocol": "1", "e164-cluster": "test-cluster", "e164-epoch": "1", "e164-node": "2",
         "e164-store": "0000000200000000", "e164-to": "1", "host": "x", "transfer-encoding": "chunked",
@@ -24,7 +24,7 @@ struct RawPeer {
         return bytes
     }
 
-    /// Sends the bytes, and returns all that was answered, once the other side has closed.
+    /// Sends the bytes and returns the complete response once the other side has closed.
     func converse(_ bytes: [UInt8]) async throws -> String {
         var configuration = TLSConfiguration.makeClientConfiguration()
         configuration.certificateChain = try NIOSSLCertificate.fromPEMFile(credentials.certificate).map {
@@ -46,7 +46,7 @@ struct RawPeer {
             }
             .connect(host: TestCluster.host, port: port)
             .get()
-        // Fails when the other side refuses the certificate, which shows in what is heard.
+        // This fails if the other side rejects the certificate, which the response then shows.
         try? await channel.writeAndFlush(ByteBuffer(bytes: bytes))
         return try await heard.futureResult.get()
     }

@@ -4,7 +4,7 @@ import Paxos
 import PeerTransport
 import Replication
 
-/// An authority, and a folder for the certificates that it issues. The folder goes with the object.
+/// A CA and a folder for the certificates that it issues. The folder is deleted with the object.
 final class TestCluster: Sendable {
     static let host = "127.0.0.1"
 
@@ -26,7 +26,7 @@ final class TestCluster: Sendable {
         return folder
     }
 
-    /// Writes a certificate of this cluster's authority, or of `other`.
+    /// Writes a certificate issued by this cluster's CA, or by `other`.
     func issue(
         _ node: NodeID,
         name: String,

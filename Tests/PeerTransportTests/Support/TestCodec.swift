@@ -1,7 +1,7 @@
 import PeerTransport
 import Replication
 
-/// A codec for `read` messages alone: a line each.
+/// A codec for `read` messages only, one per line.
 enum TestCodec {
     struct Garbage: Error {}
 

@@ -6,8 +6,8 @@ import Replication
 import ServiceLifecycle
 
 extension PeerLimits {
-    /// No wait of the transport ends before the test's own time limit does, however starved the machine is. A test shortens
-    /// the one that it is about.
+    /// No transport timeout is shorter than the test's own time limit, however loaded the machine is. A test shortens
+    /// only the timeout that it checks.
     static var patient: PeerLimits {
         var limits = PeerLimits()
         limits.hello = .minutes(2)
@@ -43,7 +43,7 @@ final class TestNode: Sendable {
         let log = EventLog()
         var logger = Logger(label: "test") { _ in EventLogHandler(log: log) }
         logger.logLevel = .debug
-        // Nobody listens at port 1; the real addresses are known when all have bound theirs.
+        // Nothing listens on port 1. The real addresses are known once all nodes have bound theirs.
         let nowhere = PeerAddress(host: TestCluster.host, port: 1)
         let configuration = PeerTransportConfiguration(
             clusterID: cluster.clusterID,
@@ -71,11 +71,11 @@ final class TestNode: Sendable {
 
     /// Runs the transport while the body does, then shuts it down properly.
     ///
-    /// The port is open before the body runs: one that somebody else has taken meanwhile is an error here, not a body that
-    /// waits for ever.
+    /// Open the port before the body runs. If another process has taken it, the test fails here instead of waiting
+    /// forever.
     func running<Result>(_ body: () async throws -> Result) async throws -> Result {
         try await transport.bind()
-        // Ended by the shutdown below, on every way out.
+        // The shutdown below ends this on every exit path.
         let run = Task { try await services.run() }
         do {
             let result = try await body()
@@ -102,7 +102,7 @@ final class TestNode: Sendable {
     }
 }
 
-/// Runs all of them; each dials each.
+/// Runs all of the nodes, each of which connects to every other.
 func running<Result>(_ nodes: [TestNode], _ body: () async throws -> Result) async throws -> Result {
     for node in nodes {
         for other in nodes where other !== node { try await node.dial(other) }
