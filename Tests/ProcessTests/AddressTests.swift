@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// Nodes at addresses of other kinds than the tests' usual ones.
+/// Nodes on kinds of addresses that the other tests do not use.
 @Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
 struct AddressTests {
     @Test("A cluster works on IPv6 alone, and a node can be added to it", .timeLimit(.minutes(3)))
@@ -24,7 +24,7 @@ struct AddressTests {
         }
     }
 
-    @Test("Nodes can listen at another address than the one that is told to others")
+    @Test("Nodes can listen on a different address from the one they advertise")
     func listening() throws {
         let folder = FileManager.default.temporaryDirectory.path + "/e164-listen-\(UUID().uuidString)"
         defer { try? FileManager.default.removeItem(atPath: folder) }

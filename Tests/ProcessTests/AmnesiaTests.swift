@@ -4,7 +4,10 @@ import Testing
 /// A real node that comes back with yesterday's data directory.
 @Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
 struct AmnesiaTests {
-    @Test("A node restored from a copy is in quarantine, says so, and the others go on", .timeLimit(.minutes(3)))
+    @Test(
+        "A node restored from a copy is quarantined and reports it, and the others keep working",
+        .timeLimit(.minutes(3))
+    )
     func restoredCopy() async throws {
         let cluster = try TestCluster()
         defer { cluster.stopAllAndRemove() }
@@ -51,7 +54,7 @@ struct AmnesiaTests {
         )
         #expect(refused.status == 503, "\(refused.body)")
         #expect(refused.body.contains("quarantine"))
-        // It stays so after another restart, and the other two decide without it.
+        // It stays quarantined after another restart, and the other two decide without it.
         cluster.stop(3)
         try cluster.start(3)
         try await cluster.wait("node 3 to remember") {
@@ -83,7 +86,7 @@ struct AmnesiaTests {
         }
     }
 
-    /// For how many milliseconds a node has not heard from another one.
+    /// The milliseconds since a node last heard from another node.
     static func silence(of node: Int, at observer: Int, _ cluster: TestCluster) async throws -> Double {
         let body = try await cluster.call(.GET, observer, "/v1/cluster").body
         let status = try JSONSerialization.jsonObject(with: Data(body.utf8)) as? [String: Any]

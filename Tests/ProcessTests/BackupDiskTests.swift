@@ -1,11 +1,11 @@
 import Foundation
 import Testing
 
-/// Backups, and what is made of them, on disks that are full.
+/// Backup and restore on full disks.
 @Suite(.serialized, .enabled(if: TestCluster.faultLibrary != nil, "E164_FAULTS names no library: run scripts/test"))
 struct BackupDiskTests {
     private static let files = FileManager.default
-    /// Another file system than that of the nodes.
+    /// A different file system from the one that the nodes use.
     private static let otherDisk = "/dev/shm"
 
     private static func open(_ cluster: TestCluster) async throws {
@@ -16,7 +16,7 @@ struct BackupDiskTests {
         for (path, body) in tables { try #require(try await cluster.call(.POST, 1, path, body: body).status == 201) }
     }
 
-    /// Gives out so many numbers.
+    /// Allocates the given count of numbers.
     private static func fill(_ cluster: TestCluster, _ numbers: Range<Int>) async throws {
         for index in numbers {
             let answer = try await cluster.call(
@@ -35,7 +35,7 @@ struct BackupDiskTests {
     }
 
     @Test(
-        "A backup without room says so and leaves nothing, the store keeps the room it needs, and the node goes on",
+        "A backup without space fails cleanly, the store keeps the space it needs, and the node keeps running",
         .timeLimit(.minutes(3)),
         arguments: [
             (isStoresDisk: true, "less than 256 MB free, which this node's store needs"),
@@ -60,7 +60,7 @@ struct BackupDiskTests {
         try await Self.open(cluster)
         try await Self.fill(cluster, 0..<30)
 
-        // Another node's backup may be under way into the same folder; what this one once left goes.
+        // Another node's backup to the same folder may be in progress. Only this node's leftovers are removed.
         let folder = cluster.disk(of: 1)
         let configuration = try String(contentsOfFile: "\(cluster.directory)/node-1/node.yaml", encoding: .utf8)
         let line = try #require(configuration.split(separator: "\n").first { $0.hasPrefix("cluster: ") })
@@ -74,7 +74,10 @@ struct BackupDiskTests {
             let (status, text) = try await cluster.run(["cluster", "backup"], at: [1])
             #expect(status == 1 && text.contains("The backup failed"), "\(text)")
             #expect(text.contains(reason), "\(text)")
-            #expect(text.contains("Free up space, or set `backups` in node.yaml to a directory on another disk."), "\(text)")
+            #expect(
+                text.contains("Free up space, or set `backups` in node.yaml to a directory on another disk."),
+                "\(text)"
+            )
             #expect(Self.content(folder) == [others])
             #expect(cluster.log(1).contains("the backup failed"))
             try await Self.fill(cluster, room == "0" ? 30..<31 : 31..<32)
@@ -89,7 +92,7 @@ struct BackupDiskTests {
     }
 
     @Test(
-        "A restore for which there is not enough room says so, and nothing of the new cluster is left, wherever the room ends",
+        "A restore that runs out of space at any point reports it and leaves nothing of the new cluster",
         .timeLimit(.minutes(3))
     )
     func fullDiskOfRestore() async throws {
@@ -113,7 +116,7 @@ struct BackupDiskTests {
             "LD_PRELOAD": try #require(TestCluster.faultLibrary), "E164_FAULTS_DISK": disk,
             "E164_FAULTS_CONTROL": control,
         ]
-        // Too little to begin with; then enough to begin, until it is enough.
+        // Start with too little space to begin, then increase it until the restore succeeds.
         var rooms = [0, 100_000, 1_000_000] + (0..<30).map { 1_600_000 + $0 * 300_000 }
         rooms.reverse()
         var found: Set<String> = []

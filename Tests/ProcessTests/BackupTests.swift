@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// A cluster is backed up while clients write, destroyed, and made anew.
+/// A cluster is backed up while clients write, and is then destroyed and restored.
 @Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
 struct BackupTests {
     private static func number(_ client: Int, _ index: Int) -> String { "+1212\(2_200_000 + client * 10_000 + index)" }
@@ -29,7 +29,7 @@ struct BackupTests {
     }
 
     @Test(
-        "Everything acknowledged before a backup is in the cluster that is made of it, with its history; it goes on from there",
+        "A restored cluster has everything acknowledged before the backup, with its history, and keeps working",
         .timeLimit(.minutes(5))
     )
     func backUpAndRestore() async throws {
@@ -46,7 +46,7 @@ struct BackupTests {
             let answer = try await cluster.call(.PATCH, 2, "/v1/numbers/\(changed)", body: body, request: name)
             #expect(answer.status == 200, "\(answer.body)")
         }
-        // The node that writes the backup has missed something, and all go on writing.
+        // The node that writes the backup has missed some changes, and writes continue on all nodes.
         cluster.kill(3)
         for index in 40..<60 {
             #expect(try await Self.claim(Self.number(0, index), at: index % 2 + 1, cluster).status == 201)
@@ -98,13 +98,13 @@ struct BackupTests {
         let restored = try await again.call(.GET, 2, "/v1/numbers/\(changed)/history?verify=true")
         #expect(restored.json["verified"] != "false", "\(restored.body)")
         for name in ["ANTON", "CAESAR", "DORA", "EMIL"] { #expect(restored.body.contains(name), "\(restored.body)") }
-        // It goes on: new numbers, the old ones are taken, and keys of before and the new one are good.
+        // The cluster works: new numbers can be allocated, old ones are taken, and both old and new keys are valid.
         #expect(try await Self.claim(Self.number(0, 0), at: 1, again).status == 409)
         #expect(try await Self.claim(Self.number(9, 0), at: 3, again).status == 201)
         let (verified, report) = try await again.run(["cluster", "verify"], at: [2])
         #expect(verified == 0 && report.contains("0 differed"), "\(report)")
 
-        // A node of the old cluster, at its old place, is nobody to the new ones.
+        // The new nodes do not accept a node of the old cluster at its old address.
         again.kill(1)
         try cluster.start(1)
         try await cluster.wait("the old node to be refused") {
@@ -115,7 +115,7 @@ struct BackupTests {
         #expect(try await Self.claim(Self.number(9, 1), at: 2, again).status == 201)
     }
 
-    @Test("A backup that is cut off or changed is refused, and nothing is made of it", .timeLimit(.minutes(2)))
+    @Test("A truncated or modified backup is refused, and nothing is restored", .timeLimit(.minutes(2)))
     func damaged() async throws {
         let cluster = try TestCluster(count: 1)
         defer { cluster.stopAllAndRemove() }
@@ -148,7 +148,7 @@ struct BackupTests {
             #expect(status == 1 && output.contains(words), "\(words): \(output)")
             #expect(!FileManager.default.fileExists(atPath: target))
         }
-        // Not into a directory that holds something.
+        // A restore into a nonempty directory is refused.
         let (status, output) = try ProgramHelp.run([
             "cluster", "restore", file, cluster.directory, "--plain-http", "--node", "127.0.0.1:7000:8000",
         ])
@@ -156,7 +156,7 @@ struct BackupTests {
         #expect(FileManager.default.fileExists(atPath: "\(cluster.directory)/node-1/node.yaml"))
     }
 
-    @Test("Who is no system administrator makes no backup; without a majority there is none", .timeLimit(.minutes(2)))
+    @Test("A backup requires a system administrator and a majority", .timeLimit(.minutes(2)))
     func refused() async throws {
         let cluster = try TestCluster()
         defer { cluster.stopAllAndRemove() }

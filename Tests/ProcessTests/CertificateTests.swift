@@ -1,15 +1,16 @@
 import Foundation
 import Testing
 
-/// Certificates that end while nodes run, and are renewed without a stop. All clocks are moved together, the command's too.
+/// Certificates that expire while nodes run and are renewed without downtime. All clocks move together, including the
+/// command's.
 @Suite(.serialized, .enabled(if: TestCluster.faultLibrary != nil, "E164_FAULTS names no library: run scripts/test"))
 struct CertificateTests {
-    /// Sets the clocks of all nodes to so many days after the cluster was made.
+    /// Sets all node clocks to the given number of days after the cluster was created.
     private static func begin(day: Int, _ cluster: TestCluster) throws {
         for node in 1...cluster.count { try cluster.begin(.clock, at: node, "\(day * 86_400)") }
     }
 
-    /// Runs a command on a machine with the time of the nodes.
+    /// Runs a command with its clock set to the nodes' time.
     private static func run(_ arguments: [String], _ cluster: TestCluster) throws -> (status: Int, output: String) {
         let pairs = try cluster.environment(of: 1).compactMap { variable -> (String, String)? in
             guard let sign = variable.firstIndex(of: "=") else { return nil }
@@ -24,7 +25,7 @@ struct CertificateTests {
         return lines.first { $0.hasPrefix(name) }.flatMap { Int($0.dropFirst(name.count)) }
     }
 
-    /// Restarts one node after the other: each connects anew with the certificates that it has now.
+    /// Restarts the nodes one at a time, so that each reconnects with its current certificates.
     private static func restartAll(_ cluster: TestCluster, _ writer: NumberWriter) async throws {
         for node in 1...cluster.count {
             writer.nodes = (1...cluster.count).filter { $0 != node }
@@ -36,7 +37,7 @@ struct CertificateTests {
     }
 
     @Test(
-        "Certificates of nodes and authority end one after the other and are renewed, and a client that writes notices nothing",
+        "Node and CA certificates expire in turn and are renewed, without affecting a client that is writing",
         .timeLimit(.minutes(5))
     )
     func renewal() async throws {
@@ -50,7 +51,9 @@ struct CertificateTests {
         try Self.begin(day: 700, cluster)
         try await cluster.wait("node 2 to warn") { cluster.log(2).contains("expires in 29 days") }
         let key = ["--api-key", cluster.firstKey]
-        #expect(try Self.run(["status", "--node", cluster.url(1)] + key, cluster).output.contains("expires in 29 days"))
+        #expect(
+            try Self.run(["status", "--node", cluster.url(1)] + key, cluster).output.contains("expires in 29 days")
+        )
         let (renewed, text) = try Self.run(["certificate", "renew", cluster.directory], cluster)
         try #require(renewed == 0, "\(text)")
         for node in 1...3 {
@@ -58,7 +61,7 @@ struct CertificateTests {
                 try await Self.daysLeft("node", at: node, cluster) ?? 0 > 700
             }
         }
-        // The first ones would be over now.
+        // The original certificates would have expired by now.
         try Self.begin(day: 800, cluster)
         try await Self.restartAll(cluster, writer)
 
@@ -81,7 +84,7 @@ struct CertificateTests {
     }
 
     @Test(
-        "Nodes that start with ended certificates say so, and the command that they name mends it",
+        "Nodes that start with expired certificates report it, and the command they suggest fixes it",
         .timeLimit(.minutes(3))
     )
     func mending() async throws {
@@ -106,7 +109,7 @@ struct CertificateTests {
         try await cluster.wait("a majority, without a restart") { try Self.run(status, cluster).status == 0 }
     }
 
-    @Test("SIGHUP has a node read its certificates at once, and stops nothing", .timeLimit(.minutes(1)))
+    @Test("SIGHUP makes a node reload its certificates immediately, without stopping", .timeLimit(.minutes(1)))
     func hangUp() async throws {
         let cluster = try TestCluster(count: 1, faults: TestCluster.faultLibrary)
         defer { cluster.stopAllAndRemove() }

@@ -1,6 +1,6 @@
 import Synchronization
 
-/// What clients of a cluster were told, and whether they are to end.
+/// The results that a cluster's clients received, and whether the clients should stop.
 final class ClientLog: Sendable {
     private struct State {
         var acknowledged: [(number: String, holder: String)] = []

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// Real nodes whose clocks are wrong, jump, and outlive their certificates.
+/// Real nodes with clocks that are wrong, jump, or pass their certificates' expiration.
 @Suite(.serialized, .enabled(if: TestCluster.faultLibrary != nil, "E164_FAULTS names no library: run scripts/test"))
 struct ClockFaultTests {
     private static func number(_ index: Int) -> String { "+1212\(2_300_000 + index)" }
@@ -18,7 +18,7 @@ struct ClockFaultTests {
     }
 
     @Test(
-        "Clocks that are wrong by months and jump decide nothing: each number has one holder",
+        "Each number has one holder, even when clocks jump and are wrong by months",
         .timeLimit(.minutes(3))
     )
     func skew() async throws {
@@ -36,7 +36,7 @@ struct ClockFaultTests {
                 group.addTask {
                     for index in 0..<80 {
                         if client == 0, index % 20 == 10 {
-                            // Backwards and forwards, in the middle of it.
+                            // Move the clocks backward and forward during the run.
                             try cluster.begin(.clock, at: 1, index % 40 == 10 ? "\(month)" : "-200")
                         }
                         let answer = try await Self.claim(Self.number(index), for: ocn, at: client + 1, cluster)
@@ -62,7 +62,7 @@ struct ClockFaultTests {
     }
 
     @Test(
-        "A node four days ahead completes nothing early and is named; what is due happens when a majority's clocks say so",
+        "A node four days ahead is reported and completes nothing early; due dates follow a majority of clocks",
         .timeLimit(.minutes(3))
     )
     func fourDaysAhead() async throws {
@@ -87,7 +87,7 @@ struct ClockFaultTests {
             cluster.log(3).contains("this node's clock is off")
                 && cluster.log(1).contains("another node's clock is off")
         }
-        // Whoever touches a number whose port is due completes it.
+        // Any request for a number completes its due port.
         #expect(try await cluster.call(.GET, 3, "/v1/numbers/\(moving)").json["ocn"] == "9104")
         #expect(try await Self.claim(reserved, for: "073H", at: 3, cluster).json["code"] == "reserved")
         let status = try await cluster.run(["cluster", "status"], at: [1])
@@ -105,7 +105,7 @@ struct ClockFaultTests {
     }
 
     @Test(
-        "Certificates that expire while nodes run cut nobody off who is connected; a new connection is refused in plain words",
+        "Certificates that expire while nodes run keep existing connections; new ones fail with a clear message",
         .timeLimit(.minutes(3))
     )
     func expiry() async throws {
@@ -113,7 +113,7 @@ struct ClockFaultTests {
         defer { cluster.stopAllAndRemove() }
         try await cluster.startAll()
         try await ContestTests.prepare(cluster)
-        // To node 3 it is three years later, and certificates are good for two.
+        // Node 3's clock is three years ahead, and certificates are valid for two.
         try cluster.begin(.clock, at: 3, "\(3 * 365 * 86_400)")
         #expect(try await Self.claim(Self.number(0), for: "9104", at: 3, cluster).status == 201)
         cluster.kill(1)
@@ -125,7 +125,7 @@ struct ClockFaultTests {
         // Node 1 and node 2 decide, and so do node 2 and node 3.
         #expect(try await Self.claim(Self.number(1), for: "9104", at: 1, cluster).status == 201)
         #expect(try await Self.claim(Self.number(2), for: "9104", at: 3, cluster).status == 201)
-        // When they are good again, nodes find each other without being restarted.
+        // Once the certificates are valid again, the nodes reconnect without a restart.
         cluster.end(.clock, at: 3)
         cluster.kill(2)
         try await cluster.wait("nodes 1 and 3 to decide without node 2", seconds: 60) {

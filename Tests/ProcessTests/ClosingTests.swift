@@ -22,7 +22,7 @@ struct ClosingTests {
 
         func end() { state.withLock { $0.isOver = true } }
 
-        /// A number that nobody tried before.
+        /// A number that no client has tried yet.
         func next() -> String {
             state.withLock { state in
                 defer { state.tried += 1 }
@@ -37,7 +37,10 @@ struct ClosingTests {
 
     static func number(_ index: Int) -> String { "+1212\(2_200_000 + index)" }
 
-    @Test("When an OCN is inactive, no number goes to it any more, whoever was allocating", .timeLimit(.minutes(5)))
+    @Test(
+        "Once an OCN is inactive, it gets no more numbers, even from allocations that were in flight",
+        .timeLimit(.minutes(5))
+    )
     func inactive() async throws {
         let cluster = try TestCluster()
         defer { cluster.stopAllAndRemove() }
@@ -76,7 +79,7 @@ struct ClosingTests {
             let tried = log.tried
             let held = try await ClosingTests.held(tried, at: cluster)
             #expect(log.acknowledged.isSubset(of: held), "an acknowledged allocation is gone")
-            // Clients and killer go on: whatever was on its way would arrive now.
+            // Clients and kills continue, so any request still in flight would arrive now.
             let before = log.refused
             try await cluster.wait("refusals") { log.refused > before + 200 }
             log.end()
@@ -87,7 +90,7 @@ struct ClosingTests {
         }
     }
 
-    /// Takes one number after the other at a node, and does not ask again when an outcome is unknown.
+    /// Allocates numbers one by one on a node, without retrying unknown outcomes.
     private static func allocate(at cluster: TestCluster, node: Int, _ log: Log) async {
         while !log.isOver {
             let number = log.next()
@@ -102,7 +105,7 @@ struct ClosingTests {
             case 201: log.acknowledge(number)
             case 422:
                 log.refuse()
-                // Refused without a round: slower, or there would be too many numbers to look at.
+                // The request was rejected without a round. Slow down, or there would be too many numbers to check.
                 try? await Task.sleep(for: .milliseconds(20))
             default:
                 try? await Task.sleep(for: .milliseconds(20))

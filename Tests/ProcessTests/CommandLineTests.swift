@@ -1,17 +1,17 @@
 import Foundation
 import Testing
 
-/// What every command of the program has.
+/// Behavior that all commands share.
 @Suite(.enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
 struct CommandLineTests {
-    @Test("Each command's help shows how it is typed, with options that it has")
+    @Test("Each command's help has a usage example that uses only its real options")
     func examples() throws {
         let help = try ProgramHelp.load()
         try #require(help.leaves.count > 60)
         for command in help.leaves {
             let lines = command.discussion.split(separator: "\n").map { $0.trimmingCharacters(in: .whitespaces) }
             let group = String(command.path.split(separator: " ").first ?? "")
-            // A command that a group runs when nothing else is said is typed without its name.
+            // A group's default command is typed without its name.
             let examples =
                 lines.filter { $0.contains("e164 \(command.path)") }
                 + (command.path == "demo run" ? lines.filter { $0.contains("e164 demo") } : [])
@@ -29,14 +29,14 @@ struct CommandLineTests {
         }
     }
 
-    @Test("The program says its release, and the commit that scripts/build made it of")
+    @Test("The program reports its release and the commit that scripts/build built it from")
     func version() throws {
         let (status, text) = try ProgramHelp.run(["--version"])
         let isVersion = text.wholeMatch(of: /\d+\.\d+\.\d+(\+\d{12}\.[0-9a-f]{7,}(\.changed)?)?\n?/) != nil
         #expect(status == 0 && isVersion, "\(text)")
     }
 
-    @Test("Three nodes that were filled with the same sample records decide together", .timeLimit(.minutes(2)))
+    @Test("Three nodes seeded with the same sample records reach consensus", .timeLimit(.minutes(2)))
     func sampleCluster() throws {
         let words = ["bench", "scale", "--records", "5000", "--nodes", "3", "--seconds", "0.5", "--format", "json"]
         let (status, text) = try ProgramHelp.run(words)
@@ -44,9 +44,9 @@ struct CommandLineTests {
         #expect(status == 0 && hasAllocated, "\(text)")
     }
 
-    @Test("What prints records prints them as a table, as JSON and as CSV; what changes one can be tried")
+    @Test("Commands that print records support table, JSON, and CSV; commands that change one support a dry run")
     func options() throws {
-        // They print no records, or make a secret, or run for ever.
+        // These print no records, create a secret, or run forever.
         let without = [
             "demo", "simulate", "node", "cluster create", "bench", "login", "logout", "account invite",
             "account password",
@@ -72,7 +72,7 @@ struct CommandLineTests {
     }
 
     @Test(
-        "What destroys asks first, and does nothing where nobody can be asked",
+        "Destructive commands ask for confirmation, and do nothing if they cannot ask",
         arguments: [
             ["number", "release", "+12127360001"], ["number", "quarantine", "+12127360001"],
             ["block", "reclaim", "1212736"],
@@ -83,7 +83,7 @@ struct CommandLineTests {
         ]
     )
     func confirmation(words: [String]) throws {
-        // Nothing listens there: a request would end with 69.
+        // Nothing listens there, so a request would exit with status 69.
         let (status, output) = try ProgramHelp.run(words + ["--node", "http://127.0.0.1:1", "--timeout", "1"])
         #expect(status == 64, "\(output)")
         #expect(output.contains("--yes"))

@@ -12,7 +12,7 @@ struct ContestTests {
         case taken(by: String)
     }
 
-    /// What clients and the killer tell.
+    /// What the clients and the task that kills nodes report.
     final class Tally: Sendable {
         private struct State {
             var kills = 0
@@ -20,7 +20,7 @@ struct ContestTests {
         }
 
         private let state = Mutex(State())
-        /// One element for each claim that ended; over when all have.
+        /// Yields one element for each finished claim, and ends when all have finished.
         let claims: AsyncStream<Void>
         private let claimEnded: AsyncStream<Void>.Continuation
 
@@ -74,7 +74,10 @@ struct ContestTests {
         }
     }
 
-    @Test("P1, P11: one holder for each number, and every loser hears who, whoever is killed", .timeLimit(.minutes(5)))
+    @Test(
+        "P1, P11: each number has one holder and every loser is told who, whichever node is killed",
+        .timeLimit(.minutes(5))
+    )
     func oneHolderEach() async throws {
         let cluster = try TestCluster()
         defer { cluster.stopAllAndRemove() }
@@ -86,7 +89,7 @@ struct ContestTests {
         let tally = Tally()
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask {
-                // After so many claims, not after so much time: a fast machine sees as many kills as a slow one.
+                // Kill by claim count, not by time, so that a fast machine sees as many kills as a slow one.
                 var random = SplitMix64(seed: 1)
                 var dead: Int?
                 var pause = 100
@@ -110,7 +113,7 @@ struct ContestTests {
             try await withThrowingTaskGroup(of: Void.self) { clients in
                 for (index, carrier) in ContestTests.carriers.enumerated() {
                     clients.addTask {
-                        // All in nearly the same order, so that claims of a number meet.
+                        // All clients use nearly the same order, so that their claims collide.
                         for number in numbers {
                             let ending = try await ContestTests.claim(
                                 number,

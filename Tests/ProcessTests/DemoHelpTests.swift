@@ -1,10 +1,10 @@
 import Foundation
 import Testing
 
-/// What somebody reads who has built nothing yet.
+/// The help that a user sees before building anything.
 @Suite(.enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
 struct DemoHelpTests {
-    @Test("scripts/demo --help says without a compiler what e164 demo --help says", arguments: ["--help", "-h"])
+    @Test("scripts/demo --help prints the same as e164 demo --help, without a compiler", arguments: ["--help", "-h"])
     func same(flag: String) throws {
         let script = Process()
         let output = Pipe()

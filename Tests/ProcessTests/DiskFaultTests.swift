@@ -45,7 +45,7 @@ struct DiskFaultTests {
     }
 
     @Test(
-        "A write or sync that fails ends the node with a clear message; it says no word more, and the others go on",
+        "A failed write or sync stops the node with a clear message; it sends nothing more, and the others continue",
         .timeLimit(.minutes(3)),
         arguments: [TestCluster.Fault.failSync, .failWrite]
     )
@@ -70,7 +70,7 @@ struct DiskFaultTests {
         for number in log.numbers {
             #expect(try await Self.isAssigned(number, at: 1, cluster), "\(number)")
         }
-        // The second sync would succeed: the data would still not be there.
+        // A second sync would succeed, but the data would still be missing.
         try cluster.start(3)
         #expect(try await cluster.waitForEnd(3) != 0)
         #expect(cluster.log(3).contains("a write to this store failed earlier"))
@@ -83,7 +83,7 @@ struct DiskFaultTests {
     }
 
     @Test(
-        "On a full disk a node reads on, refuses changes, takes none of the others' and lives; with room it catches up",
+        "On a full disk a node stays up, serves reads, and refuses all writes; with space again, it catches up",
         .timeLimit(.minutes(3))
     )
     func full() async throws {
@@ -105,13 +105,13 @@ struct DiskFaultTests {
         }
         #expect(try await Self.position(of: 3, cluster) == before, "what node 3 votes for fills its disk")
         #expect(try await Self.isAssigned(Self.number(0, 59), at: 3, cluster))
-        // Even without a byte left it lives.
+        // The node stays up even with no space left.
         try cluster.begin(.room, at: 3, "0")
         for index in 60..<90 {
             #expect(try await Self.claim(Self.number(0, index), at: 2, cluster).status == 201)
         }
         #expect(try await Self.isAssigned(Self.number(0, 89), at: 3, cluster))
-        // A start needs some room, and says so.
+        // Startup needs some space, and the error says so.
         cluster.kill(3)
         try cluster.start(3)
         #expect(try await cluster.waitForEnd(3) == 69)
@@ -124,7 +124,7 @@ struct DiskFaultTests {
         }
         cluster.end(.room, at: 3)
         try await cluster.wait("node 3 to notice") { cluster.log(3).contains("the disk has enough free space again") }
-        // It has to find out first what became of what it had accepted before.
+        // The node first has to learn the outcome of what it accepted earlier.
         try await cluster.waitUntilReady(3)
         #expect(try await Self.claim(Self.number(0, 90), at: 3, cluster).status == 201)
         try await cluster.wait("node 3 to have caught up") {
@@ -134,7 +134,10 @@ struct DiskFaultTests {
         #expect(cluster.isRunning(3))
     }
 
-    @Test("With two of three disks full no node takes changes, and each says so; reads go on", .timeLimit(.minutes(2)))
+    @Test(
+        "With two of three disks full, every node refuses changes and says why, and reads still work",
+        .timeLimit(.minutes(2))
+    )
     func twoFull() async throws {
         let cluster = try await Self.started()
         defer { cluster.stopAllAndRemove() }
@@ -178,7 +181,7 @@ struct DiskFaultTests {
         }
     }
 
-    /// Claims numbers of its own until the task is cancelled.
+    /// Claims its own set of numbers until the task is canceled.
     private static func write(at node: Int, _ cluster: TestCluster, _ log: ClientLog, _ client: Int) async throws {
         var index = 0
         while !Task.isCancelled {
@@ -197,7 +200,7 @@ struct DiskFaultTests {
     }
 
     @Test(
-        "A disk that says synced and is not: after a power failure its node knows that it forgot, and never votes again",
+        "If a disk ignores syncs, its node detects the loss after a power failure and never votes again",
         .timeLimit(.minutes(3))
     )
     func lyingDisk() async throws {
@@ -207,7 +210,7 @@ struct DiskFaultTests {
         for index in 0..<40 {
             #expect(try await Self.claim(Self.number(0, index), at: 3, cluster).status == 201)
         }
-        // Its neighbours have heard how far it was.
+        // Its peers know how far it had gotten.
         let heard = ContinuousClock.now
         for node in 1...2 {
             try await cluster.wait("node \(node) to hear from node 3") {
@@ -227,8 +230,8 @@ struct DiskFaultTests {
         }
     }
 
-    /// Shows that the test above this one would notice: the same power failure, and disks that lie.
-    @Test("When all disks lie, the power failure does lose what was acknowledged", .timeLimit(.minutes(3)))
+    /// Shows that the previous test can detect a loss, using the same power failure with disks that ignore syncs.
+    @Test("If all disks ignore syncs, a power failure does lose acknowledged writes", .timeLimit(.minutes(3)))
     func allDisksLie() async throws {
         let cluster = try await Self.started()
         defer { cluster.stopAllAndRemove() }

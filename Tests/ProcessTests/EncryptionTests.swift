@@ -1,10 +1,10 @@
 import Foundation
 import Testing
 
-/// Clients that are not on loopback speak HTTPS, and know the nodes by the cluster's own authority.
+/// Clients that are not on loopback use HTTPS, and verify the nodes with the cluster's own CA.
 @Suite(.enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
 struct EncryptionTests {
-    @Test("Over HTTPS a client trusts the cluster's authority and no other", .timeLimit(.minutes(5)))
+    @Test("Over HTTPS, a client trusts the cluster's CA and no other", .timeLimit(.minutes(5)))
     func encryption() async throws {
         let cluster = try TestCluster(isPlain: false)
         defer { cluster.stopAllAndRemove() }

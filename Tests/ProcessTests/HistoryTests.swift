@@ -1,12 +1,12 @@
 import Foundation
 import Testing
 
-/// What a node knows of the past when it was away.
+/// The history that a node serves after it was down.
 @Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
 struct HistoryTests {
     static let number = "+12125550142"
 
-    /// The versions of a history, and whether its chain of hashes was found whole.
+    /// The versions in a history, and whether its hash chain verified.
     private func history(_ cluster: TestCluster, _ node: Int) async throws -> (versions: [Int], isVerified: Bool) {
         let answer = try await cluster.call(.GET, node, "/v1/numbers/\(Self.number)/history?verify=true")
         try #require(answer.status == 200, "\(answer.body)")
@@ -15,7 +15,7 @@ struct HistoryTests {
         return (versions.compactMap { $0["version"] as? Int }, object["verified"] as? Bool ?? false)
     }
 
-    @Test("A node that missed versions gets them from its neighbours, and keeps them", .timeLimit(.minutes(3)))
+    @Test("A node that missed versions gets them from its peers, and keeps them", .timeLimit(.minutes(3)))
     func missedVersions() async throws {
         let cluster = try TestCluster()
         defer { cluster.stopAllAndRemove() }
@@ -48,7 +48,7 @@ struct HistoryTests {
         let whole = try await history(cluster, 3)
         #expect(whole.versions == Array(1...6))
         #expect(whole.isVerified)
-        // In the background it puts into its own store what it had missed.
+        // In the background, it saves the missed versions to its own store.
         try await cluster.wait("the history of node 3 to be repaired") {
             try await cluster.call(.GET, 3, "/metrics").body.contains("e164_history_missing_entries 0")
         }
@@ -61,7 +61,10 @@ struct HistoryTests {
         #expect(past.json["cnam"] == "NAME 4")
     }
 
-    @Test("Histories come in pages, also where a node missed more than it asks for at once", .timeLimit(.minutes(3)))
+    @Test(
+        "Histories are paged, even when a node missed more versions than it requests at once",
+        .timeLimit(.minutes(3))
+    )
     func longGap() async throws {
         let cluster = try TestCluster()
         defer { cluster.stopAllAndRemove() }
@@ -111,7 +114,7 @@ struct HistoryTests {
         #expect(past.json["cnam"] == "NAME 400")
     }
 
-    @Test("Whoever follows the changes goes on at another node and misses nothing", .timeLimit(.minutes(3)))
+    @Test("A change feed client can continue on another node without missing anything", .timeLimit(.minutes(3)))
     func followingAfterFailover() async throws {
         let cluster = try TestCluster()
         defer { cluster.stopAllAndRemove() }
@@ -154,7 +157,7 @@ struct HistoryTests {
             cursor = try #require(page.json["next"])
             return later.isSuperset(of: (20..<30).map { "+12125550\(100 + $0)" })
         }
-        // Some may come again, but not everything.
+        // Some changes may be repeated, but not all.
         #expect(later.count < 30)
     }
 }

@@ -3,7 +3,7 @@ import Testing
 
 @Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
 struct InterruptionTests {
-    @Test("Ctrl-C in an import says how far it came and how to go on, which works", .timeLimit(.minutes(2)))
+    @Test("Ctrl-C during an import reports the progress and how to resume, and resuming works", .timeLimit(.minutes(2)))
     func importing() async throws {
         let cluster = try TestCluster(count: 1)
         defer { cluster.stopAllAndRemove() }

@@ -1,10 +1,10 @@
 import Foundation
 import Testing
 
-/// Large orders at nodes that die.
+/// Large orders on nodes that die.
 @Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
 struct JobTests {
-    @Test("A large order survives the death of its node, and takes every number once", .timeLimit(.minutes(5)))
+    @Test("A large order survives the death of its node, and allocates every number once", .timeLimit(.minutes(5)))
     func survivesRestart() async throws {
         let cluster = try TestCluster()
         defer { cluster.stopAllAndRemove() }
@@ -24,7 +24,7 @@ struct JobTests {
                 answer.json["counts.done"].flatMap { Int($0) } ?? 0
             )
         }
-        // Any node knows how far it is.
+        // Any node can report the order's progress.
         try await cluster.wait("the first parts", seconds: 60) { try await job(2).position >= 1_000 }
         cluster.kill(1)
         let left = try await job(2)
@@ -38,7 +38,7 @@ struct JobTests {
         #expect(again.json["state"] == "done")
     }
 
-    @Test("A large order whose node does not come back is gone on with by another one", .timeLimit(.minutes(5)))
+    @Test("Another node resumes a large order whose node does not come back", .timeLimit(.minutes(5)))
     func takeover() async throws {
         let cluster = try TestCluster()
         defer { cluster.stopAllAndRemove() }
@@ -62,14 +62,14 @@ struct JobTests {
         let left = try await job(2)
         try #require(left.json["state"] == "working", "the order was done before its node was killed")
         #expect(left.json["node"] == "1")
-        // After half a minute without a word of its node.
+        // This happens after half a minute without an update from its node.
         try await cluster.wait("another node to end the order", seconds: 150) {
             try await job(3).json["state"] == "done"
         }
         let end = try await job(2)
         #expect(end.json["node"] != "1")
         #expect(end.json["counts.done"] == "\(count)")
-        // Nothing twice: each number is at its first version.
+        // Nothing was allocated twice: each number is at its first version.
         let object = try #require(try JSONSerialization.jsonObject(with: Data(end.body.utf8)) as? [String: Any])
         let results = try #require(object["results"] as? [[String: Any]])
         #expect(results.count == 1_000)

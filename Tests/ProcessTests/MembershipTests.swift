@@ -47,7 +47,7 @@ struct MembershipTests {
         #expect(writer.longestGap < .seconds(3))
     }
 
-    @Test("A node in quarantine is replaced, and the newcomer decides with the others", .timeLimit(.minutes(5)))
+    @Test("A quarantined node is replaced, and the new node takes part in consensus", .timeLimit(.minutes(5)))
     func replace() async throws {
         let cluster = try TestCluster(count: 3, spares: 1)
         defer { cluster.stopAllAndRemove() }
@@ -64,7 +64,7 @@ struct MembershipTests {
         writer.stop()
         await writing
         try await writer.check(at: [2, 4])
-        // The one that was replaced is told so, and decides nothing any more.
+        // The replaced node is told so, and no longer takes part in consensus.
         try cluster.start(3)
         try await cluster.wait("node 3 to be told") {
             cluster.log(3).contains("is no longer a member of the cluster")

@@ -3,7 +3,10 @@ import Testing
 
 @Suite(.enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
 struct MetricsTests {
-    @Test("A node tells of its disk, store, memory, version, quarantine and certificates", .timeLimit(.minutes(1)))
+    @Test(
+        "A node reports metrics for its disk, store, memory, version, quarantine, and certificates",
+        .timeLimit(.minutes(1))
+    )
     func names() async throws {
         let cluster = try TestCluster(count: 1)
         defer { cluster.stopAllAndRemove() }
@@ -20,7 +23,8 @@ struct MetricsTests {
         #expect([729, 730].contains(value("e164_certificate_remaining_days{certificate=\"node\"}")))
         #expect(lines.contains { $0.hasPrefix("e164_build_info{version=") })
         #expect(!cluster.log(1).contains("Optional("))
-        // What alerts and dashboard ask for is there; of these only where there is something to tell.
+        // Every metric that the alerts and the dashboard use exists. These appear only when there is something to
+        // report.
         let rare = [
             "e164_backup_interval_seconds", "e164_backup_last_timestamp_seconds", "e164_message_service_failing",
             "e164_messages_failed", "e164_carrier_certificate_remaining_days",

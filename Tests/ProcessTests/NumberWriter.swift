@@ -2,7 +2,7 @@ import Foundation
 import Synchronization
 import Testing
 
-/// Allocates one number after the other, at whoever serves, and measures the longest time without a success.
+/// Allocates numbers one by one on any available node, and measures the longest time without a success.
 final class NumberWriter: Sendable {
     private struct State {
         var nodes: [Int]
@@ -15,7 +15,7 @@ final class NumberWriter: Sendable {
     private let cluster: TestCluster
     private let pause: Duration
 
-    /// `pause`: between two numbers; a long test has not enough of them for a client without one.
+    /// `pause` is the delay between numbers. Without one, a long test would run out of numbers.
     init(_ cluster: TestCluster, nodes: [Int], pause: Duration = .zero) {
         self.cluster = cluster
         self.pause = pause
@@ -73,7 +73,7 @@ final class NumberWriter: Sendable {
             let answer = try await cluster.call(.POST, 1, path, body: body)
             try #require(answer.status == 201, "\(answer.body)")
         }
-        // Looked up locally: every node has to know them.
+        // These are looked up locally, so every node must have them.
         for node in 1...cluster.count {
             try await cluster.wait("node \(node) to know the OCN") {
                 try await cluster.call(.GET, node, "/v1/ocns/9104").status == 200
@@ -81,7 +81,7 @@ final class NumberWriter: Sendable {
         }
     }
 
-    /// What was allocated is so at each of the nodes.
+    /// Checks that every node shows the allocated numbers.
     func check(at nodes: [Int]) async throws {
         #expect(allocated.count > 20)
         for path in allocated {

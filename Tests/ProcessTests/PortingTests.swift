@@ -32,14 +32,14 @@ struct PortingTests {
         )
     }
 
-    /// Who has a number, as a quorum says.
+    /// A number's holder, by quorum read.
     private static func holder(_ cluster: TestCluster, _ node: Int, _ number: String) async throws -> String {
         let answer = try await cluster.call(.GET, node, "/v1/numbers/\(number)")
         return "\(answer.json["ocn"] ?? "-") from \(answer.json["ported_from"] ?? "-") \(answer.json["version"] ?? "-")"
     }
 
     @Test(
-        "A port with a node dead: PIN at node 1, port at node 2, and node 3 agrees when it is back",
+        "A port with one node down: PIN on node 1, port on node 2, and node 3 agrees when it returns",
         .timeLimit(.minutes(3))
     )
     func deadNode() async throws {
@@ -84,7 +84,7 @@ struct PortingTests {
             return try await group.reduce(into: []) { $0.append($1) }
         }
         let tried = answers.filter { $0.json["code"] == "wrong-pin" }
-        // So many at once may also end without a try: then nothing was written and no PIN was compared.
+        // With this much contention, a request can end without an attempt: nothing is written and no PIN is checked.
         let refusals = ["locked-out", "rate-limited", "overloaded", "no-quorum"]
         let refused = answers.filter { refusals.contains($0.json["code"] ?? "") }
         #expect(tried.count == 5, "\(answers.map(\.body))")
@@ -125,7 +125,7 @@ struct PortingTests {
         defer { cluster.stopAllAndRemove() }
         try await cluster.startAll()
         try await ContestTests.prepare(cluster)
-        // From before the PIN is compared until after the answer.
+        // The kill times range from before the PIN check to after the response.
         for (round, delay) in [0, 100, 200, 350, 500, 700].enumerated() {
             let number = "+1212736020\(round)"
             try await Self.allocate(cluster, number)
@@ -135,7 +135,7 @@ struct PortingTests {
             try await Task.sleep(for: .milliseconds(delay))
             cluster.kill(1)
             _ = await lost
-            // The same request at another node finishes it, or says that it is done; never a second port.
+            // A retry on another node finishes the port or reports it as done. It never starts a second port.
             var answer: TestCluster.Answer?
             try await cluster.wait("the others to port \(number)") {
                 answer = try? await Self.port(cluster, 3, number, pin, request: request)
@@ -150,7 +150,7 @@ struct PortingTests {
     }
 
     @Test(
-        "A notice is sent by the node that made the change, once, even if it died in between",
+        "A notification is sent once, by the node that made the change, even if that node died in between",
         .timeLimit(.minutes(3))
     )
     func notices() async throws {
@@ -170,7 +170,7 @@ struct PortingTests {
         try await cluster.wait("node 2 to tell of the PIN") {
             try await cluster.call(.GET, 2, "/v1/outbox").body.contains(#""event":"pin-changed""#)
         }
-        // The next change, and the node is gone at once.
+        // Make the next change, and kill the node immediately.
         _ = try await Self.pin(cluster, 2, number)
         cluster.kill(2)
         try cluster.start(2)
@@ -179,7 +179,7 @@ struct PortingTests {
             let body = try await cluster.call(.GET, node, "/v1/messages").body
             return body.components(separatedBy: #""state":""#).dropFirst().map { String($0.prefix { $0 != "\"" }) }
         }
-        // Every node knows of both messages, and of nobody else's.
+        // Every node knows about both messages, and no others.
         for node in 1...3 {
             try await cluster.wait("node \(node) to know that both notices were sent", seconds: 60) {
                 try await states(node) == ["sent", "sent"]
@@ -191,7 +191,7 @@ struct PortingTests {
         }
     }
 
-    /// No PIN stands in any log, history, list, feed, outbox or metric.
+    /// No PIN appears in any log, history, list, feed, outbox, or metric.
     private static func expectNowhere(_ secrets: [String], _ cluster: TestCluster, _ number: String) async throws {
         let paths = [
             "/v1/numbers/\(number)", "/v1/numbers/\(number)/history?verify=true", "/v1/changes", "/metrics",

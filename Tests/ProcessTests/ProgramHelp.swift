@@ -10,7 +10,7 @@ struct ProgramHelp {
         let options: Set<String>
     }
 
-    /// Those that do something.
+    /// The commands that run something, as opposed to groups.
     let leaves: [Command]
 
     struct Unreadable: Error {}
@@ -45,7 +45,7 @@ struct ProgramHelp {
 
     /// Runs the program to its end.
     ///
-    /// `variables`: Set in its environment beside those of this process.
+    /// `variables` are added to the environment that it inherits from this process.
     static func run(
         _ arguments: [String],
         with variables: [String: String] = [:]

@@ -1,10 +1,10 @@
 import Foundation
 import Testing
 
-/// What the prototype of 2015 got wrong (`docs/internals/TESTING.md`, "The prototype"), as far as it takes several nodes to show.
+/// The defects of the 2015 prototype (`docs/internals/TESTING.md`, "The prototype") that take several nodes to show.
 @Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
 struct PrototypeDefectTests {
-    @Test("P3: what becomes of a number is decided by a majority, and each node shows it", .timeLimit(.minutes(3)))
+    @Test("P3: a majority decides each change to a number, and every node shows it", .timeLimit(.minutes(3)))
     func everywhere() async throws {
         let cluster = try TestCluster()
         defer { cluster.stopAllAndRemove() }
@@ -29,7 +29,7 @@ struct PrototypeDefectTests {
                 }
             }
         }
-        // Without a majority nothing is decided, neither here nor there.
+        // Without a majority, no node decides anything.
         cluster.kill(2)
         cluster.kill(3)
         let refused = try await cluster.call(.POST, 1, path + "/suspend", body: "{}", seconds: 30)

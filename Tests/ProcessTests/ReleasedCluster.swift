@@ -1,20 +1,20 @@
 import Foundation
 
-/// Three stopped nodes of a release, as they lie beside the repository.
+/// Three stopped nodes of a release, stored next to the repository.
 struct ReleasedCluster {
-    /// The first system administrator's.
+    /// The first system administrator's key.
     let key: String
     private let archive: String
     private let basePort: Int
 
-    /// The newest release's; `nil` where there is none, so that the tests skip.
+    /// The newest release's cluster, or `nil` if there is none, in which case the tests are skipped.
     static let newest: ReleasedCluster? = {
         let root = RepositoryFile.path("../shared/released")
         let releases = (try? FileManager.default.contentsOfDirectory(atPath: root)) ?? []
         return releases.sorted().compactMap { ReleasedCluster(folder: "\(root)/\($0)") }.last
     }()
 
-    /// That release's program, if somebody has built it; else the nodes are of the program under test from the start.
+    /// That release's program, if it has been built. Otherwise, the nodes run the program under test from the start.
     static var program: String? { ProcessInfo.processInfo.environment["E164_RELEASED_PROGRAM"] }
 
     private init?(folder: String) {
@@ -38,7 +38,7 @@ struct ReleasedCluster {
         archive = "\(folder)/\(data.archive)"
     }
 
-    /// Clients' ports begin at `basePort`; those for peers, which began a thousand above, come right behind.
+    /// Client ports start at `basePort`. Peer ports, which originally started 1,000 higher, follow immediately.
     func unpack(to folder: String, basePort: Int) throws {
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         let tar = Process()

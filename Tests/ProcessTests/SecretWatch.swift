@@ -1,8 +1,8 @@
 import Foundation
 
-/// Remembers every secret that a test uses and everything that nodes say, and finds the ones in the other.
+/// Records every secret that a test uses and all output of the nodes, and searches the output for the secrets.
 ///
-/// An answer that is to show a secret, as the one that makes a PIN, is let pass for that secret alone.
+/// A response that is meant to show a secret, such as the one that creates a PIN, is exempt for that secret only.
 actor SecretWatch {
     private struct Place {
         let name: String
@@ -13,19 +13,19 @@ actor SecretWatch {
     private var secrets: [String: String] = [:]
     private var places: [Place] = []
 
-    /// A secret that was made or is going to be used. `name`: what messages call it.
+    /// Records a secret that was created or will be used. Failure messages call it `name`.
     @discardableResult
     func add(_ name: String, _ secret: String) -> String {
         secrets[name] = secret
         return secret
     }
 
-    /// Something that a node said. `mayShow`: names of the secrets that it is there to show.
+    /// Records output of a node. `mayShow` names the secrets that the output is meant to show.
     func note(_ name: String, _ text: String, mayShow: String...) {
         places.append(Place(name: name, bytes: Data(text.utf8), mayShow: Set(mayShow)))
     }
 
-    /// Every file below a directory, as it lies on the disk.
+    /// Records every file under a directory, as stored on disk.
     func noteFiles(below directory: String) throws {
         let root = URL(fileURLWithPath: directory)
         let files = FileManager.default.enumerator(at: root, includingPropertiesForKeys: [.isRegularFileKey])
@@ -37,7 +37,7 @@ actor SecretWatch {
         }
     }
 
-    /// `secret in place`, for each that stands where it must not.
+    /// Returns `secret in place` for each secret that appears where it must not.
     func findings() -> [String] {
         var findings: [String] = []
         for (name, secret) in secrets.sorted(by: { $0.key < $1.key }) {
@@ -51,14 +51,14 @@ actor SecretWatch {
         return findings
     }
 
-    /// The places in which a text stands, by name.
+    /// The names of the places where a text appears.
     func places(with text: String) -> [String] {
         places.filter { $0.bytes.range(of: Data(text.utf8)) != nil }.map(\.name)
     }
 
     var count: (secrets: Int, places: Int) { (secrets.count, places.count) }
 
-    /// As it was shown, as it is typed, and as programs pass bytes on.
+    /// The secret as displayed, as typed, and in the encodings that programs use for bytes.
     private static func forms(of secret: String) -> Set<String> {
         let plain = secret.replacingOccurrences(of: "-", with: "")
         var forms: Set<String> = []

@@ -1,8 +1,8 @@
 import Foundation
 import Testing
 
-/// No secret that anybody uses stands anywhere but in the answer that is there to show it: issue by issue what people do
-/// with passwords, codes, PINs and tokens, at three real nodes that log everything, and then a search through it all.
+/// A secret must appear only in the response that is meant to show it. This test uses passwords, codes, PINs, and
+/// tokens in every way that people do, on three real nodes that log everything, and then searches all of the output.
 @Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
 struct SecretsTests {
     private static let manager = "manager@carrier-a.example"
@@ -26,7 +26,7 @@ struct SecretsTests {
         }
     }
 
-    @Test("No secret stands in a log, history, list, export, feed, metric, error or file", .timeLimit(.minutes(10)))
+    @Test("No secret appears in a log, history, list, export, feed, metric, error, or file", .timeLimit(.minutes(10)))
     func everywhere() async throws {
         defer { cluster.stopAllAndRemove() }
         await watch.add("first key", cluster.firstKey)
@@ -43,14 +43,14 @@ struct SecretsTests {
         _ = try await ask("log out", .DELETE, 2, "/v1/session", token: manager)
         _ = try await ask("log out everywhere", .DELETE, 3, "/v1/sessions", token: subscriber)
 
-        // What a node makes of its files when it comes back is looked through too.
+        // Also search the files as a node rewrites them on restart.
         cluster.kill(3)
         try cluster.start(3)
         try await cluster.waitUntilReady(3)
         try await collect(key)
         let findings = await watch.findings()
         #expect(findings.isEmpty, "\(findings.joined(separator: "\n"))")
-        // The search would find something: what is no secret stands where it should.
+        // Check that the search works: values that are not secret appear where expected.
         let mail = await watch.places(with: Self.manager)
         for node in 1...3 {
             #expect(mail.contains { $0.contains("/node-\(node)/") }, "nothing in the files of \(node)")
@@ -64,7 +64,7 @@ struct SecretsTests {
 
     // MARK: - What people do
 
-    /// Asks, and keeps the answer to be searched. `mayShow`: the secrets that the answer is there to show.
+    /// Sends a request and keeps the response for the search. `mayShow` names the secrets that it is meant to show.
     private func ask(
         _ what: String,
         _ method: TestCluster.Method,
@@ -89,7 +89,7 @@ struct SecretsTests {
         return answer
     }
 
-    /// The same for an answer that shows a secret which it has made.
+    /// The same, for a response that shows a newly created secret.
     private func make(
         _ secret: String,
         member: String,
@@ -107,7 +107,7 @@ struct SecretsTests {
 
     private func password(_ name: String, _ secret: String) async -> String { await watch.add(name, secret) }
 
-    /// The latest code that a node would have sent. The outbox is there to show it.
+    /// The latest code that a node would have sent. The outbox is meant to show it.
     private func code(_ name: String, _ event: String, _ node: Int) async throws -> String {
         let outbox = try await cluster.call(.GET, node, "/v1/outbox")
         let items = try JSONSerialization.jsonObject(with: Data(outbox.body.utf8)) as? [String: Any]
@@ -190,7 +190,7 @@ struct SecretsTests {
         )
     }
 
-    /// A verified contact, and a forgotten password by way of it.
+    /// A verified contact, and a password reset through it.
     private func contact(_ subscriber: String) async throws {
         let path = "/v1/numbers/\(Self.number)"
         let mail = #"{"mail": "\#(Self.contact)"}"#
@@ -200,7 +200,7 @@ struct SecretsTests {
         let verify = path + "/contact/verify"
         _ = try await ask("?", .POST, 1, verify, #"{"code": "\#(wrong)"}"#, token: subscriber, expecting: 403)
         _ = try await ask("!", .POST, 3, verify, #"{"code": "\#(code)"}"#, token: subscriber, expecting: 200)
-        // Codes come once a minute; the invitation may have been less than one ago, so this may have to wait.
+        // Codes are limited to one per minute, and the invitation may be more recent, so this may have to wait.
         var reset: String?
         try await cluster.wait("a code in place of a forgotten password", seconds: 120) {
             _ = try await ask("forgotten", .POST, 1, path + "/reset", #"{"to": "mail"}"#, expecting: 202)
@@ -213,7 +213,7 @@ struct SecretsTests {
         _ = try await ask("a new password", .POST, 3, path + "/reset", body, expecting: 200)
     }
 
-    /// Got, replaced, chosen, shown wrong and right, and in lists.
+    /// PINs are generated, replaced, chosen, submitted wrongly and correctly, and used in lists.
     private func pins(_ key: String, _ subscriber: String) async throws {
         let path = "/v1/numbers/\(Self.number)"
         _ = try await make("first PIN", member: "pin", 1, path + "/pin", token: key)
@@ -265,7 +265,7 @@ struct SecretsTests {
         _ = try await ask("a forged key", .GET, 1, "/v1/session", token: forged, expecting: 401)
     }
 
-    // MARK: - Everything that is there to be seen
+    // MARK: - Everything that can be read
 
     private func collect(_ key: String) async throws {
         let number = "/v1/numbers/\(Self.number)"

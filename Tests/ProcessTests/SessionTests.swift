@@ -5,7 +5,10 @@ import Testing
 struct SessionTests {
     static let mail = "jane@carrier.example"
 
-    @Test("A session and a lock-out hold at every node, and outlive the node that made them", .timeLimit(.minutes(3)))
+    @Test(
+        "A session and a lockout apply on every node, and outlive the node that created them",
+        .timeLimit(.minutes(3))
+    )
     func everyNode() async throws {
         let cluster = try TestCluster()
         defer { cluster.stopAllAndRemove() }

@@ -1,8 +1,9 @@
 import Foundation
 
-/// Faults of a node's disk and clock, by the library that `scripts/build-faults` makes of `Tests/Faults/faults.c`.
+/// Disk and clock faults for a node, injected by the library that `scripts/build-faults` builds from
+/// `Tests/Faults/faults.c`.
 extension TestCluster {
-    /// What can be wrong; the comment at the head of the library says what each does.
+    /// The available faults. The comment at the top of the library describes each one.
     enum Fault: String {
         case failSync = "fail-sync"
         case failWrite = "fail-write"
@@ -12,7 +13,7 @@ extension TestCluster {
         case clock
     }
 
-    /// The library; `nil` where it has not been built, so that the tests skip.
+    /// The library, or `nil` if it has not been built, in which case the tests are skipped.
     static var faultLibrary: String? {
         let path = ProcessInfo.processInfo.environment["E164_FAULTS"] ?? ""
         return binary != nil && FileManager.default.isReadableFile(atPath: path) ? path : nil
@@ -26,7 +27,7 @@ extension TestCluster {
     /// Begins a fault, or changes it.
     func begin(_ fault: Fault, at node: Int, _ text: String = "") throws {
         try FileManager.default.createDirectory(atPath: control(node), withIntermediateDirectories: true)
-        // Renamed into its place, so that nobody reads half of it.
+        // Rename the file into place, so that a partial file is never read.
         try Data(text.utf8).write(to: URL(fileURLWithPath: "\(control(node))/\(fault.rawValue)"), options: .atomic)
     }
 
@@ -34,19 +35,19 @@ extension TestCluster {
         try? FileManager.default.removeItem(atPath: "\(control(node))/\(fault.rawValue)")
     }
 
-    /// Whether a fault that happens once has not happened yet.
+    /// Whether a one-time fault is still pending.
     func isPending(_ fault: Fault, at node: Int) -> Bool {
         FileManager.default.fileExists(atPath: "\(control(node))/\(fault.rawValue)")
     }
 
-    /// What a power failure takes of what was not synced.
+    /// How much unsynced data a power failure loses.
     enum Loss: String {
-        /// All but a part at random, as a torn write leaves it. Now and then that is nothing that matters.
+        /// Loses all but a random part, as a torn write does. Sometimes nothing important is lost.
         case tail
         case everything
     }
 
-    /// Ends nodes as a power failure does: at once, and what they did not sync is lost at their next start.
+    /// Stops nodes immediately, as a power failure does. Their unsynced data is lost at their next start.
     func cutPower(_ nodes: [Int], losing loss: Loss = .tail) throws {
         for node in nodes {
             kill(node)

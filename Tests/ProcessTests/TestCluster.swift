@@ -5,13 +5,13 @@ import NIOCore
 import NIOHTTP1
 import Synchronization
 
-/// Real nodes, as processes of the built program, on loopback. Ends every process it started.
+/// Real nodes that run as processes of the built program on loopback. Stops every process that it started.
 final class TestCluster: Sendable {
     struct Failure: Error, CustomStringConvertible {
         let description: String
     }
 
-    /// An answer of a node.
+    /// A node's response.
     struct Answer: Sendable {
         let status: Int
         let json: [String: String]
@@ -24,16 +24,16 @@ final class TestCluster: Sendable {
     let spares: Int
     let firstKey: String
     private let isPlain: Bool
-    /// As it stands in a URL.
+    /// The host as it appears in a URL.
     private let host: String
     private let basePort: Int
     private let processes = Mutex<[Int: pid_t]>([:])
     /// The library of disk and clock faults that the nodes are started with; see `Tests/Faults/faults.c`.
     let faults: String?
-    /// The folder on the disk that `faults` are about, within a node's own unless it begins with a slash.
+    /// The folder that `faults` apply to, relative to the node's folder unless it starts with a slash.
     let disk: String
 
-    /// The program under test; `nil` where it has not been built, so that the tests skip.
+    /// The program under test, or `nil` if it has not been built, in which case the tests are skipped.
     static var binary: String? {
         let path = ProcessInfo.processInfo.environment["E164_BINARY"] ?? ""
         return FileManager.default.isExecutableFile(atPath: path) ? path : nil
@@ -41,10 +41,9 @@ final class TestCluster: Sendable {
 
     /// Makes a cluster; `startAll` starts its nodes.
     ///
-    /// `host`: Where the nodes are, an address of IPv6 in brackets.
-    /// `isPlain`: clients reach it by HTTP, else by HTTPS with the certificates of the cluster's own authority.
-    /// `faults`: a library to load into each node.
-    /// `disk`: The folder that they are about.
+    /// `host` is the nodes' address, in brackets for IPv6. If `isPlain` is true, clients use HTTP; otherwise they use
+    /// HTTPS with certificates from the cluster's own CA. `faults` is a library to load into each node, and `disk` is
+    /// the folder that the faults apply to.
     init(
         count: Int = 3,
         spares: Int = 0,
@@ -68,7 +67,7 @@ final class TestCluster: Sendable {
         firstKey = try TestCluster.make(arguments)
     }
 
-    /// A new cluster of what a backup holds, at the places of another one.
+    /// Restores a backup as a new cluster, at the addresses of another cluster.
     init(restoring backup: String, inPlaceOf old: TestCluster) throws {
         count = old.count
         spares = 0
@@ -83,7 +82,7 @@ final class TestCluster: Sendable {
         firstKey = try TestCluster.make(arguments)
     }
 
-    /// The stopped nodes of a release, at ports of this cluster's own.
+    /// The stopped nodes of a release, moved to this cluster's ports.
     init(_ released: ReleasedCluster) throws {
         count = 3
         spares = 0
@@ -98,7 +97,7 @@ final class TestCluster: Sendable {
         directory = folder
     }
 
-    /// Runs a command that ends with a key on standard output.
+    /// Runs a command that prints a key on standard output.
     private static func make(_ arguments: [String]) throws -> String {
         guard let binary = TestCluster.binary else { throw Failure(description: "E164_BINARY names no program") }
         let process = Process()
@@ -123,9 +122,9 @@ final class TestCluster: Sendable {
         "\(host):\(basePort + all + node - 1):\(basePort + node - 1)"
     }
 
-    /// A stretch of ports that were all free a moment ago.
+    /// A range of ports that were all free a moment ago.
     ///
-    /// `offset`: as many more, so far above them, must be free as well.
+    /// A second range of the same size, `offset` higher, must also be free.
     static func freePorts(_ count: Int, beside offset: Int = 0) throws -> Int {
         for _ in 0..<200 {
             let base = Int.random(in: 20_000..<31_000)
@@ -162,7 +161,7 @@ final class TestCluster: Sendable {
 
     // MARK: - Processes
 
-    /// `program`: another one than the one under test.
+    /// Pass `program` to run a different program from the one under test.
     func start(_ node: Int, program: String? = nil) throws {
         guard let binary = program ?? TestCluster.binary else { return }
         let log = "\(directory)/node-\(node)/node.log"
@@ -196,7 +195,7 @@ final class TestCluster: Sendable {
     /// Ends a node at once, as a power cut would, and waits until it is gone.
     func kill(_ node: Int) { end(node, SIGKILL) }
 
-    /// Asks a node to stop in good order.
+    /// Asks a node to shut down gracefully.
     ///
     /// - Returns: Its exit status, -1 if a signal ended it.
     @discardableResult
@@ -229,7 +228,7 @@ final class TestCluster: Sendable {
         try? FileManager.default.removeItem(atPath: directory)
     }
 
-    /// Ready: serves, and sees a majority.
+    /// A node is ready when it serves requests and can reach a majority.
     func waitUntilReady(_ node: Int, seconds: Double = 30) async throws {
         try await wait("node \(node) to be ready", seconds: seconds) {
             (try? await self.call(.GET, node, "/readyz"))?.status == 200
@@ -248,7 +247,7 @@ final class TestCluster: Sendable {
 
     /// Runs the command line against some nodes.
     ///
-    /// - Returns: What it said, on both outputs, and its exit status.
+    /// - Returns: Its standard output and standard error, and its exit status.
     func run(_ arguments: [String], at nodes: [Int]) async throws -> (status: Int32, text: String) {
         guard let binary = TestCluster.binary else { throw Failure(description: "no program") }
         let process = Process()
@@ -268,8 +267,8 @@ final class TestCluster: Sendable {
 
     // MARK: - Requests
 
-    /// A node that is dead is known to be so at once: by default the library tries to connect until the time is up, and who
-    /// asks a dead node first would need ten seconds for each question.
+    /// Detect a dead node immediately. By default, the library keeps trying to connect until the timeout, so each
+    /// request that tries a dead node first would take ten seconds.
     private static let http: HTTPClient = {
         var settings = HTTPClient.Configuration()
         settings.connectionPool.retryConnectionEstablishment = false

@@ -3,7 +3,7 @@ import Glibc
 
 /// A demo of three nodes in a directory of its own.
 final class TestDemo: Sendable {
-    /// Where commands are typed; the demo's data is in `e164-demo` below it, as people have it.
+    /// The working directory for commands. The demo's data is in `e164-demo` below it, as it is for users.
     let directory: String
     let basePort: Int
     private let pid: pid_t
@@ -18,7 +18,7 @@ final class TestDemo: Sendable {
         pid = try TestDemo.start(binary, basePort: basePort, in: directory)
     }
 
-    /// With its data and its output in the directory, and nothing to read.
+    /// Runs with its data and output in the directory, and with no standard input.
     private static func start(_ binary: String, basePort: Int, in directory: String) throws -> pid_t {
         let log = directory + "/.demo-output"
         var actions = posix_spawn_file_actions_t()

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// From a release to the program under test and back, one node after the other, as OPERATIONS says.
+/// A rolling upgrade from a release to the program under test and back, as OPERATIONS describes.
 @Suite(
     .serialized,
     .enabled(
@@ -10,7 +10,7 @@ import Testing
     )
 )
 struct UpgradeTests {
-    @Test("Nodes of a release are upgraded one by one, and taken back, while a client writes", .timeLimit(.minutes(5)))
+    @Test("Nodes of a release are upgraded one by one, and rolled back, while a client writes", .timeLimit(.minutes(5)))
     func rollingUpgrade() async throws {
         let cluster = try TestCluster(try #require(ReleasedCluster.newest))
         defer { cluster.stopAllAndRemove() }
@@ -18,7 +18,7 @@ struct UpgradeTests {
         for node in 1...3 { try await cluster.waitUntilReady(node) }
         let writer = NumberWriter(cluster, nodes: [1, 2, 3])
         async let writing: Void = writer.run()
-        // Without a release's program there is nothing to go back to.
+        // Without the release's program, there is nothing to roll back to.
         let ways: [String?] = ReleasedCluster.program.map { [nil, $0] } ?? [nil]
         for program in ways {
             for node in 1...3 {
@@ -33,10 +33,10 @@ struct UpgradeTests {
         }
         writer.stop()
         await writing
-        // An attempt that meets a node as it stops takes 3 seconds at worst, and so may the next one.
+        // An attempt that reaches a stopping node takes up to 3 seconds, and so can the next one.
         #expect(writer.longestGap < .seconds(10))
         try await writer.check(at: [1, 2, 3])
-        // What the release had given out is there, with its history.
+        // The numbers that the release allocated still exist, with their history.
         for node in 1...3 {
             let number = try await cluster.call(.GET, node, "/v1/numbers/+12127361000")
             #expect(number.json["ocn"] == "9104" && number.json["cnam"] == "JOHN DOE", "\(number.body)")

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// What a node does by itself for its operator: backups by schedule, a log for programs; and what `e164 doctor` says of it.
+/// A node's automatic maintenance (scheduled backups and a machine-readable log), and what `e164 doctor` reports.
 @Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
 struct UpkeepTests {
     private static let password = "hunter2-of-the-mail-server"
@@ -17,7 +17,7 @@ struct UpkeepTests {
     }
 
     @Test(
-        "A node backs up by schedule, keeps as many as it should and what is not its own; a cluster is made of the last one",
+        "Scheduled backups keep the configured count, leave other files alone, and can be restored",
         .timeLimit(.minutes(2))
     )
     func schedule() async throws {
@@ -70,7 +70,7 @@ struct UpkeepTests {
     }
 
     @Test(
-        "The doctor finds nothing wrong with a sound node, says what is wrong otherwise, and tells no secret",
+        "The doctor passes a healthy node, reports problems on an unhealthy one, and reveals no secrets",
         .timeLimit(.minutes(2))
     )
     func doctor() async throws {
@@ -98,7 +98,10 @@ struct UpkeepTests {
         try FileManager.default.setAttributes([.posixPermissions: 0o644], ofItemAtPath: keyFile)
         let (second, sick) = try await cluster.run(arguments, at: [1])
         #expect(second == 1 && sick.contains("2 problems found"), "\(sick)")
-        #expect(sick.contains("every user on this machine can read \(keyFile)") && sick.contains("chmod o= "), "\(sick)")
+        #expect(
+            sick.contains("every user on this machine can read \(keyFile)") && sick.contains("chmod o= "),
+            "\(sick)"
+        )
         #expect(sick.contains("Check that it is running."), "\(sick)")
     }
 }

@@ -6,7 +6,7 @@ import Synchronization
 import Testing
 import Wire
 
-/// Nodes compare what they hold, with differences that somebody planted on a stopped node's disk.
+/// Anti-entropy between nodes, with differences that the test plants on a stopped node's disk.
 @Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
 struct VerificationTests {
     private static let released = "+12125560001"
@@ -16,7 +16,8 @@ struct VerificationTests {
 
     /// Puts the released number's first version back under a low ballot, and another value under the other one's ballot.
     ///
-    /// The cursors go past all that the neighbours hold, so that no feed mends what the comparison is to find.
+    /// Move the cursors past everything that the peers hold, so that replication does not repair what anti-entropy
+    /// should find.
     private static func plant(_ cluster: TestCluster) throws {
         let path = "\(cluster.directory)/node-3/data"
         let identity = try #require(try Store.identity(at: path))
@@ -61,7 +62,7 @@ struct VerificationTests {
     }
 
     @Test(
-        "What was planted on a disk is named; a majority mends it, and two values under one ballot raise an alarm",
+        "Planted differences are reported and repaired by a majority; two values under one ballot raise an alarm",
         .timeLimit(.minutes(3))
     )
     func planted() async throws {
