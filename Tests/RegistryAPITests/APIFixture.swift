@@ -11,12 +11,12 @@ import RegistryAPI
 import RegistryTestSupport
 import Testing
 
-/// The whole API over a registry in memory, and short forms for asking it.
+/// The complete API on an in-memory registry, with helpers for sending requests.
 struct APIFixture: Sendable {
     let core: RegistryFixture
     let app: Application<RouterResponder<APIRequestContext>>
 
-    /// What the number parser in the place of libphonenumber says.
+    /// The errors of the stub parser that replaces libphonenumber.
     struct NotANumber: Error, CustomStringConvertible {
         var description: String { "This is not a telephone number." }
     }
@@ -30,7 +30,7 @@ struct APIFixture: Sendable {
         self.init(core, registry: core.registry, streams: streams, parseNumber: parseNumber)
     }
 
-    /// Ten digits, whatever stands between them.
+    /// Accepts ten digits with any separators.
     @Sendable
     static func digits(_ text: String) throws -> TelephoneNumber {
         guard text.contains(where: \.isNumber), let number = TelephoneNumber(digits: "1" + text.filter(\.isNumber))
@@ -61,9 +61,9 @@ struct APIFixture: Sendable {
         app = Application(router: router, logger: logger)
     }
 
-    /// Asks once.
+    /// Sends one request.
     ///
-    /// `token`: `nil` for the public.
+    /// Pass `nil` as `token` for an unauthenticated request.
     func ask(
         _ method: HTTPRequest.Method,
         _ path: String,
@@ -91,7 +91,7 @@ struct Reply: Sendable {
     let headers: HTTPFields
     let bytes: [UInt8]
     let text: String
-    /// `nil` when the body is no JSON.
+    /// `nil` if the body is not JSON.
     let json: JSONValue?
 
     init(_ response: TestResponse) {

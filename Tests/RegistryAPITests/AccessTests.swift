@@ -5,7 +5,7 @@ import RegistryAPI
 import RegistryTestSupport
 import Testing
 
-@Suite("Who sees and may do what")
+@Suite("Access control")
 struct AccessTests {
     let path = "/v1/numbers/+12122200123"
 
@@ -16,7 +16,7 @@ struct AccessTests {
         return api
     }
 
-    @Test("The public sees public fields only, other carriers semi-restricted ones, the holder all but secrets")
+    @Test("The public sees public fields, other carriers also semi-restricted ones, and the holder all but secrets")
     func fields() async throws {
         let api = try await held()
         let views: [(token: String?, semi: Bool, restricted: Bool)] = [
@@ -35,7 +35,7 @@ struct AccessTests {
         }
     }
 
-    @Test("Single fields keep to the same classes")
+    @Test("Single-field reads follow the same visibility classes")
     func singleFields() async throws {
         let api = try await held()
         #expect(try await api.ask(.get, path + "/cnam").text == "JANE")
@@ -70,7 +70,7 @@ struct AccessTests {
         #expect(try await api.ask(.get, path, headers: [.authorization: "Basic eDp5"]).status == 401)
     }
 
-    @Test("A carrier may not administer, nor look at other carriers' holdings")
+    @Test("A carrier cannot use administrative routes or view other carriers' holdings")
     func forbidden() async throws {
         let api = try await held()
         let token = api.core.telnyxToken
@@ -87,7 +87,7 @@ struct AccessTests {
         }
     }
 
-    @Test("A key's scopes narrow what it opens")
+    @Test("A key's scopes limit what it can access")
     func scopes() async throws {
         let api = try await held()
         let made = try await api.ask(

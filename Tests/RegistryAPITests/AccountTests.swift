@@ -38,7 +38,7 @@ struct AccountTests {
         return try #require(reply["token"]?.string)
     }
 
-    @Test("From invitation to log-out")
+    @Test("From invitation to logout")
     func life() async throws {
         let api = try await Self.withAccounts()
         let token = try await Self.logIn(api)
@@ -55,7 +55,7 @@ struct AccountTests {
         #expect(after.status == 401 && after.code == "unauthorised")
     }
 
-    @Test("Who has an API key is told who that is, and can't log out of it")
+    @Test("An API key can look up its own identity, but cannot log out")
     func keys() async throws {
         let api = try await Self.withAccounts()
         let who = try await api.ask(.get, "/v1/session", as: api.core.verizonToken)
@@ -69,7 +69,7 @@ struct AccountTests {
         #expect(try await api.ask(.post, "/v1/session/password", as: api.core.verizonToken, body).status == 403)
     }
 
-    @Test("Wrong names, passwords and codes are one answer each, and passwords are in none")
+    @Test("Wrong names, passwords, and codes each get a uniform response, and no response contains a password")
     func refusals() async throws {
         let api = try await Self.withAccounts()
         var answers: Set<String> = []
@@ -102,7 +102,7 @@ struct AccountTests {
         #expect(try await api.ask(.post, Self.jane + "/reset", #"{"code": "0000-0000"}"#).status == 422)
     }
 
-    @Test("Too many attempts are 429, with the time of the next")
+    @Test("Too many attempts return 429 with the retry time")
     func rates() async throws {
         let api = try await Self.withAccounts()
         var reply = try await api.ask(.get, "/healthz")
@@ -115,7 +115,7 @@ struct AccountTests {
         #expect(wait > 0 && reply.headers[.retryAfter] == "\((wait + 999) / 1_000)")
     }
 
-    @Test("A manager looks after the carrier's people; a carrier, another manager and the public do not")
+    @Test("A manager manages the carrier's accounts; a carrier, another manager, and the public cannot")
     func administration() async throws {
         let api = try await Self.withAccounts()
         try await Self.make(api, "other@telnyx.example", role: "ocnManager", ocn: "073H")
@@ -146,7 +146,7 @@ struct AccountTests {
         ]
         for (method, path, body) in asks {
             #expect(try await api.ask(method, path, body).status == 401, "\(method) \(path)")
-            // A carrier's people see the accounts of its customers alone, and there are none.
+            // A carrier's users see only its customers' accounts, and there are none.
             let own = try await api.ask(method, path, as: jane, body)
             switch (method, path) {
             case (.get, "/v1/accounts"): #expect(own["items"]?.elements?.isEmpty == true)
@@ -179,7 +179,7 @@ struct AccountTests {
         #expect(try await api.ask(.get, "/v1/session", as: token).status == 401)
     }
 
-    @Test("One's sessions are listed, ended one by one, and all at once")
+    @Test("A user can list their sessions and end them individually or all at once")
     func sessions() async throws {
         let api = try await Self.withAccounts()
         let first = try await Self.logIn(api)
@@ -201,7 +201,7 @@ struct AccountTests {
         #expect(try await api.ask(.get, "/v1/session", as: boss).status == 200)
     }
 
-    @Test("A password is changed by who is logged in")
+    @Test("A logged-in user can change their password")
     func change() async throws {
         let api = try await Self.withAccounts()
         let token = try await Self.logIn(api)
@@ -213,7 +213,7 @@ struct AccountTests {
         #expect(try await api.ask(.get, "/v1/session", as: token).status == 401)
     }
 
-    @Test("A subscriber is invited by the carrier, logs in with the number, and changes that number alone")
+    @Test("A subscriber is invited by the carrier, logs in with the number, and can change only that number")
     func subscriber() async throws {
         let api = try await Self.withAccounts()
         let number = "/v1/numbers/+12122200123"
@@ -255,7 +255,7 @@ struct AccountTests {
         #expect(items[1]["mail"] == .string("boss@verizon.example") && items[1]["code"] != nil)
     }
 
-    @Test("An API key made by somebody says so, and falls with the account")
+    @Test("An API key shows the account that created it, and stops working when that account does")
     func ownedKeys() async throws {
         let api = try await Self.withAccounts()
         let token = try await Self.logIn(api)

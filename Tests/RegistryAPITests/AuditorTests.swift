@@ -8,7 +8,7 @@ import Testing
 
 @Suite("Auditors")
 struct AuditorTests {
-    /// What only looks, and what anybody may who has forgotten a password.
+    /// Read-only operations, and the password reset operations that are open to everyone.
     private static let permitted: Set<String> = [
         "POST /v1/numbers/lookup", "POST /v1/routes", "POST /v1/session", "DELETE /v1/session",
         "POST /v1/accounts/{mail}/reset", "POST /v1/numbers/{number}/reset",

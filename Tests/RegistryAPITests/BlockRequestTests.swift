@@ -5,7 +5,7 @@ import Registry
 import RegistryTestSupport
 import Testing
 
-@Suite("Blocks that are asked for")
+@Suite("Block requests")
 struct BlockRequestTests {
     private static let body = #"{"areaCode": "212", "place": "NWYRCYZN01", "purpose": "800 lines of a hospital"}"#
 
@@ -15,7 +15,7 @@ struct BlockRequestTests {
         return "/v1/block-requests/" + (asked["id"]?.string ?? "")
     }
 
-    @Test("The registry sees what is asked for and what could be given, grants it once, and the carrier has the block")
+    @Test("The registry sees requests and candidate blocks and grants a request once, and the carrier gets the block")
     func grant() async throws {
         let api = try await APIFixture()
         let (carrier, administrator) = (api.core.verizonToken, api.core.administratorToken)
@@ -39,7 +39,7 @@ struct BlockRequestTests {
         #expect(contacts.isEmpty, "a program asked, and the carrier has no contact")
     }
 
-    @Test("What is refused says why; what is withdrawn waits for nobody; other carriers see neither")
+    @Test("A denied request has a reason, a withdrawn one is no longer pending, and other carriers see neither")
     func refusals() async throws {
         let api = try await APIFixture()
         let (carrier, administrator) = (api.core.verizonToken, api.core.administratorToken)

@@ -9,7 +9,7 @@ import Testing
 struct BlockTests {
     let path = "/v1/blocks/1212220-0"
 
-    @Test("A block is granted, transferred, donated and reclaimed, each time with the numbers that stay with others")
+    @Test("Granting, transferring, donating, and reclaiming a block each report the numbers other carriers keep")
     func life() async throws {
         let api = try await APIFixture()
         let root = api.core.administratorToken
@@ -39,7 +39,7 @@ struct BlockTests {
         }
     }
 
-    @Test("A block with more than a tenth of its numbers in use can't be donated, only reclaimed")
+    @Test("A block with more than 10% of its numbers in use cannot be donated, only reclaimed")
     func contaminated() async throws {
         let api = try await APIFixture()
         let root = api.core.administratorToken
@@ -58,7 +58,7 @@ struct BlockTests {
     }
 
     @Test(
-        "Blocks are changed by the registry only, and on the version that was seen",
+        "Only the registry can change blocks, and only at the expected version",
         arguments: ["transfer", "donate", "reclaim"]
     )
     func denied(verb: String) async throws {
@@ -71,7 +71,7 @@ struct BlockTests {
         #expect(stale.status == 412)
     }
 
-    @Test("An OCN is deactivated and an area code closed: their status says so, and allocation ends")
+    @Test("Deactivating an OCN or closing an area code shows in its status and stops allocation")
     func closing() async throws {
         let api = try await APIFixture()
         let root = api.core.administratorToken
@@ -92,7 +92,7 @@ struct BlockTests {
         #expect(leaving.status == 200)
     }
 
-    @Test("A change of an OCN that is repeated is one change, and another change under its id is none")
+    @Test("A retried OCN update is applied once, and a different update with the same ID is not applied")
     func digest() async throws {
         let api = try await APIFixture()
         let root = api.core.administratorToken

@@ -4,11 +4,11 @@ import Numbering
 import RegistryTestSupport
 import Testing
 
-@Suite("Certificates of carriers over HTTP")
+@Suite("Carrier certificates over HTTP")
 struct CarrierCertificateTests {
     private static let path = "/v1/ocns/9104/certificates"
 
-    @Test("A carrier adds a certificate, verifiers fetch it without a log-in, and a removed one is gone")
+    @Test("A carrier adds a certificate, verifiers fetch it without logging in, and a removed one is gone")
     func life() async throws {
         let api = try await APIFixture()
         let token = api.core.verizonToken

@@ -5,12 +5,12 @@ import Testing
 struct CertificateTermTests {
     private static let start = Timestamp(millisecondsSinceEpoch: 1_800_000_000_000)
 
-    /// `life`: days from start to end. `left`: days that are left of them.
+    /// A certificate that is valid for `life` days, of which `left` remain.
     @Test(
-        "An operator is told of an end in time, once it is near, and with the command that mends it",
+        "An operator is warned when an expiration is near, with the command that fixes it",
         arguments: [
             (730, 61, nil), (730, 60, "expires in 60 days"), (730, 0, "expires today"), (730, -1, "expired on"),
-            // Whoever issues certificates for weeks renews them by a program.
+            // Operators who issue certificates that last only weeks renew them automatically.
             (90, 30, nil), (90, 20, "expires in 20 days"),
         ] as [(Int, Int, String?)]
     )

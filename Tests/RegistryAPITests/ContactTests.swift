@@ -67,7 +67,7 @@ struct ContactTests {
         #expect(try await api.ask(.delete, path + "/contact/fax", as: api.core.administratorToken).status == 404)
     }
 
-    @Test("A telephone can be called instead, and every bad body is told by its field")
+    @Test("A code can be delivered by voice call, and an invalid body is reported by field")
     func bodies() async throws {
         let bad = [
             (#"{}"#, "mail"), (#"{"mail": "a@b.example", "telephone": "2122200001"}"#, "mail"),
@@ -88,7 +88,7 @@ struct ContactTests {
         #expect(soon.status == 429 && soon.code == "rate-limited")
     }
 
-    @Test("Strangers and the public see, set, verify and remove nothing")
+    @Test("Unrelated callers and the public cannot view, set, verify, or remove contacts")
     func denials() async throws {
         let requests: [(HTTPRequest.Method, String, String?)] = [
             (.get, "/contact", nil), (.post, "/contact", #"{"mail": "a@b.example"}"#),
@@ -113,7 +113,7 @@ struct ContactTests {
         #expect(api.core.outbox.entries.isEmpty)
     }
 
-    @Test("A code in place of a forgotten password goes where it is asked to, and the answer never tells")
+    @Test("A password reset code goes to the requested destination, and the response reveals nothing")
     func forgotten() async throws {
         var replies: [Reply] = []
         for number in ["+12127360001", "+12127360009"] {

@@ -20,7 +20,7 @@ struct CustomerTests {
         #expect(reply.status == 422 && reply["field"]?.string == "customer", "\(reply.text)")
     }
 
-    @Test("A customer is kept, found, named in numbers and removed")
+    @Test("A customer can be created, found, linked to numbers, and removed")
     func table() async throws {
         let api = try await APIFixture()
         let token = api.core.verizonToken
@@ -71,7 +71,7 @@ struct CustomerTests {
         #expect(try await api.ask(.get, "/v1/customers").status == 401)
     }
 
-    @Test("One PIN for all numbers names those that did not get it, and is shown once")
+    @Test("Setting one PIN for all numbers lists those that did not get it, and shows the PIN once")
     func pin() async throws {
         let api = try await APIFixture()
         let token = api.core.verizonToken

@@ -17,7 +17,7 @@ struct DirectoryTests {
     }
 
     @Test(
-        "RDAP names the carrier and nobody else, by the number and by its name in the DNS",
+        "RDAP names only the carrier, whether queried by number or by DNS name",
         arguments: ["number/+12122200123", "number/212-220-0123", "domain/3.2.1.0.0.2.2.2.1.2.1.e164.arpa"]
     )
     func found(path: String) async throws {
@@ -32,7 +32,7 @@ struct DirectoryTests {
         #expect(!reply.text.contains("JANE") && !reply.text.contains("10025"))
     }
 
-    @Test("What is not there, what is no number, and an address that asks too much are told apart")
+    @Test("Unknown numbers, invalid numbers, and rate-limited clients get different responses")
     func refused() async throws {
         var limits = RegistryFixture.limits
         limits.directoryPerAddress = RateLimit(burst: 2, perMinute: 1)
@@ -44,7 +44,7 @@ struct DirectoryTests {
         #expect(try await api.ask(.get, "/rdap/help").status == 200)
     }
 
-    @Test("Whois answers in lines")
+    @Test("Whois responds with lines of text")
     func whois() async throws {
         let api = try await held()
         let configuration = APIConfiguration(parseNumber: APIFixture.digits)

@@ -9,7 +9,7 @@ import Testing
 struct DryRunTests {
     let path = "/v1/numbers/+12122200123"
 
-    /// A change and who makes it.
+    /// A change and the caller who makes it.
     struct Step: Sendable {
         let method: HTTPRequest.Method
         let path: String
@@ -53,7 +53,7 @@ struct DryRunTests {
         Step(method: .post, path: "/v1/accounts/jane@a.example/disable", body: "{}", isCarriers: false),
     ]
 
-    @Test("A dry run answers what the change answers then, and writes nothing, tells nobody and remembers nothing")
+    @Test("A dry run returns the same response as the real change, but writes, sends, and remembers nothing")
     func asIf() async throws {
         let api = try await APIFixture()
         for (index, step) in Self.steps.enumerated() {
@@ -83,7 +83,7 @@ struct DryRunTests {
         }
     }
 
-    @Test("A dry run is refused for the reasons of the change, and writes nothing then either")
+    @Test("A dry run is rejected for the same reasons as the real change, and still writes nothing")
     func refused() async throws {
         let api = try await APIFixture()
         let telnyx = api.core.telnyxToken
@@ -98,7 +98,7 @@ struct DryRunTests {
         #expect(try await api.ask(.get, "/v1/ocns/6529", as: telnyx).status == 404)
     }
 
-    @Test("Where nothing can be tried, a dry run is refused instead of carried out")
+    @Test("An operation that does not support dry runs rejects one instead of running")
     func notHere() async throws {
         let api = try await APIFixture()
         let root = api.core.administratorToken
@@ -106,7 +106,7 @@ struct DryRunTests {
         let asks = [
             ("/v1/api-keys", #"{"name": "x"}"#), ("/v1/orders", #"{"operation": "allocate", "numbers": []}"#),
             ("/v1/numbers/+12122200123/invite", "{}"),
-            // Guesses that are only tried would not be counted.
+            // Guesses in a dry run would not be counted.
             ("/v1/numbers/+12122200123/port", #"{"pin": "480215"}"#),
             ("/v1/numbers/+12122200123/pin", #"{"mode": "generate"}"#),
         ]

@@ -12,7 +12,7 @@ import Testing
 struct HookTests {
     private let draft = #"{"url": "https://Carrier.example/events", "kinds": ["port"]}"#
 
-    /// In the place of a node's queue.
+    /// A stub for a node's delivery queue.
     private struct Deliveries: HookDeliveries {
         func problem(of address: WebAddress) -> String? { address.isSecure ? nil : "must begin with https://" }
 
@@ -39,7 +39,7 @@ struct HookTests {
         }
     }
 
-    @Test("The secret is shown once, and stands nowhere else, not in the registers either")
+    @Test("The secret is shown once and appears nowhere else, not even in stored records")
     func secret() async throws {
         let api = try await APIFixture()
         let carrier = api.core.verizonToken
@@ -68,7 +68,7 @@ struct HookTests {
         }
     }
 
-    @Test("A carrier looks after its own hooks and sees no others")
+    @Test("A carrier manages its own webhooks and sees no others")
     func owners() async throws {
         let api = try await APIFixture()
         api.core.registry.hooks.show(Deliveries())
@@ -95,7 +95,7 @@ struct HookTests {
         #expect(everybodys.status == 201 && everybodys["ocn"] == .null)
     }
 
-    @Test("It is paused, changed and removed, and what can't be sent to is refused at once")
+    @Test("A webhook can be paused, updated, and removed, and an unusable URL is rejected immediately")
     func changes() async throws {
         let api = try await APIFixture()
         api.core.registry.hooks.show(Deliveries())
@@ -119,7 +119,7 @@ struct HookTests {
         #expect(try await api.ask(.get, "/v1/hooks", as: carrier)["items"]?.elements?.count == 0)
     }
 
-    @Test("A carrier has so many hooks and no more")
+    @Test("The number of webhooks per carrier is limited")
     func limit() async throws {
         let api = try await APIFixture()
         for index in 0..<Hooks.limit {

@@ -10,7 +10,7 @@ struct HostileInputTests {
     let allocate = "/v1/numbers/+12122200123/allocate"
 
     @Test(
-        "Malformed JSON is refused with the place",
+        "Malformed JSON is rejected with the position of the error",
         arguments: [
             "{", "{]", #"{"cnam"}"#, #"{"cnam": }"#, #"{"cnam": "A",}"#, #"{"cnam": "A"} x"#, "[]", "7", "\"x\"",
             "null",
@@ -51,7 +51,7 @@ struct HostileInputTests {
         #expect(!reply.text.contains("123456"), "a secret is not repeated")
     }
 
-    @Test("Unknown fields and parameters are named", arguments: ["shoe_size", "😀", "CNAM"])
+    @Test("Errors name unknown fields and parameters", arguments: ["shoe_size", "😀", "CNAM"])
     func unknown(name: String) async throws {
         let api = try await APIFixture()
         let body = try await api.ask(.post, allocate, as: api.core.verizonToken, "{\"\(name)\": \"x\"}")
@@ -65,7 +65,7 @@ struct HostileInputTests {
     }
 
     @Test(
-        "What is no number is refused",
+        "Invalid numbers are rejected",
         arguments: ["abc", "%00", "%F0%9F%98%80", "+", "-1", String(repeating: "9", count: 300)]
     )
     func numbers(text: String) async throws {
@@ -77,7 +77,7 @@ struct HostileInputTests {
     }
 
     @Test(
-        "What only looks like a number, a point or a place in a list is refused",
+        "Values that only resemble a number, a point, or a list position are rejected",
         arguments: [
             "/v1/available?areaCode=212&limit=%2B5", "/v1/available?areaCode=212&limit=5.0", "/v1/available?limit=0x5",
             "/v1/available?near=0x1p3,1", "/v1/available?near=1e1,1e1", "/v1/available?near=nan,nan",
@@ -95,7 +95,7 @@ struct HostileInputTests {
     }
 
     @Test(
-        "Null is no way to leave out what must be a text",
+        "Null is rejected where a string is required",
         arguments: [
             ("/v1/accounts/jane@a.example/reset", #"{"code": null, "password": null}"#),
             ("/v1/session", #"{"mail": null, "number": "+12122200123", "password": "x"}"#),
@@ -157,7 +157,7 @@ struct HostileInputTests {
         #expect(reply.code == "malformed-header")
     }
 
-    @Test("Paths and methods that don't exist are problems, too, with a request id")
+    @Test("Unknown paths and methods also return problem details, with a request ID")
     func paths() async throws {
         let api = try await APIFixture()
         let missing = try await api.ask(.get, "/v1/nonsense")
@@ -174,7 +174,7 @@ struct HostileInputTests {
         #expect(head.text.isEmpty)
     }
 
-    @Test("Lists refuse limits and cursors that make no sense")
+    @Test("Lists reject invalid limits and cursors")
     func lists() async throws {
         let api = try await APIFixture()
         let queries = [

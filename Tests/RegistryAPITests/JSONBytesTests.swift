@@ -4,7 +4,7 @@ import RegistryAPI
 import Testing
 
 struct JSONBytesTests {
-    @Test("What is written is the same however little room there was", arguments: 0..<40)
+    @Test("The output is the same for any initial buffer size", arguments: 0..<40)
     func room(capacity: Int) {
         var writer = JSONWriter(capacity: capacity)
         writer.beginObject()
@@ -19,7 +19,7 @@ struct JSONBytesTests {
     }
 
     @Test(
-        "A name that is there twice is refused however it is written",
+        "A duplicate key is rejected however it is written",
         arguments: [
             #"{"K":1,"b":1,"K":2}"#, #"{"K":1,"\u004b":2}"#, #"{"\u004b":1,"K":2}"#, "{\"K\":1,\"\u{212a}\":2}",
         ]

@@ -9,7 +9,7 @@ import Testing
 struct LifeCycleTests {
     let path = "/v1/numbers/+12122200123"
 
-    @Test("A number is reserved, taken, suspended, resumed, delegated, given back and reclaimed")
+    @Test("A number is reserved, allocated, suspended, resumed, delegated, released, and reclaimed")
     func life() async throws {
         let api = try await APIFixture()
         let token = api.core.verizonToken
@@ -36,7 +36,7 @@ struct LifeCycleTests {
         )
     }
 
-    @Test("Reservations say until when, to others too, and have bounds")
+    @Test("A reservation shows its end date, also to other callers, and its length is limited")
     func reserve() async throws {
         let api = try await APIFixture()
         let reply = try await api.ask(.post, path + "/reserve", as: api.core.verizonToken, #"{"days": 10}"#)
@@ -55,7 +55,7 @@ struct LifeCycleTests {
         #expect(long["field"] == .string("days"))
     }
 
-    @Test("Locks are set and lifted by their party")
+    @Test("Each party sets and removes its own locks")
     func locks() async throws {
         let api = try await APIFixture()
         let token = api.core.verizonToken
@@ -80,7 +80,7 @@ struct LifeCycleTests {
         #expect(unknown["value"] == .string("padlock"))
     }
 
-    @Test("A list of texts may be as long as its limit, and not one longer", arguments: [(5, 200), (6, 422)])
+    @Test("A list of strings can be as long as its limit, but no longer", arguments: [(5, 200), (6, 422)])
     func longestList(count: Int, status: Int) async throws {
         let api = try await APIFixture()
         let token = api.core.verizonToken
@@ -90,7 +90,7 @@ struct LifeCycleTests {
         #expect(reply.status == status)
     }
 
-    @Test("A quarantine is the registry's, and so is its end")
+    @Test("Only the registry can start or end a quarantine")
     func quarantine() async throws {
         let api = try await APIFixture()
         let token = api.core.verizonToken
@@ -105,7 +105,7 @@ struct LifeCycleTests {
         #expect(try await api.ask(.post, path + "/resume", as: root)["state"] == .string("assigned"))
     }
 
-    @Test("Administrative use is a carrier's own, or the registry's")
+    @Test("A number in administrative use belongs to a carrier or to the registry")
     func administrative() async throws {
         let api = try await APIFixture()
         let own = try await api.ask(.post, path + "/administrative", as: api.core.verizonToken)
@@ -119,7 +119,7 @@ struct LifeCycleTests {
     }
 
     @Test(
-        "Every move honours If-Match and refuses what it does not know",
+        "Every transition honors If-Match and rejects unknown input",
         arguments: [
             "reserve", "reclaim", "suspend", "resume", "lock", "unlock", "intermediate", "administrative", "quarantine",
         ]
@@ -141,7 +141,7 @@ struct LifeCycleTests {
         #expect(odd.status == 422)
         #expect(odd.code == "unknown-field")
         #expect(try await api.ask(.post, path + "/" + verb).status == 401)
-        // A field of that name is read by GET; the verb itself is not.
+        // GET reads the field with that name. It does not run the action.
         let isField = NumberField(rawValue: verb) != nil
         #expect(try await api.ask(.get, path + "/" + verb, as: root).status == (isField ? 200 : 405))
     }

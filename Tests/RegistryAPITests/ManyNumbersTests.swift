@@ -4,7 +4,7 @@ import Numbering
 import RegistryTestSupport
 import Testing
 
-@Suite("References, look-ups and orders on many numbers over HTTP")
+@Suite("References, bulk lookups, and bulk orders over HTTP")
 struct ManyNumbersTests {
     private let path = "/v1/numbers/+12122200123"
 
@@ -15,7 +15,7 @@ struct ManyNumbersTests {
         return api
     }
 
-    @Test("A reference is in the answers, lists, exports and changes of its own carrier, and in nobody else's")
+    @Test("A reference appears in responses, lists, exports, and changes only for its own carrier")
     func reference() async throws {
         let api = try await held()
         let places = [
@@ -38,7 +38,7 @@ struct ManyNumbersTests {
         #expect(changed["reference"] == .null)
     }
 
-    @Test("Many numbers are looked up in their order; what is none has its reason in its row")
+    @Test("A bulk lookup keeps the request order, and an invalid number has the reason in its row")
     func lookUp() async throws {
         let api = try await held()
         let body = #"{"numbers": ["212 220 0123", "+12122200124", "--", "+12122200123"], "since": "2026-01-01"}"#
@@ -62,7 +62,7 @@ struct ManyNumbersTests {
         #expect(try await api.ask(.post, "/v1/numbers/lookup", body).status == 401)
     }
 
-    @Test("An order by filters is a job; one by a list is answered at once")
+    @Test("An order by filters runs as a job, and an order by list is answered immediately")
     func orders() async throws {
         let api = try await held()
         let token = api.core.verizonToken
@@ -91,7 +91,7 @@ struct ManyNumbersTests {
         }
     }
 
-    @Test("An order with too many numbers is called too large, however many they are", arguments: [10_001, 10_002])
+    @Test("An order with too many numbers is rejected as too large, however many it has", arguments: [10_001, 10_002])
     func tooMany(count: Int) async throws {
         let api = try await APIFixture()
         let numbers = (0..<count).map { #""+\#(12_122_200_000 + $0)""# }.joined(separator: ",")

@@ -8,7 +8,7 @@ import Testing
 
 @Suite("Messages over HTTP")
 struct MessageTests {
-    @Test("System administrators see how providers do and send a test; others don't")
+    @Test("Only system administrators can view provider status and send a test message")
     func services() async throws {
         let api = try await APIFixture()
         let (root, carrier) = (api.core.administratorToken, api.core.verizonToken)

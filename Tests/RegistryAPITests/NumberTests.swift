@@ -10,7 +10,7 @@ import Testing
 struct NumberTests {
     let path = "/v1/numbers/+12122200123"
 
-    @Test("An allocation answers 201 with the record, its ETag and the request's ids")
+    @Test("An allocation returns 201 with the record, its ETag, and the request's IDs")
     func allocate() async throws {
         let api = try await APIFixture()
         let reply = try await api.ask(
@@ -34,7 +34,7 @@ struct NumberTests {
         #expect(reply.headers[.contentType] == "application/json")
     }
 
-    @Test("Who comes second hears the holder and since when")
+    @Test("A second caller is told who holds the number and since when")
     func taken() async throws {
         let api = try await APIFixture()
         _ = try await api.ask(.post, path + "/allocate", as: api.core.verizonToken)
@@ -49,7 +49,7 @@ struct NumberTests {
         #expect(reply.headers[.idempotencyKey] != nil, "made here, for asking again")
     }
 
-    @Test("A repeated idempotency key answers with the first result")
+    @Test("A repeated idempotency key returns the first result")
     func repetition() async throws {
         let api = try await APIFixture()
         let first = try await api.ask(.post, path + "/allocate", as: api.core.verizonToken, "{}", key: "k")
@@ -63,7 +63,7 @@ struct NumberTests {
         #expect(other.code == "request-id-reused")
     }
 
-    @Test("A number that breaks a rule is refused with the rule and a sentence")
+    @Test("A number that breaks a rule is rejected with the rule and an explanation")
     func rule() async throws {
         let api = try await APIFixture()
         let reply = try await api.ask(.post, "/v1/numbers/+19112200123/allocate", as: api.core.verizonToken)
@@ -73,7 +73,7 @@ struct NumberTests {
         #expect(reply["detail"] == .string("area code 911 is a service code"))
     }
 
-    @Test("Without a quorum writes are refused, and local reads go on")
+    @Test("Without a quorum, writes are rejected and local reads still work")
     func noQuorum() async throws {
         let api = try await APIFixture()
         _ = try await api.ask(.post, path + "/allocate", as: api.core.verizonToken)
@@ -90,8 +90,9 @@ struct NumberTests {
         #expect(try await api.ask(.get, "/healthz").status == 200)
     }
 
-    /// Found by the torture: a restarted node that knew the API key already, and the OCN not yet, refused it as unknown.
-    @Test("A node whose tables are not loaded says so, and calls no key and no OCN unknown")
+    /// Regression test from the torture run: a restarted node that had loaded the API key but not yet the OCN rejected
+    /// the OCN as unknown.
+    @Test("A node whose tables are not loaded reports that, instead of calling a key or an OCN unknown")
     func notLoaded() async throws {
         let api = try await APIFixture().starting()
         for (method, path) in [(HTTPRequest.Method.get, "/v1/ocns/9104"), (.post, "/v1/numbers/+12125550177/allocate")]
@@ -104,7 +105,7 @@ struct NumberTests {
         #expect(try await api.ask(.get, "/healthz").status == 200)
     }
 
-    @Test("An unknown outcome names the request id to ask again with")
+    @Test("An unknown outcome includes the request ID to retry with")
     func unknown() async throws {
         let api = try await APIFixture()
         api.core.registers.prepare(.unknown(isWritten: true))
@@ -117,7 +118,7 @@ struct NumberTests {
     }
 
     @Test(
-        "Each reason of a node not to try has its code",
+        "Each reason for a node not to attempt a write has its own code",
         arguments: [("no-quorum", 0), ("overloaded", 1), ("disk-full", 2), ("stopping", 3)]
     )
     func unavailable(code: String, index: Int) async throws {
@@ -189,7 +190,7 @@ struct NumberTests {
         #expect(moved["location_unresolved"] == .bool(true))
     }
 
-    @Test("Fields are set, kept and cleared; lists are lists")
+    @Test("Fields can be set, kept, and cleared, and list fields are JSON arrays")
     func fields() async throws {
         let api = try await APIFixture()
         let token = api.core.verizonToken
@@ -212,7 +213,7 @@ struct NumberTests {
         #expect(field.text == "deny")
     }
 
-    @Test("Release gives a number to the aging of its area code, and only its carrier may")
+    @Test("A release starts the area code's aging period, and only the number's carrier can release it")
     func release() async throws {
         let api = try await APIFixture()
         _ = try await api.ask(.post, path + "/allocate", as: api.core.verizonToken)
@@ -228,7 +229,7 @@ struct NumberTests {
         #expect(nobody.code == "not-assigned")
     }
 
-    @Test("An available number answers 200, however it is written")
+    @Test("An available number returns 200, however it is written")
     func available() async throws {
         let api = try await APIFixture()
         for text in ["+12122200123", "%2B12122200123", "(212)%20220-0123", "212-220-0123"] {
@@ -242,7 +243,7 @@ struct NumberTests {
         #expect(try await api.ask(.get, path + "/cnam").status == 404)
     }
 
-    @Test("The history tells who did what, and verifies")
+    @Test("The history shows who did what, and its hash chain verifies")
     func history() async throws {
         let api = try await APIFixture()
         let token = api.core.verizonToken
@@ -261,7 +262,7 @@ struct NumberTests {
         )
     }
 
-    @Test("Every field that may be shown is shown as plain text, also where a verb has its name")
+    @Test("Every visible field is available as plain text, even if an action has the same name")
     func everyField() async throws {
         let api = try await APIFixture()
         let body = #"{"cnam": "JANE DOE"}"#

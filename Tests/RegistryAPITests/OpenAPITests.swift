@@ -6,7 +6,7 @@ import RegistryAPI
 import RegistryTestSupport
 import Testing
 
-@Suite("The API's description")
+@Suite("The OpenAPI document")
 struct OpenAPITests {
     private func document() async throws -> JSONValue {
         let api = try await APIFixture()
@@ -42,7 +42,7 @@ struct OpenAPITests {
         #expect(names.subtracting(used).sorted() == [])
     }
 
-    @Test("Every operation has an id of its own and an answer")
+    @Test("Every operation has a unique ID and a response")
     func operations() async throws {
         var ids: Set<String> = []
         for path in try #require(try await document()["paths"]?.members) {

@@ -19,7 +19,7 @@ struct PlaceTests {
         #expect(try await api.ask(.get, "/v1/places?zip=00000").status == 404)
     }
 
-    @Test("A number with a postal code has its position, for those who may see where it is")
+    @Test("A number with a postal code shows its position to callers who can see its location")
     func position() async throws {
         let api = try await APIFixture()
         let body = #"{"location_zip": "10025"}"#
@@ -45,7 +45,7 @@ struct PlaceTests {
     }
 
     @Test(
-        "Exactly one question is answered",
+        "A request must contain exactly one kind of query",
         arguments: ["", "?zip=10025&q=new", "?near=1", "?near=91,0", "?q=n", "?limit=0&q=new", "?x=1"]
     )
     func malformed(query: String) async throws {

@@ -22,7 +22,7 @@ struct PortOrderTests {
         return #"{"numbers": [\#(list)], "dueAt": "2026-02-07T22:00-05:00", "postalCode": "10025"\#(more)}"#
     }
 
-    @Test("The contract by example: a check, an order, an answer for one number and one for the others")
+    @Test("The API contract by example: a check, an order, a response for one number, and one for the rest")
     func contract() async throws {
         let check = try await api.ask(.post, "/v1/port-orders", as: telnyx, body(numbers, #", "dryRun": true"#))
         #expect(check.status == 200 && check["state"] == .string("not-placed") && check["id"] == .null, "\(check.text)")
@@ -48,7 +48,7 @@ struct PortOrderTests {
         #expect(try await api.ask(.post, path + "/cancel", as: telnyx)["state"] == .string("cancelled"))
     }
 
-    @Test("All obstacles of all numbers are told, and what is no number; nothing is ordered then")
+    @Test("All portability problems and invalid numbers are reported, and nothing is ordered")
     func obstacles() async throws {
         _ = try await api.ask(.post, "/v1/numbers/\(numbers[0])/lock", as: verizon)
         let wanted = numbers + ["+12127369999", "nonsense"]
@@ -60,7 +60,7 @@ struct PortOrderTests {
         #expect(order.status == 201 && order["counts"]?["numbers"] == .number("2"), "\(order.text)")
     }
 
-    @Test("With a customer's PIN no number need be named, and nobody has to answer; without it nothing is told")
+    @Test("With a customer's PIN, an order needs no number list and no approval; without it, nothing is revealed")
     func pin() async throws {
         let customer = try #require(
             try await api.ask(.post, "/v1/customers", as: verizon, #"{"name": "Acme"}"#)["id"]?.string
@@ -85,7 +85,7 @@ struct PortOrderTests {
         #expect(neither.status == 422)
     }
 
-    @Test("A subscriber's data at the losing carrier are for the two carriers and administrators")
+    @Test("Only the two carriers and administrators can see the subscriber's account data at the losing carrier")
     func details() async throws {
         let path = "/v1/numbers/\(numbers[0])"
         let body = #"{"name": "JANE DOE", "accountNumber": "4711"}"#

@@ -25,7 +25,7 @@ struct PortTests {
         return try #require(reply["pin"]?.string)
     }
 
-    @Test("The contract by example: a PIN, a port, and the same port again")
+    @Test("The API contract by example: a PIN, a port, and a retry of the port")
     func contract() async throws {
         let pin = try await pin()
         let first = try await api.ask(.post, path + "/port", as: telnyx, #"{"pin": "\#(pin)"}"#, key: "port")
@@ -37,7 +37,7 @@ struct PortTests {
         #expect(again.status == 200 && again.headers[.replayed] == "true")
     }
 
-    @Test("A wrong PIN is answered in the same way whether or not there is one", arguments: [true, false])
+    @Test("A wrong PIN gets the same response whether or not a PIN is set", arguments: [true, false])
     func wrong(isSet: Bool) async throws {
         if isSet { _ = try await pin() }
         let body = #"{"pin": "7Q4M-K2XD-9F3T"}"#
@@ -51,7 +51,7 @@ struct PortTests {
         #expect(locked["until"] == .string("2026-01-31T13:00:00.123Z"))
     }
 
-    @Test("Without PIN the losing carrier is asked, and answers from its inbox")
+    @Test("Without a PIN, the request goes to the losing carrier, which responds from its inbox")
     func inbox() async throws {
         let asked = try await api.ask(.post, path + "/port", as: telnyx)
         #expect(asked.status == 202 && asked["state"] == .string("pending"))
@@ -83,7 +83,7 @@ struct PortTests {
         #expect(release.status == 409 && release.code == "port-pending")
     }
 
-    @Test("Several numbers in one request are answered one by one; a bad one does not sink the rest")
+    @Test("Each number in a request gets its own result, and one failure does not affect the rest")
     func several() async throws {
         let pin = try await pin()
         _ = try await api.ask(.post, "/v1/numbers/+12127360002/allocate", as: verizon)
@@ -105,7 +105,7 @@ struct PortTests {
         #expect(!reply.text.contains(pin))
     }
 
-    @Test("What can be no number and no PIN at all sinks the request, with its place")
+    @Test("A malformed number or PIN fails the whole request, and the error gives its position")
     func overlong() async throws {
         let long = String(repeating: "0", count: 65)
         let pin = try await api.ask(
@@ -119,7 +119,7 @@ struct PortTests {
         #expect(number.status == 422 && number.text.contains("ports[0].number"), "\(number.text)")
     }
 
-    @Test("Portability is told in plain words, and the PIN's standing to its own people only")
+    @Test("Portability is explained in plain words, and only the number's own users see the PIN status")
     func standing() async throws {
         let free = try await api.ask(.get, path + "/portability", as: telnyx)
         #expect(free["isEligible"] == .bool(true) && free["obstacles"]?.elements?.isEmpty == true)
@@ -140,7 +140,7 @@ struct PortTests {
         #expect(try await api.ask(.get, path + "/pin/status", as: verizon)["isSet"] == .bool(false))
     }
 
-    @Test("A present carrier hands over, and nobody else does")
+    @Test("Only the current carrier can hand over a number")
     func handOver() async throws {
         let foreign = try await api.ask(.post, path + "/port/hand-over", as: telnyx, #"{"ocn": "073H"}"#)
         #expect(foreign.status == 403)
@@ -148,7 +148,7 @@ struct PortTests {
         #expect(done.status == 200 && done["number"]?["ocn"] == .string("073H"))
     }
 
-    @Test("Mistyped PINs are told apart from wrong ones and never shown")
+    @Test("A mistyped PIN is distinguished from a wrong one, and is never shown")
     func mistyped() async throws {
         let reply = try await api.ask(.post, path + "/port", as: telnyx, #"{"pin": "7Q4M-K2XD-9F3T-9"}"#)
         #expect(reply.status == 422 && reply["field"] == .string("pin") && !reply.text.contains("9F3T"))

@@ -6,13 +6,13 @@ import RegistryAPI
 import RegistryTestSupport
 import Testing
 
-/// What the prototype of 2015 got wrong (`docs/internals/TESTING.md`, "The prototype"), as far as the API shows it. The others of the
-/// twelve are among the tests of the layers that they are about: search for "P1:" to "P12:".
+/// The defects of the 2015 prototype (`docs/internals/TESTING.md`, "The prototype") that are visible through the API.
+/// The rest of the twelve are tested in the layers that they concern: search for "P1:" to "P12:".
 @Suite("Defects of the prototype")
 struct PrototypeDefectTests {
     let path = "/v1/numbers/+12122200123"
 
-    @Test("P1: two carriers that claim a number at the same instant: one gets it, the other hears who and since when")
+    @Test("P1: if two carriers claim a number at once, one gets it and the other is told who holds it and since when")
     func race() async throws {
         for round in 0..<20 {
             let api = try await APIFixture()
@@ -28,7 +28,7 @@ struct PrototypeDefectTests {
         }
     }
 
-    @Test("P4: no secret leaves the registry, whoever asks and however")
+    @Test("P4: no secret leaves the registry, for any caller or request")
     func secrets() async throws {
         let api = try await APIFixture()
         _ = try await api.ask(.post, path + "/allocate", as: api.core.verizonToken)
@@ -61,7 +61,7 @@ struct PrototypeDefectTests {
         #expect(changes.allSatisfy { $0["new"] == .string("changed") })
     }
 
-    @Test("P4: an API key that was not given out, or was taken back, opens nothing")
+    @Test("P4: an API key that was never issued, or was revoked, grants no access")
     func keys() async throws {
         let api = try await APIFixture()
         let forged = String(api.core.verizonToken.dropLast(4)) + "0000"
@@ -70,7 +70,7 @@ struct PrototypeDefectTests {
         }
     }
 
-    @Test("P5: a carrier changes its own numbers only, by whatever way")
+    @Test("P5: a carrier can change only its own numbers, through any route")
     func foreign() async throws {
         let api = try await APIFixture()
         _ = try await api.ask(.post, path + "/allocate", as: api.core.verizonToken)
@@ -105,7 +105,7 @@ struct PrototypeDefectTests {
         #expect(api.core.registers.proposalCount == before)
     }
 
-    @Test("P7: a misspelt field is refused, and not left out in silence")
+    @Test("P7: a misspelled field is rejected, not silently ignored")
     func misspelt() async throws {
         let api = try await APIFixture()
         _ = try await api.ask(.post, path + "/allocate", as: api.core.verizonToken)
@@ -118,7 +118,7 @@ struct PrototypeDefectTests {
         #expect(try await api.ask(.get, path)["version"] == .number("1"))
     }
 
-    @Test("P12: with no geocoder, mail server or SMS provider at all, everything works, and messages wait to be read")
+    @Test("P12: everything works without a geocoder, email server, or SMS provider, and messages wait in the outbox")
     func offline() async throws {
         let api = try await APIFixture()
         let root = api.core.administratorToken
@@ -145,7 +145,7 @@ struct PrototypeDefectTests {
     }
 
     @Test(
-        "P9: an OCN is one of the table of OCNs, whatever is typed",
+        "P9: an OCN must be in the OCN table, whatever is typed",
         arguments: ["0", "undefined", "", "0000", "NONE", "MULT", "ZZZZ", "91040", "910", "9 104", "9104 "]
     )
     func ocns(ocn: String) async throws {

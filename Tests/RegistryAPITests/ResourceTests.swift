@@ -8,7 +8,7 @@ import Testing
 
 @Suite("Lists, orders, imports and administration over HTTP")
 struct ResourceTests {
-    @Test("Orders answer per number and count")
+    @Test("Orders return a result for each number, and totals")
     func orders() async throws {
         let api = try await APIFixture()
         _ = try await api.ask(.post, "/v1/numbers/+12122200102/allocate", as: api.core.telnyxToken)
@@ -32,7 +32,7 @@ struct ResourceTests {
     }
 
     @Test(
-        "Orders that make no sense are refused as a whole",
+        "Invalid orders are rejected as a whole",
         arguments: [
             (#"{}"#, "operation"), (#"{"operation": "allocate"}"#, "numbers"),
             (#"{"operation": "steal", "block": "1212220-1"}"#, "operation"),
@@ -49,7 +49,7 @@ struct ResourceTests {
         #expect(reply["field"] == .string(field))
     }
 
-    @Test("An order for n numbers of an area code takes them, and a dry run does not")
+    @Test("An order for n numbers in an area code allocates them, and a dry run does not")
     func matching() async throws {
         let api = try await APIFixture()
         let body =
@@ -76,7 +76,7 @@ struct ResourceTests {
         #expect(rest["asOf"]?.string != nil)
     }
 
-    @Test("A node that can't try anything says so for the order as a whole")
+    @Test("A node that cannot attempt any write fails the whole order")
     func orderWithoutQuorum() async throws {
         let api = try await APIFixture()
         api.core.registers.setQuorumReachable(false)
@@ -96,7 +96,7 @@ struct ResourceTests {
         #expect(second["items"] != first["items"])
     }
 
-    @Test("Blocks are granted, with the numbers in them that stay with others")
+    @Test("Granting a block reports the numbers in it that other carriers keep")
     func blocks() async throws {
         let api = try await APIFixture()
         let token = api.core.administratorToken
@@ -158,7 +158,7 @@ struct ResourceTests {
         #expect(reject["problems"]?.elements?.first?["code"] == .string("ocn-unknown"))
     }
 
-    @Test("An export can be imported as it is, and says the same again")
+    @Test("An export can be imported unchanged and gives the same data")
     func exportAndImport() async throws {
         let api = try await APIFixture()
         let token = api.core.verizonToken
@@ -210,7 +210,7 @@ struct ResourceTests {
     }
 
     @Test(
-        "A table is taken under whatever name programs give it",
+        "A table is accepted under any media type that programs commonly give it",
         arguments: [
             "text/csv; charset=utf-16", "application/vnd.ms-excel", "application/gzip", "application/octet-stream",
         ]
@@ -283,7 +283,7 @@ struct ResourceTests {
         #expect(cluster["serves"]?["changes"] == .bool(false))
     }
 
-    @Test("A node without a vote reads no single number, so it is not ready for reads either, and says why")
+    @Test("A node without a vote cannot read single numbers, so it is not ready for reads either, and says why")
     func learner() async throws {
         let api = try await APIFixture()
         api.core.registers.setLearner(true)

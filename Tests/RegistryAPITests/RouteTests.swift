@@ -4,7 +4,7 @@ import Numbering
 import RegistryTestSupport
 import Testing
 
-@Suite("Where calls go, over HTTP")
+@Suite("Call routing over HTTP")
 struct RouteTests {
     private let path = "/v1/numbers/+12122200123"
 
@@ -18,7 +18,7 @@ struct RouteTests {
         return api
     }
 
-    @Test("A switch learns carrier and routing number of one number, and of many")
+    @Test("A switch can look up the carrier and LRN of one number or many")
     func routes() async throws {
         let api = try await held()
         let one = try await api.ask(.get, path + "/route")
@@ -35,7 +35,7 @@ struct RouteTests {
         #expect(try await api.starting().ask(.get, path + "/route").code == "not-ready")
     }
 
-    @Test("Yeti's resolver finds what it reads")
+    @Test("The response has the fields that Yeti's resolver reads")
     func yeti() async throws {
         let api = try await held()
         let query = "/api/2.2/lrn?extended=true&output=json&key=K&tn="
@@ -45,7 +45,7 @@ struct RouteTests {
         #expect(try await api.ask(.get, "/api/2.2/lrn?key=K").code == "field")
     }
 
-    @Test("Carriers say where their calls go, and where their blocks' do, and others do not")
+    @Test("Only a carrier can set the routing for itself and its blocks")
     func rights() async throws {
         let api = try await held()
         let grant = #"{"block": "1212220-0", "ocn": "9104"}"#

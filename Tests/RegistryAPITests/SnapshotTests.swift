@@ -6,14 +6,14 @@ import NumberingLists
 import RegistryTestSupport
 import Testing
 
-@Suite("The whole registry as a file")
+@Suite("Registry snapshots")
 struct SnapshotTests {
     private func lines(_ reply: Reply) throws -> [String] {
         let text = String(decoding: try Unpacker.contents(of: reply.bytes, sizeLimit: 1 << 20), as: UTF8.self)
         return text.split(whereSeparator: \.isNewline).map(String.init)
     }
 
-    @Test("It has every record as its reader may see it, and what changes afterwards comes from its cursor")
+    @Test("A snapshot has every record as its reader may see it, and its cursor leads to later changes")
     func records() async throws {
         let api = try await APIFixture()
         let body = #"{"cnam": "ANNA", "notes": "secret remark"}"#
@@ -31,7 +31,7 @@ struct SnapshotTests {
         #expect(try await api.ask(.get, "/v1/snapshots/latest").status == 401)
     }
 
-    @Test("NPAC's file has the ported numbers, and is read as an inventory")
+    @Test("The NPAC-format file has the ported numbers, and can be read as an inventory")
     func portedNumbers() async throws {
         let api = try await APIFixture()
         let routing = #"{"routingNumber": "+13125550000"}"#

@@ -3,7 +3,7 @@ import HTTPTypes
 import RegistryTestSupport
 import Testing
 
-@Suite("Taking over an inventory over HTTP")
+@Suite("Inventory migration over HTTP")
 struct TakeOverTests {
     private static let path = "/v1/numbers/take-over?source=old.csv&ocn=9104"
     private static let table = """
@@ -13,7 +13,7 @@ struct TakeOverTests {
         212 220 0003;asleep;;A
         """
 
-    @Test("A table is taken as another system wrote it, and every row is accounted for")
+    @Test("A table is accepted as another system wrote it, and every row is accounted for")
     func table() async throws {
         let api = try await APIFixture()
         let csv: HTTPFields = [.contentType: "text/csv"]
@@ -32,7 +32,7 @@ struct TakeOverTests {
         #expect(history["versions"]?.elements?.first?["source"]?.string == "old.csv")
     }
 
-    @Test("It is for system administrators")
+    @Test("Only system administrators can migrate an inventory")
     func rights() async throws {
         let api = try await APIFixture()
         let csv: HTTPFields = [.contentType: "text/csv"]

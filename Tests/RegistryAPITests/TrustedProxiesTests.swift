@@ -15,7 +15,7 @@ struct TrustedProxiesTests {
     }
 
     @Test(
-        "A client is whom the trusted proxies name, and nobody whom the client made up",
+        "The client address comes from trusted proxies, never from a value that the client made up",
         arguments: [
             ("10.1.2.3", "203.0.113.9", "203.0.113.9"),
             ("10.1.2.3", "198.51.100.1, 203.0.113.9, 10.9.9.9", "203.0.113.9"),
@@ -32,7 +32,7 @@ struct TrustedProxiesTests {
         #expect(found?.ipAddress == client)
     }
 
-    @Test("HTTPS before a proxy counts when the proxy is trusted")
+    @Test("HTTPS that ends at a proxy counts if the proxy is trusted")
     func scheme() throws {
         let proxies = try #require(TrustedProxies(["10.0.0.0/8"]))
         let request = try Self.request([("X-Forwarded-Proto", "https")])
@@ -41,7 +41,7 @@ struct TrustedProxiesTests {
         #expect(!proxies.isSecure(try Self.request([]), from: try SocketAddress(ipAddress: "10.0.0.1", port: 1)))
     }
 
-    @Test("What is no address or network is refused", arguments: ["proxy.example", "10.0.0.0/33", "10.0.0.0/8/8", ""])
+    @Test("An invalid address or network is rejected", arguments: ["proxy.example", "10.0.0.0/33", "10.0.0.0/8/8", ""])
     func mistakes(text: String) {
         #expect(TrustedProxies([text]) == nil)
     }

@@ -5,12 +5,12 @@ import RegistryAPI
 import RegistryTestSupport
 import Testing
 
-@Suite("Texts as people type them")
+@Suite("Input as people type it")
 struct TypedTextTests {
     let number = "/v1/numbers/+12122200123"
 
     @Test(
-        "A time has any offset, and in an address its plus sign may be bare",
+        "A time can have any offset, and its plus sign can be unescaped in a URL",
         arguments: ["Z", "-05:00", "%2B05:00", "+05:00", "+0530", "%20UTC"]
     )
     func times(offset: String) async throws {
@@ -28,7 +28,7 @@ struct TypedTextTests {
     }
 
     @Test(
-        "An API key's end may be a day or have an offset",
+        "An API key's expiration can be a date or have an offset",
         arguments: [("2099-01-31", "2099-01-31T23:59:59.999Z"), ("2099-01-31T10:00-05:00", "2099-01-31T15:00:00.000Z")]
     )
     func expiry(text: String, instant: String) async throws {
@@ -38,7 +38,7 @@ struct TypedTextTests {
         #expect(reply["expiresAt"]?.string == instant, "\(reply.text)")
     }
 
-    @Test("A plus sign begins a number, and stands for a blank elsewhere")
+    @Test("A plus sign starts a number, and means a space elsewhere")
     func plus() {
         for text in ["+12125550123", "+1+212+555+0123", "+(212)+555-0123", "+442079460958"] {
             #expect(text.queryDecoded == "+" + text.dropFirst().replacing("+", with: " "))
@@ -50,7 +50,7 @@ struct TypedTextTests {
         #expect("+1212555012%".queryDecoded == nil)
     }
 
-    @Test("Places to fill in are places to fill in, in searches and in orders")
+    @Test("Wildcards work in both searches and orders")
     func patterns() async throws {
         let api = try await APIFixture()
         let root = api.core.administratorToken
@@ -65,7 +65,7 @@ struct TypedTextTests {
         #expect(refused.status == 422 && refused["detail"]?.string?.contains("\"%\"") == true)
     }
 
-    @Test("A misspelt name is answered with the nearest one and all that there are")
+    @Test("The error for a misspelled name suggests the closest name and lists all valid ones")
     func names() async throws {
         let api = try await APIFixture()
         _ = try await api.ask(.post, number + "/allocate", as: api.core.verizonToken)
@@ -78,7 +78,7 @@ struct TypedTextTests {
         #expect(member["detail"]?.string == "reason is not a known field")
     }
 
-    @Test("An extension keeps nobody from looking a number up, but from changing it")
+    @Test("A number with an extension can be looked up but not changed")
     func extensions() async throws {
         let api = try await APIFixture { text in
             let written = try NumberText(text)
@@ -91,7 +91,7 @@ struct TypedTextTests {
         #expect(taken.status == 422 && taken.code == "number", "\(taken.text)")
     }
 
-    @Test("Nobody can have a number of a country that is not open")
+    @Test("Numbers cannot be allocated in a country that is not open")
     func closedCountry() async throws {
         let api = try await APIFixture { text in try #require(TelephoneNumber(e164: text)) }
         let root = api.core.administratorToken
