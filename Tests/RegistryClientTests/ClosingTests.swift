@@ -2,14 +2,14 @@ import Formats
 import RegistryClient
 import Testing
 
-/// How the client waits for what the nodes end by themselves.
+/// How the client waits for a two-phase deactivation, which the nodes finish on their own.
 @Suite(.serialized)
 struct ClosingTests {
     private static let begun: JSONValue = [
         "block": "1212736", "status": "changing", "waitingFor": [2, 3], "contaminated": [],
     ]
 
-    /// A node whose closing waits for nodes 2 and 3, then for 3, then for nobody.
+    /// A node whose deactivation waits for nodes 2 and 3, then for node 3, and then is done.
     private static func node(endsAfter count: Int) -> FakeNode {
         FakeNode { _, asked in
             asked < count
@@ -18,7 +18,7 @@ struct ClosingTests {
         }
     }
 
-    @Test("A closing is waited for until no node is waited for, and what only its own answer said is kept")
+    @Test("The client waits until no node is pending, and keeps the data that only the first response had")
     func waits() async throws {
         let node = ClosingTests.node(endsAfter: 3)
         try await FakeNode.run([node]) { addresses in
@@ -33,7 +33,7 @@ struct ClosingTests {
         }
     }
 
-    @Test("When the time is over, the record says for whom it still waits")
+    @Test("After the timeout, the record lists the nodes that are still pending")
     func timeOver() async throws {
         try await FakeNode.run([ClosingTests.node(endsAfter: .max)]) { addresses in
             try await withClient(addresses, change: { $0.timeout = .seconds(6) }) { client in

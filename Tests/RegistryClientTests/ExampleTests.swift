@@ -1,18 +1,18 @@
 import Foundation
 import Testing
 
-@Suite("The client as a library of other packages")
+@Suite("The client as a library for other packages")
 struct ExampleTests {
     private static let root = URL(fileURLWithPath: #filePath)
         .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent().path
     private static let example = root + "/Examples/Client/Sources/main.swift"
 
     /// Checked against the modules that were built for these tests, which takes a second; building the package would take minutes.
-    @Test("The example compiles: it needs nothing that is not public")
+    @Test("The example compiles using only the public API")
     func compiles() throws {
         let products = URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath().deletingLastPathComponent()
         let checkouts = products.deletingLastPathComponent().deletingLastPathComponent().path + "/checkouts"
-        // The C modules below the client.
+        // The C modules that the client depends on.
         let made = try Self.entries(products.path).map { "\(products.path)/\($0)/module.modulemap" }
         let brought = try Self.entries(checkouts).flatMap { package in
             let sources = "\(checkouts)/\(package)/Sources"
@@ -33,7 +33,7 @@ struct ExampleTests {
         #expect(compiler.terminationStatus == 0, "\(text)")
     }
 
-    @Test("The page about the API shows the example as it is")
+    @Test("The API page shows the current example")
     func page() throws {
         let page = try String(contentsOfFile: Self.root + "/docs/guides/API.md", encoding: .utf8)
         #expect(page.contains("```swift\n" + (try String(contentsOfFile: Self.example, encoding: .utf8)) + "```"))

@@ -11,7 +11,7 @@ struct FailOverTests {
         .write(.POST, path, ["a": 1], id: id)
     }
 
-    @Test("A node that is down is passed over")
+    @Test("A node that is down is skipped")
     func passesOverDeadNode() async throws {
         let node = FakeNode { _, _ in .init(status: 201, body: #"{"ok":true}"#, etag: "\"7\"") }
         try await FakeNode.run([node]) { addresses in
@@ -26,7 +26,7 @@ struct FailOverTests {
         #expect(node.asked.count == 2)
     }
 
-    @Test("The next node is asked with the same request id when one says that it has no quorum")
+    @Test("If a node reports no quorum, the next node is tried with the same request ID")
     func sameRequestID() async throws {
         let first = FakeNode { _, _ in .problem(503, "no-quorum") }
         let second = FakeNode { _, _ in .init(status: 201) }
@@ -42,7 +42,7 @@ struct FailOverTests {
         #expect(first.asked[0].requestID == second.asked[0].requestID)
     }
 
-    @Test("A node that does not answer in time is passed over, and the request keeps its id")
+    @Test("A node that times out is skipped, and the request keeps its ID")
     func slowNode() async throws {
         let slow = FakeNode { _, _ in .init(delay: .seconds(90)) }
         let second = FakeNode { _, _ in .init(status: 201) }
@@ -58,7 +58,7 @@ struct FailOverTests {
     }
 
     @Test(
-        "A wrong password is tried at one node only, as every try counts",
+        "A wrong password is tried on only one node, because every attempt counts",
         arguments: [(401, "wrong-credentials"), (403, "wrong-code"), (429, "rate-limited")]
     )
     func wrongPassword(status: Int, code: String) async throws {
@@ -74,7 +74,7 @@ struct FailOverTests {
         #expect(nodes.map(\.asked.count).reduce(0, +) == 1)
     }
 
-    @Test("An unknown outcome is asked for again with the same id until it is known")
+    @Test("A request with an unknown outcome is retried with the same ID until the outcome is known")
     func resolvesUnknown() async throws {
         let node = FakeNode { _, count in
             count < 4 ? .problem(503, "unknown-outcome") : .init(status: 201, body: #"{"state":"assigned"}"#)
@@ -89,7 +89,7 @@ struct FailOverTests {
         #expect(Set(node.asked.map(\.requestID)).count == 1)
     }
 
-    @Test("An outcome that stays unknown is said to be unknown, with the id to ask again")
+    @Test("An outcome that stays unknown is reported as unknown, with the ID to retry with")
     func staysUnknown() async throws {
         let node = FakeNode { _, _ in .problem(503, "unknown-outcome") }
         let id = try #require(RequestID("id-1"))
@@ -107,7 +107,7 @@ struct FailOverTests {
         #expect(node.asked.count > 1)
     }
 
-    @Test("Lost once and then refused by a quorum is a refusal")
+    @Test("A lost request that a quorum then rejects is reported as rejected")
     func refusedAfterUnknown() async throws {
         let first = FakeNode { _, _ in .init(delay: .seconds(90)) }
         let second = FakeNode { _, _ in .problem(409, "taken", #","holder":{"ocn":"073H"}"#) }
@@ -123,7 +123,7 @@ struct FailOverTests {
         }
     }
 
-    @Test("A refusal is not carried to the next node")
+    @Test("A rejected request is not retried on the next node")
     func refusalIsFinal() async throws {
         let first = FakeNode { _, _ in .problem(409, "taken") }
         let second = FakeNode { _, _ in .init() }
@@ -158,7 +158,7 @@ struct FailOverTests {
         #expect(first.asked.count == 2)
     }
 
-    @Test("When no node serves, each is named with its reason, and nothing is called unknown")
+    @Test("If no node can serve, each is listed with its reason, and the outcome is not reported as unknown")
     func allDown() async throws {
         let node = FakeNode { _, _ in .problem(503, "no-quorum") }
         try await FakeNode.run([node]) { addresses in
@@ -176,7 +176,7 @@ struct FailOverTests {
         #expect(node.asked.count == 3)
     }
 
-    @Test("A read that got lost is asked again elsewhere and never called unknown")
+    @Test("A lost read is retried on another node and never reported as unknown")
     func lostRead() async throws {
         let node = FakeNode { _, _ in .init(delay: .seconds(90)) }
         try await FakeNode.run([node]) { addresses in

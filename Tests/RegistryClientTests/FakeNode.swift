@@ -6,11 +6,11 @@ import NIOCore
 import RegistryClient
 import Synchronization
 
-/// A node as the client sees it: answers what a test says, and remembers what it was asked.
+/// A fake node that returns the responses that a test specifies and records the requests.
 final class FakeNode: Sendable {
     struct Asked: Sendable {
         var method: String
-        /// With the query.
+        /// Includes the query.
         var target: String
         var requestID: String?
         var authorization: String?
@@ -22,7 +22,7 @@ final class FakeNode: Sendable {
         var status = 200
         var body = "{}"
         var etag: String?
-        /// How long the node thinks.
+        /// How long the node waits before it responds.
         var delay: Duration = .zero
 
         static func problem(_ status: Int, _ code: String, _ more: String = "") -> Reply {
@@ -39,7 +39,7 @@ final class FakeNode: Sendable {
         self.behaviour = behaviour
     }
 
-    /// Everything that was asked so far.
+    /// All requests received so far.
     var asked: [Asked] { log.withLock { $0 } }
 
     /// Runs nodes on free ports while `body` runs.
@@ -77,7 +77,7 @@ final class FakeNode: Sendable {
                 router.on(RouterPath(path), method: method) { [self] request, _ in try await answer(request) }
             }
         }
-        // Being cancelled at the end of a test is no news.
+        // Cancellation at the end of a test is expected.
         var logger = Logger(label: "fake node")
         logger.logLevel = .critical
         return Application(
@@ -114,14 +114,14 @@ final class FakeNode: Sendable {
     }
 }
 
-/// Runs a client of these nodes, and ends it.
+/// Runs a client for these nodes, and then shuts it down.
 func withClient(
     _ addresses: [String],
     change: (inout ClientConfiguration) -> Void = { _ in },
     _ body: (RegistryClient) async throws -> Void
 ) async throws {
     var configuration = ClientConfiguration(nodes: addresses)
-    // Long enough for a machine that has much else to do.
+    // Long enough for a heavily loaded machine.
     configuration.timeout = .seconds(60)
     configuration.attemptTimeout = .seconds(20)
     configuration.pause = .milliseconds(20)
@@ -136,5 +136,5 @@ func withClient(
     await client.shutdown()
 }
 
-/// An address where nobody listens: its port was free a moment ago.
+/// An address with no listener: its port was free a moment ago.
 let deadAddress = "http://127.0.0.1:9"

@@ -4,7 +4,7 @@ import NumberingLists
 import RegistryClient
 import Testing
 
-/// Imports into something that answers as a node does.
+/// Imports against a fake node.
 @Suite(.serialized)
 struct ImportTests {
     private static let header = "npa,nxx,x,ocn,company_type\n"
@@ -45,7 +45,7 @@ struct ImportTests {
     }
 
     @Test(
-        "A row that a node could not decide for now is sent again",
+        "A row that a node temporarily could not decide is sent again",
         arguments: ["no-quorum", "overloaded", "disk-full", "no-storage", "clock-off", "stopping"]
     )
     func undecided(code: String) async throws {
@@ -65,7 +65,7 @@ struct ImportTests {
         }
     }
 
-    @Test("Every row is imported once and accounted for, over several nodes; a second time nothing changes")
+    @Test("Every row is imported once and accounted for across several nodes, and a rerun changes nothing")
     func imports() async throws {
         let registry = FakeRegistry()
         let nodes = [FakeNode(registry.behaviour), FakeNode(registry.behaviour)]
@@ -92,7 +92,7 @@ struct ImportTests {
         }
     }
 
-    @Test("Bad rows are named with their lines and reasons and go to a file; the others are imported")
+    @Test("Bad rows are reported with line and reason and written to a file, and the rest are imported")
     func rejects() async throws {
         let registry = FakeRegistry()
         try await FakeNode.run([FakeNode(registry.behaviour)]) { addresses in
@@ -124,7 +124,7 @@ struct ImportTests {
         #expect(registry.holders.count == 30)
     }
 
-    @Test("NANPA's report of codes is read as it comes; codes without a holder are counted apart")
+    @Test("NANPA's CO code report is read as published, and codes without a holder are counted separately")
     func allutlzd() async throws {
         let registry = FakeRegistry()
         try await FakeNode.run([FakeNode(registry.behaviour)]) { addresses in
@@ -161,7 +161,7 @@ struct ImportTests {
         #expect(registry.holders == ["201-200-": "9206", "201-213-": "9206"])
     }
 
-    @Test("A node that dies only slows the import down; unknown rows are asked for again with the same id")
+    @Test("A node failure only slows the import; rows with unknown outcomes are retried with the same ID")
     func failures() async throws {
         // Line 1 was not tried, the outcome of the others is unknown.
         let open = (1...7)
@@ -187,7 +187,7 @@ struct ImportTests {
         #expect(registry.requestIDs.count == 13)
     }
 
-    @Test("An import that stopped goes on where every row was answered, with the same request ids")
+    @Test("An interrupted import resumes after the last fully answered row, with the same request IDs")
     func resumes() async throws {
         let registry = FakeRegistry(failures: [8: .problem(403, "forbidden")])
         try await FakeNode.run([FakeNode(registry.behaviour)]) { addresses in
@@ -217,7 +217,7 @@ struct ImportTests {
         #expect(Set(registry.requestIDs).count == 15)
     }
 
-    @Test("A saved progress of another file or of other chunks is not taken over")
+    @Test("Saved progress for a different file or different chunks is not reused")
     func foreignProgress() async throws {
         try await withTemporaryDirectory { directory in
             try write(Array("a\n".utf8), to: directory + "/file")
@@ -234,7 +234,7 @@ struct ImportTests {
     }
 
     @Test(
-        "A file that is cut off anywhere is imported as far as its rows are whole, and said to be truncated",
+        "A file cut off at any point is imported up to its last complete row, and reported as truncated",
         arguments: [1, 2, 4, 6, 9, 12]
     )
     func truncated(missing: Int) async throws {
@@ -254,7 +254,7 @@ struct ImportTests {
         }
     }
 
-    @Test("Line breaks inside fields do not shift the account of the rows after them")
+    @Test("Line breaks inside fields do not shift the line numbers reported for later rows")
     func lineBreaksInFields() async throws {
         let node = FakeNode { asked, _ in
             #expect(String(decoding: asked.body, as: UTF8.self) == "number,notes\n+1,\"a\nb\"\n+2,x\n")

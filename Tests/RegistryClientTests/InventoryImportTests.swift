@@ -6,7 +6,7 @@ import RegistryClient
 import Synchronization
 import Testing
 
-/// Inventories taken over by something that answers as a node does.
+/// Inventory migration against a fake node.
 @Suite(.serialized)
 struct InventoryImportTests {
     /// Takes every number but those that end in 7, and fails once.
@@ -49,7 +49,7 @@ struct InventoryImportTests {
         }
     }
 
-    @Test("The counts of file and registry go on after a stop, and differ by what was rejected")
+    @Test("The file and registry counts carry over after an interruption, and differ by the rejected rows")
     func resumes() async throws {
         let taker = Taker(failure: 4)
         let node = FakeNode { asked, _ in taker.answer(asked) }

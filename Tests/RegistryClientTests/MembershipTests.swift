@@ -2,7 +2,7 @@ import Formats
 import RegistryClient
 import Testing
 
-/// When a change of membership is in effect.
+/// When a membership change takes effect.
 @Suite
 struct MembershipTests {
     /// A membership of epoch 5 with these voters, and a learner that is never asked.
@@ -14,9 +14,9 @@ struct MembershipTests {
         ]
     }
 
-    @Test("It is when most voters are in the epoch, and not before")
+    @Test("A change takes effect once a majority of voters are in the new epoch, and not before")
     func waitsForMajority() async throws {
-        // The first one is there at once, the second one when it is asked for the third time, the third one never.
+        // The first voter is in the epoch immediately, the second on the third poll, and the third never.
         let nodes = [1, 3, Int.max].map { turn in
             FakeNode { _, count in .init(body: #"{"epoch":\#(count >= turn ? 5 : 4)}"#) }
         }
@@ -28,7 +28,7 @@ struct MembershipTests {
         #expect(nodes[1].asked.count == 3)
     }
 
-    @Test("It is not while a majority is missing, however long one waits")
+    @Test("A change does not take effect without a majority, however long the client waits")
     func givesUp() async throws {
         let nodes = [5, 4].map { epoch in FakeNode { _, _ in .init(body: #"{"epoch":\#(epoch)}"#) } }
         try await FakeNode.run(nodes) { addresses in

@@ -1,7 +1,7 @@
 import RegistryClient
 import Testing
 
-/// What users read when something is refused.
+/// What users read when a request is rejected.
 struct ProblemTests {
     static let sentences: [(status: Int, body: String, sentence: String)] = [
         (

@@ -2,9 +2,9 @@ import Formats
 import RegistryClient
 import Testing
 
-/// The account of long work.
+/// Progress reporting for long-running work.
 struct ProgressTests {
-    @Test("Chunks that end in any order count up to the first that is missing", arguments: 0..<50 as Range<UInt64>)
+    @Test("Chunks that finish in any order count up to the first missing one", arguments: 0..<50 as Range<UInt64>)
     func prefix(seed: UInt64) {
         // A linear congruential generator is random enough to shuffle eight chunks.
         var state = seed &* 6_364_136_223_846_793_005 &+ 1
@@ -26,7 +26,7 @@ struct ProgressTests {
         #expect(results == Array(3..<11))
     }
 
-    @Test("The line says how much, how fast and how long yet")
+    @Test("The progress line shows the amount done, the rate, and the time remaining")
     func text() {
         let text = ProgressText(noun: "rows", count: 45_000, countHere: 40_000, fraction: 0.5, elapsed: .seconds(10))
         #expect(text.plain == "45,000 rows, 4,000/s, 11 s left")

@@ -5,10 +5,10 @@ import RegistryClient
 import Synchronization
 import Testing
 
-/// Lists of carriers and what a list of blocks needs, against something that answers as a node does.
+/// Carrier lists and the prerequisites of a block list, against a fake node.
 @Suite(.serialized)
 struct RecordImportTests {
-    /// A table of OCNs: adds where there is none, refuses otherwise.
+    /// An OCN table that adds missing entries and rejects existing ones.
     private final class Table: Sendable {
         private let companies = Mutex<[String: String]>(["555A": "Old Name"])
 
@@ -43,7 +43,7 @@ struct RecordImportTests {
         return try await TableImport(format: format, options: ImportOptions()).run(path: path) { _ in }.summary
     }
 
-    @Test("New carriers are added once; one that is there keeps its name unless it is to be replaced")
+    @Test("New carriers are added once, and an existing one keeps its name unless replacement is requested")
     func carriers() async throws {
         let table = Table()
         try await FakeNode.run([FakeNode(table.behaviour)]) { addresses in
@@ -63,7 +63,7 @@ struct RecordImportTests {
     }
 
     @Test(
-        "A survey of a list of blocks names area codes that are not open, and who surely gets a block"
+        "A survey of a block list reports the area codes that are not open and the carriers sure to get a block"
     )
     func survey() async throws {
         let plan = BlockPlan(areaCodes: [AreaCode(nanp: 212): AreaCodeStanding(status: .open, kind: .geographic)])

@@ -6,7 +6,7 @@ import Testing
 /// Tables in files: plain, compressed, cut off, damaged.
 struct TableFileTests {
     private static let rows = 50_000
-    /// The carriers repeat too seldom to be compressed away.
+    /// The carrier codes repeat too rarely to compress well.
     private static let text =
         "npa,nxx,x,ocn\n"
         + (0..<rows).map { "212,\(200 + $0 % 800),\($0 % 10),\(1_000 + $0 * 7_919 % 9_000)\n" }.joined()
@@ -42,7 +42,7 @@ struct TableFileTests {
         #expect(read.lines.count > Self.rows / 2)
     }
 
-    @Test("Damaged compressed data are said to be damaged")
+    @Test("Damaged compressed data is reported as damaged")
     func damaged() async throws {
         var bytes = try gzip(Array(Self.text.utf8))
         for index in (bytes.count / 2)..<(bytes.count / 2 + 40) { bytes[index] = 0xFF }
@@ -50,7 +50,7 @@ struct TableFileTests {
     }
 
     @Test(
-        "A last line that is cut off is truncated; one that only lacks its line break is a row, right or wrong",
+        "A cut-off last line is truncated; one that only lacks its line break is a row, valid or not",
         arguments: [
             ("212,55", false), ("212,555,,91", false), ("212,555,,9104", true), ("212,555,,", true), ("\"212", false),
             ("212,5x5,,9104", true),
@@ -63,7 +63,7 @@ struct TableFileTests {
     }
 
     @Test(
-        "A file that is no list of its kind is refused with its name and why",
+        "A file that is not the expected kind of list is rejected with its name and the reason",
         arguments: ["", "ocn,company\n9104,Example\n"]
     )
     func refused(text: String) async throws {

@@ -2,7 +2,7 @@ import Compression
 import Foundation
 import Testing
 
-/// A directory that is gone after the test.
+/// A directory that is deleted after the test.
 func withTemporaryDirectory(_ body: (_ path: String) async throws -> Void) async throws {
     let path = FileManager.default.temporaryDirectory.path + "/e164-client-\(UUID().uuidString)"
     try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: true)
