@@ -4,13 +4,13 @@ import Replication
 import Synchronization
 import Wire
 
-/// Registers in memory: nodes that always agree with each other, and misbehave when told to.
+/// In-memory registers. The simulated nodes always agree with each other, and fail when a test tells them to.
 public final class MemoryRegisters: Registers {
     /// What happens to the next proposals.
     public enum Mishap: Sendable {
         /// Nothing is written.
         case refused(Outcome.Refusal)
-        /// Nobody is told what became of it.
+        /// The caller does not learn the outcome.
         case unknown(isWritten: Bool)
     }
 
@@ -18,7 +18,7 @@ public final class MemoryRegisters: Registers {
 
     private let state: Shared
 
-    /// What the nodes have in common.
+    /// The state that the nodes share.
     private final class Shared: Sendable {
         private let state = Mutex(State())
 
@@ -44,7 +44,7 @@ public final class MemoryRegisters: Registers {
         var arrivals: [(key: RegisterKey, continuation: CheckedContinuation<Void, Never>)] = []
         var mishaps: [Mishap] = []
         var isQuorumReachable = true
-        /// Nodes whose clocks nobody agrees with.
+        /// Nodes with skewed clocks.
         var withWrongClock: Set<NodeID> = []
         var isDiskFull = false
         var learners: Set<NodeID> = []
@@ -54,7 +54,7 @@ public final class MemoryRegisters: Registers {
         var scans: [String: Int] = [:]
     }
 
-    /// A node by itself.
+    /// Creates a standalone node.
     public init() {
         node = NodeID(1)
         state = Shared()
@@ -68,9 +68,9 @@ public final class MemoryRegisters: Registers {
         state.withLock { $0.voters.append(node) }
     }
 
-    // MARK: - Misbehaving
+    // MARK: - Fault injection
 
-    /// The next proposals end like this, one after another.
+    /// Sets the outcomes of the next proposals, in order.
     public func prepare(_ mishaps: Mishap...) {
         state.withLock { $0.mishaps += mishaps }
     }
@@ -106,7 +106,7 @@ public final class MemoryRegisters: Registers {
         state.withLock { $0.behind[node] = $0.registers }
     }
 
-    /// This node learns everything that it missed.
+    /// Catches this node up on everything that it missed.
     public func catchUp() {
         let news = state.withLock { state -> [@Sendable () -> Void] in
             let known = state.behind.removeValue(forKey: node) ?? [:]
@@ -118,7 +118,7 @@ public final class MemoryRegisters: Registers {
         for tell in news { tell() }
     }
 
-    /// This node is told of everything that it missed, and its store shows it a moment later.
+    /// Notifies this node of everything that it missed, a moment before its store shows it.
     public func catchUpLate() {
         let news = state.withLock { state -> [@Sendable () -> Void] in
             state.registers.sorted { $0.key < $1.key }.flatMap { key, versions in
@@ -134,7 +134,7 @@ public final class MemoryRegisters: Registers {
         state.withLock { _ = $0.paused.insert(key) }
     }
 
-    /// Comes back when a change of a paused register waits.
+    /// Returns once a change to a paused register is waiting.
     public func arrival(_ key: RegisterKey) async {
         await withCheckedContinuation { continuation in
             let isThere = state.withLock { state in
@@ -169,7 +169,7 @@ public final class MemoryRegisters: Registers {
         }
     }
 
-    /// Puts something into a register that no command made.
+    /// Writes content directly to a register, bypassing the commands.
     public func overwrite(_ key: RegisterKey, _ version: Version) {
         state.withLock { state in
             var versions = (state.registers[key] ?? []).filter { $0.number < version.number }
@@ -187,13 +187,13 @@ public final class MemoryRegisters: Registers {
     /// How many changes were proposed.
     public var proposalCount: Int { state.withLock { $0.proposals } }
 
-    /// How many registers a majority was asked for.
+    /// How many registers were read from a quorum.
     public var readCount: Int { state.withLock { $0.reads } }
 
     /// How many registers were looked up locally.
     public var lookUpCount: Int { state.withLock { $0.lookUps } }
 
-    /// How often the registers whose keys begin so were scanned.
+    /// How many times the registers with this key prefix were scanned.
     public func scanCount(prefix: String) -> Int { state.withLock { $0.scans[prefix, default: 0] } }
 
     // MARK: - Registers
@@ -273,7 +273,7 @@ public final class MemoryRegisters: Registers {
         }
     }
 
-    /// Nothing is ever on its way here.
+    /// Nothing is ever in flight here.
     public func fence(through round: UInt64, timeout: Duration) async -> Bool {
         state.withLock { $0.isQuorumReachable }
     }
@@ -368,7 +368,8 @@ public final class MemoryRegisters: Registers {
         let (isReachable, members, learners, lastPosition) = state.withLock {
             ($0.isQuorumReachable && $0.learners.isEmpty, $0.voters, $0.learners, $0.lastPosition)
         }
-        // A real replica says it: one that is alone, or one of three that never heard from the others.
+        // The status comes from a real replica: either a standalone one, or one of three that never heard from its
+        // peers.
         let voters = isReachable ? members : [NodeID(1), NodeID(2), NodeID(3)]
         let configuration = ReplicaConfiguration(
             node: node,
@@ -395,7 +396,7 @@ public final class MemoryRegisters: Registers {
     }
 }
 
-/// What searches see of registers in memory.
+/// The view of the in-memory registers that searches use.
 private struct MemoryView: LocalView {
     let node: MemoryRegisters
 
@@ -422,7 +423,7 @@ private final class MemoryRows: IndexRows {
     func advance(to row: [UInt8]) -> Int {
         let before = rows.prefix { $0.lexicographicallyPrecedes(row) }
         rows = rows[before.endIndex...]
-        // As in a store, a long way costs no more than to find the row anew.
+        // As in a real store, a long skip costs no more than seeking to the row.
         return min(before.count, 20)
     }
 }

@@ -4,7 +4,7 @@ import Replication
 import Wire
 
 extension RegistryFixture {
-    /// What stands for the hashes of a number's secrets.
+    /// Placeholders for the hashes of a number's secrets.
     public static let secrets = ["PINHASHPINHASH", "PASSWORDHASHPASSWORD", "ACCESSCODEHASHACCESS"]
 
     /// Gives an allocated number hashes of a PIN, a password and an access code, as its next version.

@@ -4,7 +4,7 @@ import Registry
 import Replication
 import Synchronization
 
-/// A registry over registers in memory, with a few companies and area codes, and keys for each role.
+/// A registry backed by in-memory registers, with a few carriers and area codes, and a key for each role.
 public struct RegistryFixture: Sendable {
     public let registers: MemoryRegisters
     public let registry: Registry
@@ -25,8 +25,8 @@ public struct RegistryFixture: Sendable {
     /// Inactive.
     public static let defunct = ocn("0341")
 
-    /// Bounds for tests: nothing is written beside what a test asks for, no refusal is held back, and a closing may take
-    /// as long as a busy machine needs.
+    /// Limits for tests: no background writes, no delayed rejections, and enough time for a deactivation on a busy
+    /// machine.
     public static var limits: RegistryLimits {
         var limits = RegistryLimits()
         limits.recordsUse = false
@@ -35,7 +35,7 @@ public struct RegistryFixture: Sendable {
         return limits
     }
 
-    /// `limits`: bounds to test with.
+    /// Creates the fixture with the given `limits`.
     public init(
         limits: RegistryLimits = limits,
         policy: NumberingPolicy = NumberingPolicy(),
@@ -48,7 +48,7 @@ public struct RegistryFixture: Sendable {
         let clock = TestClock()
         let random = SeededRandom()
         let identifiers = IdentifierSource { random.next() }
-        // Cheap, as a test is no attacker.
+        // Low cost parameters keep the tests fast.
         let cost = ScryptCost(logRounds: 4, blockSize: 8, parallelism: 1)
         let hasher = PasswordHasher(cost: cost, identifiers: identifiers)
         let outbox = DevelopmentOutbox { clock.now }
@@ -169,14 +169,13 @@ public struct RegistryFixture: Sendable {
         )
     }
 
-    /// Lets other tasks go on until something holds that they bring about. Gives up after a minute: what is checked next
-    /// tells.
+    /// Yields to other tasks until a condition is true. Gives up after a minute, so that the next expectation fails.
     public func wait(until condition: () -> Bool) async {
         let end = ContinuousClock.now + .seconds(60)
         while !condition(), ContinuousClock.now < end { await Task.yield() }
     }
 
-    // MARK: - Short forms
+    // MARK: - Shorthands
 
     public var administrator: Caller { caller(administratorToken) }
     public var verizonCaller: Caller { caller(verizonToken) }
@@ -228,7 +227,7 @@ public final class TestClock: Sendable {
     }
 }
 
-/// The same numbers in every run.
+/// Generates the same sequence in every run.
 public final class SeededRandom: Sendable {
     private let generator = Mutex(SplitMix64(seed: 42))
 

@@ -3,12 +3,12 @@ import Foundation
 import Numbering
 import Registry
 
-/// A device with one passkey, and the browser before it.
+/// A simulated authenticator with one passkey, and the browser that talks to it.
 public struct SoftwareKey: Sendable {
     public let id: [UInt8] = [7, 1, 7]
     public var domain = "example.net"
     public var origin = "https://a.example.net:8441"
-    /// Whether it makes sure of the person.
+    /// Whether the authenticator verifies the user.
     public var isVerifying = true
     private let key = P256.Signing.PrivateKey()
 

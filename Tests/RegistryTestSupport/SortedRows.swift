@@ -2,7 +2,7 @@
 struct SortedRows {
     private var rows: [[UInt8]] = []
 
-    /// Does nothing when it is there.
+    /// Does nothing if the row already exists.
     mutating func insert(_ row: [UInt8]) {
         let place = place(of: row)
         if place == rows.endIndex || rows[place] != row { rows.insert(row, at: place) }
@@ -15,7 +15,7 @@ struct SortedRows {
 
     /// At most `limit` rows above `after` that begin with `prefix`.
     func rows(prefix: [UInt8], after: [UInt8]?, limit: Int) -> [[UInt8]] {
-        // The next row in order is the same with a zero behind it.
+        // The next possible row is the same row with a zero byte appended.
         Array(rows(prefix: prefix, from: after.map { $0 + [0] } ?? prefix).prefix(limit))
     }
 
@@ -25,7 +25,7 @@ struct SortedRows {
         return rows[start...].prefix { $0.starts(with: prefix) }
     }
 
-    /// The place of the first row that is not before this one.
+    /// The index of the first row that is not before this one.
     private func place(of row: [UInt8]) -> Int {
         var (low, high) = (0, rows.count)
         while low < high {

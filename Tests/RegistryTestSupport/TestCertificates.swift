@@ -1,8 +1,8 @@
 import Numbering
 import Registry
 
-/// Takes texts as "+12125550123" for certificates of that number, by the authority of the carriers behind it, as
-/// "+12125550123 9104 073H", if there are any.
+/// Accepts text such as "+12125550123" as a certificate for that number. If OCNs follow, as in "+12125550123 9104
+/// 073H", the certificate comes from a CA for those carriers.
 public struct TestCertificates: NumberCertificateChecking {
     public init() {}
 
@@ -23,7 +23,7 @@ public struct TestCertificates: NumberCertificateChecking {
         )
     }
 
-    /// Takes texts that begin with a carrier's OCN for certificates of that carrier.
+    /// Accepts text that starts with a carrier's OCN as a certificate of that carrier.
     public func check(_ text: String, for carrier: OCN, at now: Timestamp) throws(FieldError) -> NumberCertificate {
         guard text.hasPrefix(carrier.description) else {
             throw FieldError(field: "certificate", value: "", rule: "must have authority over \(carrier) (RFC 8226)")

@@ -1,7 +1,7 @@
 import Numbering
 import Registry
 
-/// In the place of a node's queue: one provider, which fails, and tests that succeed.
+/// A stub for a node's delivery queue. It has one failing provider, and test messages succeed.
 public struct TestDeliveries: MessageDeliveries {
     public init() {}
 

@@ -1,7 +1,7 @@
 import Numbering
 import Registry
 
-/// Knows 10025 alone, and 99501 only when it may ask.
+/// Resolves 10025 locally, and 99501 only when remote lookups are allowed.
 public struct TestPlaces: PlaceDirectory {
     public init() {}
 
