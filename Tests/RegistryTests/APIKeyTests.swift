@@ -5,7 +5,7 @@ import Testing
 
 @Suite("API keys")
 struct APIKeyTests {
-    @Test("A token opens what its key says, and nothing after it is revoked or has expired")
+    @Test("A token grants its key's permissions, and none after it is revoked or expires")
     func life() async throws {
         let fixture = try await RegistryFixture()
         let caller = try fixture.registry.apiKeys.authenticate(fixture.verizonToken)
@@ -26,7 +26,7 @@ struct APIKeyTests {
         #expect(throws: AuthenticationError.revoked) { try fixture.registry.apiKeys.authenticate(fixture.verizonToken) }
     }
 
-    @Test("Everything that is not exactly a token is unknown")
+    @Test("Anything other than an exact token is unknown")
     func unknownTokens() async throws {
         let fixture = try await RegistryFixture()
         let token = fixture.verizonToken
@@ -42,7 +42,7 @@ struct APIKeyTests {
         }
     }
 
-    @Test("A repeated request makes no second key, and shows the token only where it made it")
+    @Test("A retried request creates no second key, and only the response that created it shows the token")
     func repetition() async throws {
         let fixture = try await RegistryFixture()
         let request = RegistryFixture.request("same", fixture.administrator)
@@ -55,7 +55,7 @@ struct APIKeyTests {
         #expect(first.key == second.key)
     }
 
-    @Test("A carrier sees and makes keys of its own OCN only")
+    @Test("A carrier can list and create keys only for its own OCN")
     func carriers() async throws {
         let fixture = try await RegistryFixture()
         guard case .done(let visible, _) = fixture.registry.apiKeys.list(visibleTo: fixture.verizonCaller) else {
@@ -69,7 +69,7 @@ struct APIKeyTests {
         }
     }
 
-    @Test("The bootstrap key survives its text form and is put in place once")
+    @Test("The bootstrap key round-trips through its text form and is installed once")
     func bootstrap() async throws {
         let fixture = try await RegistryFixture()
         let (token, key) = BootstrapKey.make()

@@ -9,7 +9,7 @@ import Testing
 struct AllocationTests {
     let number = RegistryFixture.number("+12122200123")
 
-    @Test("A carrier gets an available number, and everybody else hears who has it and since when")
+    @Test("A carrier gets an available number, and other callers are told who holds it and since when")
     func taken() async throws {
         let fixture = try await RegistryFixture()
         let first = await fixture.registry.numbers.allocate(
@@ -33,7 +33,7 @@ struct AllocationTests {
         #expect(since == fixture.clock.now)
     }
 
-    @Test("A repeated request gets its own result, after an unknown outcome too", arguments: [true, false])
+    @Test("A retried request gets its original result, even after an unknown outcome", arguments: [true, false])
     func repetition(isWritten: Bool) async throws {
         let fixture = try await RegistryFixture()
         let request = RegistryFixture.request("same", fixture.verizonCaller)
@@ -56,7 +56,7 @@ struct AllocationTests {
         #expect(third.record.id == entry.record.id)
     }
 
-    @Test("A repetition stands even when the reason to refuse arose after the request")
+    @Test("A retry succeeds even if a reason to reject it arose after the original request")
     func repetitionAfterDeactivation() async throws {
         let fixture = try await RegistryFixture()
         let request = RegistryFixture.request("same", fixture.verizonCaller)
@@ -81,7 +81,7 @@ struct AllocationTests {
         guard case .rejected(.ocnInactive) = other else { throw Unexpected() }
     }
 
-    @Test("What breaks a rule is refused without a round")
+    @Test("A request that breaks a rule is rejected without a consensus round")
     func earlyRefusal() async throws {
         let fixture = try await RegistryFixture()
         let before = fixture.registers.proposalCount
@@ -100,7 +100,7 @@ struct AllocationTests {
         #expect(fixture.registers.proposalCount == before)
     }
 
-    @Test("A carrier can't take a number for another carrier, and a system administrator must name one")
+    @Test("A carrier cannot allocate for another carrier, and a system administrator must specify a carrier")
     func authorisation() async throws {
         let fixture = try await RegistryFixture()
         let foreign = await fixture.registry.numbers.allocate(
@@ -120,7 +120,7 @@ struct AllocationTests {
         #expect(error.field == "ocn")
     }
 
-    @Test("A number in another carrier's block can't be taken; one in an open block within it can")
+    @Test("A number in another carrier's block cannot be allocated, unless it is in an open block inside it")
     func blocks() async throws {
         let fixture = try await RegistryFixture()
         let administrator = fixture.administrator
@@ -150,7 +150,7 @@ struct AllocationTests {
         guard case .done = open else { throw Unexpected() }
     }
 
-    @Test("A released number rests, and is available afterwards with a higher version")
+    @Test("A released number ages, and then becomes available with a higher version")
     func release() async throws {
         let fixture = try await RegistryFixture()
         let caller = fixture.verizonCaller
@@ -190,7 +190,7 @@ struct AllocationTests {
         #expect(entry.record.gusi != released.record.gusi)
     }
 
-    @Test("A register that can't be read is left alone")
+    @Test("A record that cannot be decoded is not modified")
     func unreadable() async throws {
         let fixture = try await RegistryFixture()
         fixture.registers.overwrite(
@@ -205,7 +205,7 @@ struct AllocationTests {
         guard case .unreadable = await fixture.registry.numbers.show(number, caller: nil) else { throw Unexpected() }
     }
 
-    @Test("A node without a quorum writes nothing, and reads what it knows when asked to")
+    @Test("A node without a quorum rejects writes, and serves local reads on request")
     func noQuorum() async throws {
         let fixture = try await RegistryFixture()
         let caller = fixture.verizonCaller
@@ -233,5 +233,5 @@ struct AllocationTests {
     }
 }
 
-/// A test took a way that it does not know.
+/// Thrown when a test reaches an unexpected code path.
 struct Unexpected: Error {}

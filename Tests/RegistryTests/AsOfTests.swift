@@ -4,11 +4,11 @@ import RegistryTestSupport
 import Replication
 import Testing
 
-@Suite("Earlier versions, and histories of tables")
+@Suite("Earlier versions and table histories")
 struct AsOfTests {
     let number = RegistryFixture.number("+12122200123")
 
-    /// Verizon has it for ten days as ANNA, then as BERTA; after 100 more days of rest, Telnyx takes it.
+    /// Verizon holds the number for ten days as ANNA, then as BERTA. After 100 days of aging, Telnyx allocates it.
     private func twoHolders() async throws -> (fixture: RegistryFixture, times: [Timestamp]) {
         let fixture = try await RegistryFixture()
         let registry = fixture.registry
@@ -40,7 +40,7 @@ struct AsOfTests {
         return (fixture, times)
     }
 
-    @Test("A number is shown as it was at an instant, aging that had run out included")
+    @Test("A number is shown as of a given time, including aging that had expired by then")
     func asOf() async throws {
         let (fixture, times) = try await twoHolders()
         let registry = fixture.registry
@@ -79,7 +79,7 @@ struct AsOfTests {
         #expect(second.version == 1)
     }
 
-    @Test("What a carrier held at a date is listed, also what it has given back since")
+    @Test("A carrier's holdings on a date include numbers that it has released since")
     func holdingsAtADate() async throws {
         let (fixture, times) = try await twoHolders()
         let kept = RegistryFixture.number("+12122200007")
@@ -110,7 +110,7 @@ struct AsOfTests {
         #expect(try await held(fixture.telnyxCaller, times[5]) == [number])
     }
 
-    @Test("Every version of an OCN, a block and an area code is there, and the chains hold")
+    @Test("Every version of an OCN, a block, and an area code is kept, and the hash chains verify")
     func tables() async throws {
         let fixture = try await RegistryFixture()
         let registry = fixture.registry
@@ -133,7 +133,7 @@ struct AsOfTests {
         #expect(ocn.entries.map(\.version) == [1, 2])
         #expect(ocn.entries.last?.changes.map(\.field) == ["company"])
         #expect(ocn.entries.last?.changes.first?.old == "Verizon New York, Inc.")
-        // A block that changes hands does so in several versions.
+        // A block transfer takes several versions.
         let handed = grants.entries.flatMap(\.changes).filter { $0.field == "ocn" }
         #expect(handed.contains { $0.old == "9104" && $0.new == "073H" })
         #expect(area.entries.count == 1)

@@ -16,7 +16,7 @@ struct AvailableTests {
         return page
     }
 
-    @Test("Free numbers of a nearly full block are found, in order, and nothing that is taken")
+    @Test("A search of a nearly full block returns only its available numbers, in order")
     func nearlyFullBlock() async throws {
         let fixture = try await RegistryFixture()
         let block = RegistryFixture.block("1212220-0")
@@ -31,7 +31,7 @@ struct AvailableTests {
         #expect(page.next == nil)
     }
 
-    @Test("Block holders are loaded before anybody searches, and later grants count too")
+    @Test("Block holders are loaded before the first search, and later grants are picked up")
     func loadedAhead() async throws {
         let fixture = try await RegistryFixture()
         func grant(_ code: String) async {
@@ -53,7 +53,7 @@ struct AvailableTests {
         #expect(fixture.registers.scanCount(prefix: "b1212") == scans)
     }
 
-    @Test("Pages join without gap or repetition", arguments: [1, 7, 100])
+    @Test("Pages have no gaps or duplicates", arguments: [1, 7, 100])
     func pages(limit: Int) async throws {
         let fixture = try await RegistryFixture()
         let pattern = try NumberPattern(startsWith: "220", endsWith: "7")
@@ -106,7 +106,7 @@ struct AvailableTests {
         #expect(open.items == [RegistryFixture.number("+12122010000")])
     }
 
-    @Test("Pages of a carrier's blocks join without gap or repetition", arguments: [1, 3, 4])
+    @Test("Pages of a carrier's blocks have no gaps or duplicates", arguments: [1, 3, 4])
     func pagesOfBlocks(limit: Int) async throws {
         let fixture = try await RegistryFixture()
         for block in ["1212998-7", "1212999", "1212999-3"] {
@@ -130,7 +130,7 @@ struct AvailableTests {
         #expect(found.dropFirst(11).first == "2000999")
     }
 
-    @Test("Near a point, the nearest area code comes first, and closed ones never")
+    @Test("A search near a point starts with the nearest area code and skips closed ones")
     func near() async throws {
         let fixture = try await RegistryFixture()
         let anchorage = try #require(
@@ -140,7 +140,7 @@ struct AvailableTests {
         #expect(page.items.first?.areaCode == AreaCode("907"))
     }
 
-    @Test("Letters find the digits of their keys, and rules hold")
+    @Test("Letters match their keypad digits, and numbering rules still apply")
     func letters() async throws {
         let fixture = try await RegistryFixture()
         let pattern = try NumberPattern(contains: "PIZZA")
@@ -160,7 +160,7 @@ struct AvailableTests {
         #expect(none.items.isEmpty)
     }
 
-    @Test("In a state, its area codes are searched, ascending")
+    @Test("A search by state covers its area codes in ascending order")
     func region() async throws {
         let fixture = try await RegistryFixture()
         var draft = AreaCodeDraft()
@@ -173,7 +173,7 @@ struct AvailableTests {
         #expect(page.items.map(\.areaCode) == [code, code, code])
     }
 
-    @Test("A block that is granted after an area code was searched is passed over from then on")
+    @Test("A block granted after its area code was searched is skipped from then on")
     func freshBlocks() async throws {
         let fixture = try await RegistryFixture()
         let query = AvailableQuery(place: .areaCode(212), limit: 1)
@@ -188,7 +188,7 @@ struct AvailableTests {
         }
     }
 
-    @Test("A search gives up for now when its steps are used up, and goes on from there")
+    @Test("A search stops when it reaches its step limit, and resumes from there")
     func budget() async throws {
         var limits = RegistryFixture.limits
         limits.searchSteps = 50

@@ -15,13 +15,13 @@ private final class ListKeeper: RevocationListSigning {
     }
 }
 
-@Suite("Certificates of carriers, and what revocation lists name")
+@Suite("Carrier certificates and revocation lists")
 struct CarrierCertificateTests {
     private func texts(_ list: RevocationList) -> [String] {
         list.entries.map { String(decoding: $0.serialNumber, as: UTF8.self) }
     }
 
-    @Test("A carrier has several at a time, removes its own, and no other carrier's")
+    @Test("A carrier can have several certificates and can remove only its own")
     func several() async throws {
         let fixture = try await RegistryFixture()
         let certificates = fixture.registry.certificates
@@ -61,7 +61,7 @@ struct CarrierCertificateTests {
         }
     }
 
-    @Test("A carrier is told before its last certificate ends, and not when a newer one is there")
+    @Test("A carrier is notified before its last certificate expires, but not if it has a newer one")
     func endings() async throws {
         let fixture = try await RegistryFixture()
         let certificates = fixture.registry.certificates
@@ -81,7 +81,7 @@ struct CarrierCertificateTests {
         #expect(certificates.endings(since: .epoch, until: fixture.clock.now).isEmpty)
     }
 
-    @Test("The list names what ports and removals ended, at every node alike, until the certificates' own ends")
+    @Test("Every node lists the certificates revoked by ports and removals until they expire")
     func revoked() async throws {
         let keeper = ListKeeper()
         let fixture = try await RegistryFixture(revocation: keeper)
@@ -125,7 +125,7 @@ struct CarrierCertificateTests {
         #expect(first.list.entries.map(\.reason) == [.affiliationChanged, .cessationOfOperation])
         let other = await fixture.neighbour(NodeID(2), revocation: keeper)
         #expect(try #require(await other.registry.certificates.revocationList()).list == first.list)
-        // Whoever asks again within the minute gets the same.
+        // A second request within the minute gets the same list.
         _ = await registry.certificates.revocationList()
         #expect(keeper.lists.withLock { $0.count } == 2)
 

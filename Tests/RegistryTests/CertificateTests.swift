@@ -4,7 +4,7 @@ import Registry
 import RegistryTestSupport
 import Testing
 
-@Suite("Certificates of numbers")
+@Suite("Number certificates")
 struct CertificateTests {
     let number = RegistryFixture.number("+12122200123")
 
@@ -30,7 +30,7 @@ struct CertificateTests {
         )
     }
 
-    @Test("What the checker read is stored, together with other changes, in one version")
+    @Test("A validated certificate is stored in the same version as the request's other changes")
     func stored() async throws {
         let fixture = try await allocated()
         let answer = try await update(fixture, "+12122200123", ["cnam": "JANE DOE"])
@@ -41,7 +41,7 @@ struct CertificateTests {
         #expect(entry.record.certificate?.notAfter == fixture.clock.now.adding(days: 90))
     }
 
-    @Test("P7: what the checker refuses is refused, and nothing is written")
+    @Test("P7: a certificate that fails validation is rejected, and nothing is written")
     func refused() async throws {
         let fixture = try await allocated()
         let answer = try await update(fixture, "+12122200124", ["cnam": "JANE DOE"])
@@ -56,7 +56,7 @@ struct CertificateTests {
         #expect(entry.record.cnam == nil)
     }
 
-    @Test("P7: a certificate that one node took is whole at the other, under its field's name, with its history")
+    @Test("P7: a certificate accepted by one node is intact on another, under its field name and in the history")
     func everywhere() async throws {
         let fixture = try await allocated()
         let other = await fixture.neighbour(NodeID(2))
@@ -76,7 +76,7 @@ struct CertificateTests {
     }
 
     @Test(
-        "P7: a picture, a file's path and a text in the way of a chain are no certificates",
+        "P7: an image, a file path, and text that imitates a chain are rejected as certificates",
         arguments: ["\u{89}PNG\r\n\u{1a}\n", "/uploads/certificate.png", "certifcate", ""]
     )
     func pictures(text: String) async throws {
@@ -86,7 +86,7 @@ struct CertificateTests {
         #expect(!error.rule.isEmpty)
     }
 
-    @Test("A chain by the authority of carriers is for their numbers only")
+    @Test("A chain from a CA for specific carriers is valid only for their numbers")
     func carriers() async throws {
         let fixture = try await allocated()
         let foreign = try await update(fixture, "+12122200123 073H", id: "a")
@@ -98,7 +98,7 @@ struct CertificateTests {
         #expect(try await update(fixture, "+12122200123 073H 9104", id: "b").value?.version == 2)
     }
 
-    @Test("Only the number's carrier sets it")
+    @Test("Only the number's carrier can set the certificate")
     func rights() async throws {
         let fixture = try await allocated()
         let answer = try await update(fixture, "+12122200123", as: fixture.telnyxCaller)
@@ -108,7 +108,7 @@ struct CertificateTests {
         }
     }
 
-    @Test("A repeated request is recognised, one with another certificate under its id is not")
+    @Test("A retry is recognized, but a request with the same ID and a different certificate is not")
     func repetition() async throws {
         let fixture = try await allocated()
         _ = try await update(fixture, "+12122200123")
@@ -125,7 +125,7 @@ struct CertificateTests {
         }
     }
 
-    @Test("An update can clear it, and a release makes it void")
+    @Test("An update can clear the certificate, and a release voids it")
     func cleared() async throws {
         let fixture = try await allocated()
         _ = try await update(fixture, "+12122200123", id: "a")
@@ -136,7 +136,7 @@ struct CertificateTests {
         #expect(released.record.certificate == nil)
     }
 
-    @Test("A text is no certificate where none can be checked")
+    @Test("Certificate text is rejected where it cannot be validated")
     func noChecker() throws {
         #expect(throws: FieldError.self) { try NumberChanges(["certificate": "-----BEGIN CERTIFICATE-----"]) }
         #expect(throws: FieldError.self) { try NoNumberCertificates().check("x", for: number, at: .epoch) }
@@ -144,7 +144,7 @@ struct CertificateTests {
 }
 
 extension Answer {
-    /// The value of an answer that holds; `nil` otherwise.
+    /// The value of a successful outcome, or `nil`.
     fileprivate var value: Value? {
         if case .done(let value, _) = self { value } else { nil }
     }

@@ -51,7 +51,7 @@ struct ChangesTests {
         #expect(end.next == rest.next)
     }
 
-    @Test("Pages join without gap or repetition, also where most changes are of other kinds", arguments: [1, 2, 7])
+    @Test("Pages have no gaps or duplicates, even when most changes are of other kinds", arguments: [1, 2, 7])
     func paging(limit: Int) async throws {
         let fixture = try await RegistryFixture()
         for index in 0..<9 {
@@ -69,7 +69,7 @@ struct ChangesTests {
         #expect(found == (0..<9).compactMap { first.advanced(by: $0)?.description })
     }
 
-    @Test("A cursor of another node's feed alone begins anew and says so")
+    @Test("A cursor that covers only another node's feed restarts from the beginning and reports that")
     func foreignCursor() async throws {
         let fixture = try await RegistryFixture()
         await allocate(first, "1", fixture)
@@ -80,7 +80,7 @@ struct ChangesTests {
         #expect(!page.next.description.contains("0000000000000abc"))
     }
 
-    @Test("A cursor beyond the feed's end, as after a disk was put back, begins anew")
+    @Test("A cursor past the end of the feed, such as after a disk restore, restarts from the beginning")
     func cursorFromTheFuture() async throws {
         let fixture = try await RegistryFixture()
         await allocate(first, "1", fixture)
@@ -90,7 +90,7 @@ struct ChangesTests {
         #expect(!page.changes.isEmpty)
     }
 
-    @Test("API keys are told to whoever may manage them, and who made a change to whoever may read its history")
+    @Test("API key changes require permission to manage keys, and a change's author requires history access")
     func access() async throws {
         let fixture = try await RegistryFixture()
         await allocate(first, "1", fixture)
@@ -110,7 +110,7 @@ struct ChangesTests {
         else { throw Unexpected() }
     }
 
-    @Test("Accounts, sessions and keys are told of to those who look after them, and to nobody else")
+    @Test("Changes to accounts, sessions, and keys are visible only to callers who manage them")
     func people() async throws {
         let fixture = try await RegistryFixture()
         let boss = LogInTests.mail("boss@verizon.example")
@@ -132,7 +132,7 @@ struct ChangesTests {
         let all = try await seen(by: fixture.administrator)
         #expect(Set(all[.account] ?? []) == [boss.text, LogInTests.jane.text])
         #expect(all[.session]?.count == 2 && (all[.apiKey]?.count ?? 0) >= 3)
-        // The manager looks after the carrier's keys and people, whoever they are.
+        // The manager manages all of the carrier's keys and accounts.
         let own = try await seen(by: manager.caller)
         #expect(Set(own[.account] ?? []) == [boss.text, LogInTests.jane.text] && own[.session]?.count == 2)
         #expect(own[.apiKey]?.count == 1)
@@ -144,7 +144,7 @@ struct ChangesTests {
         #expect(!session.isEmpty)
     }
 
-    @Test("A log-out and a change of standing are told as the next version")
+    @Test("A logout and an account status change each appear as the next version")
     func logOut() async throws {
         let fixture = try await RegistryFixture()
         try await LogInTests.account(fixture)
@@ -169,7 +169,7 @@ struct ChangesTests {
     }
 
     @Test(
-        "What is no cursor is not read as one",
+        "An invalid cursor is rejected",
         arguments: [
             "", "x", "12-3", "00c0ffee00c0ffee", "00c0ffee00c0ffee-", "00c0ffee00c0ffee--1", "00c0ffee00c0ffee-1.",
         ]

@@ -5,12 +5,12 @@ import RegistryTestSupport
 import Replication
 import Testing
 
-@Suite("Closing")
+@Suite("Two-phase deactivation")
 struct ClosingTests {
     let number = RegistryFixture.number("+12122200123")
     let other = RegistryFixture.number("+12122200124")
 
-    /// Two nodes, and clients that do not wait long for a closing.
+    /// Two nodes, with a short client timeout for deactivations.
     private struct Cluster {
         let fixture: RegistryFixture
         let second: RegistryFixture.Neighbour
@@ -32,12 +32,12 @@ struct ClosingTests {
             return entry.record
         }
 
-        /// Asks again with the same request id until these nodes only are waited for.
+        /// Retries with the same request ID until the deactivation is waiting only for these nodes.
         func deactivation(waitsFor nodes: [UInt16], of voters: [UInt16] = [1, 2]) async throws {
             while try await deactivate().closing?.waitingFor(.confirm, voters: voters) != nodes {}
         }
 
-        /// Asks again with the same request id until the closing is over, which the test's time limit bounds.
+        /// Retries with the same request ID until the deactivation finishes. The test's time limit bounds the wait.
         func deactivated() async throws -> OCNRecord {
             while true {
                 let record = try await deactivate()
@@ -57,7 +57,7 @@ struct ClosingTests {
         }
     }
 
-    @Test("With all nodes there, an OCN is inactive when the client hears of it", .timeLimit(.minutes(1)))
+    @Test("With all nodes up, an OCN is inactive by the time the client gets the response", .timeLimit(.minutes(1)))
     func all() async throws {
         let cluster = try await Cluster()
         let record = try await cluster.deactivated()
@@ -68,7 +68,7 @@ struct ClosingTests {
         }
     }
 
-    @Test("An OCN stays closing while a node has not heard of it, which may still allocate", .timeLimit(.minutes(1)))
+    @Test("A deactivation stays pending while a node has not seen it and could still allocate", .timeLimit(.minutes(1)))
     func behind() async throws {
         let cluster = try await Cluster()
         cluster.second.registers.fallBehind()
@@ -85,7 +85,7 @@ struct ClosingTests {
         else { throw Unexpected() }
     }
 
-    @Test("An OCN stays closing while an allocation that began before is under way", .timeLimit(.minutes(1)))
+    @Test("A deactivation stays pending while an earlier allocation is in flight", .timeLimit(.minutes(1)))
     func inFlight() async throws {
         let cluster = try await Cluster()
         let key = RegisterKey("n" + number.digits)
@@ -99,14 +99,17 @@ struct ClosingTests {
         #expect(try await cluster.deactivated().closing == nil)
     }
 
-    @Test("A carrier that is closed gets no number, not even one whose port was cooling", .timeLimit(.minutes(1)))
+    @Test(
+        "A deactivated carrier gets no numbers, not even from a port that was in its hold period",
+        .timeLimit(.minutes(1))
+    )
     func cooling() async throws {
         let cluster = try await Cluster()
         let fixture = cluster.fixture
         let registry = fixture.registry
         func request(_ id: String, _ caller: Caller) -> RegistryRequest { RegistryFixture.request(id, caller) }
         _ = await registry.numbers.allocate(number, to: nil, changes: .none, request("take", fixture.telnyxCaller))
-        // A PIN in place of a good one asks for care.
+        // Replacing a valid PIN triggers the hold period.
         _ = await registry.ports.setPIN(of: number, chosen: nil, request("pin-1", fixture.telnyxCaller))
         let pin = await registry.ports.setPIN(of: number, chosen: nil, request("pin-2", fixture.telnyxCaller))
         guard case .done(let issued, _) = pin,
@@ -118,7 +121,7 @@ struct ClosingTests {
             )
         else { throw Unexpected() }
         #expect(pending.record.portState == .cooling && pending.record.port?.gaining == RegistryFixture.verizon)
-        // A node that hears of it late comes too late to keep the port going.
+        // A node that learns of the deactivation late cannot keep the port alive.
         cluster.second.registers.fallBehind()
         try await cluster.deactivation(waitsFor: [2])
         let restored = await registry.ports.move(of: number, .restore, request("again", fixture.administrator))
@@ -136,7 +139,7 @@ struct ClosingTests {
         #expect(entry.record.portState == .cancelled && entry.record.port?.cause == .gainingCarrierInactive)
     }
 
-    @Test("A node that was down goes on with a closing when it starts", .timeLimit(.minutes(1)))
+    @Test("A node that was down resumes a deactivation when it starts", .timeLimit(.minutes(1)))
     func restart() async throws {
         let cluster = try await Cluster()
         let third = MemoryRegisters(beside: cluster.fixture.registers, node: NodeID(3))
@@ -146,9 +149,12 @@ struct ClosingTests {
         #expect(try await cluster.deactivated().closing == nil)
     }
 
-    /// Seen with real processes: a restarted node was told of the closing before its store showed it, and the closing waited
-    /// for that node for ever.
-    @Test("A node that is told of a closing before its store shows it takes its turn later", .timeLimit(.minutes(1)))
+    /// Regression test from real processes: a restarted node learned of the deactivation before its store showed it,
+    /// and the deactivation waited for that node forever.
+    @Test(
+        "A node that learns of a deactivation before its store shows it acknowledges it later",
+        .timeLimit(.minutes(1))
+    )
     func toldEarly() async throws {
         let cluster = try await Cluster()
         cluster.second.registers.fallBehind()
@@ -160,7 +166,10 @@ struct ClosingTests {
         #expect(try await cluster.deactivated().closing == nil)
     }
 
-    @Test("An OCN that is active again can take numbers, whoever still worked on the closing", .timeLimit(.minutes(1)))
+    @Test(
+        "A reactivated OCN can allocate numbers, even if a node was still working on the deactivation",
+        .timeLimit(.minutes(1))
+    )
     func reopened() async throws {
         let cluster = try await Cluster()
         cluster.second.registers.fallBehind()
@@ -174,7 +183,7 @@ struct ClosingTests {
         }
     }
 
-    @Test("An inactive OCN takes nothing, and its numbers can still leave", .timeLimit(.minutes(1)))
+    @Test("An inactive OCN cannot gain numbers, but its numbers can still leave", .timeLimit(.minutes(1)))
     func inactive() async throws {
         let cluster = try await Cluster()
         let registry = cluster.fixture.registry
@@ -207,7 +216,10 @@ struct ClosingTests {
         else { throw Unexpected() }
     }
 
-    @Test("A block that changes hands gives numbers to nobody until every node knows", .timeLimit(.minutes(1)))
+    @Test(
+        "No number is allocated from a transferred block until every node knows about the transfer",
+        .timeLimit(.minutes(1))
+    )
     func block() async throws {
         let cluster = try await Cluster()
         let registry = cluster.fixture.registry
@@ -227,7 +239,7 @@ struct ClosingTests {
         else {
             throw Unexpected()
         }
-        // The node that is behind gives it to another carrier still: the block's answer must name it.
+        // The lagging node still allocates it to another carrier, so the response for the block must list it.
         guard case .done = await cluster.allocate(number, at: cluster.second.registry, id: "late") else {
             throw Unexpected()
         }
@@ -245,7 +257,7 @@ struct ClosingTests {
         }
     }
 
-    @Test("A closing without a quorum goes on when there is one", .timeLimit(.minutes(1)))
+    @Test("A deactivation that lost its quorum resumes when the quorum returns", .timeLimit(.minutes(1)))
     func noQuorum() async throws {
         let cluster = try await Cluster()
         cluster.second.registers.fallBehind()

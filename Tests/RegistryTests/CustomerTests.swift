@@ -37,7 +37,7 @@ struct CustomerTests {
             .id
     }
 
-    /// Numbers of a customer, which the changes name somehow.
+    /// Allocates numbers for the customer that the changes refer to.
     private func numbers(_ count: Int, of customer: String, from first: String) async throws -> [TelephoneNumber] {
         let order = Order(
             operation: .allocate,
@@ -55,7 +55,7 @@ struct CustomerTests {
         return try done(await registry.numbers.list(query, caller: caller)).items.map(\.record.number)
     }
 
-    /// Somebody of the customer's, as logged in.
+    /// A logged-in user of the customer.
     private func person(_ id: CustomerID, _ address: String) async throws -> Caller {
         let mail = try #require(MailAddress(address))
         var draft = AccountDraft()
@@ -70,7 +70,7 @@ struct CustomerTests {
         return try done(await registry.sessions.logIn(.account(mail), password: password, from: origin)).caller
     }
 
-    @Test("Customers are listed by name, found by text and by reference, and removed once they have no numbers")
+    @Test("Customers are listed by name, found by text or reference, and removable once they have no numbers")
     func table() async throws {
         let acme = try await add("Acme Inc.", "A-1077")
         let zoo = try await add("Zoo", "z")
@@ -104,7 +104,7 @@ struct CustomerTests {
         #expect(tom.customer == acme)
     }
 
-    @Test("Numbers name their customer by id or reference, and are found by it; nobody else learns of it")
+    @Test("Numbers link to a customer by ID or reference and can be found by it; other callers cannot see the link")
     func numbersOfCustomer() async throws {
         let acme = try await add("Acme Inc.", "A-1077")
         let ours = try await numbers(3, of: "A-1077", from: "+12122201000")
@@ -129,7 +129,7 @@ struct CustomerTests {
         #expect(try done(moved).record.customer == nil)
     }
 
-    @Test("A list that is imported names customers by id or reference, and its other rows are taken without them")
+    @Test("An import links customers by ID or reference, and its other rows are imported without a customer")
     func importing() async throws {
         let acme = try await add("Acme Inc.", "A-1077")
         let rows = try ["A-1077", acme.description, "nobody", "", "A-1077"].enumerated().map { index, text in
@@ -145,7 +145,7 @@ struct CustomerTests {
         #expect(try await list(fixture.verizonCaller, "A-1077").count == 3)
     }
 
-    @Test("A customer's people see and look after its numbers, and nobody else's")
+    @Test("A customer's users can view and manage its numbers, and no others")
     func people() async throws {
         let acme = try await add("Acme Inc.", "A-1077")
         let ours = try await numbers(3, of: "A-1077", from: "+12122201000")
@@ -168,7 +168,7 @@ struct CustomerTests {
         #expect(try done(await registry.numbers.history(of: ours[0], caller: tom)).entries.count == 3)
         #expect(refusal(await registry.customers.show(acme, caller: tom)) != nil)
         #expect(refusal(registry.accounts.list(visibleTo: tom)) != nil)
-        // When the number goes to somebody else, it is out of sight, with its past.
+        // Once the number is reassigned, the customer can see neither the number nor its history.
         let none = try NumberChanges(["customer": ""])
         _ = try done(await registry.numbers.update(ours[1], changes: none, request("none")))
         #expect(try await list(tom) == [ours[0], ours[2]])
@@ -189,7 +189,7 @@ struct CustomerTests {
         }
     }
 
-    @Test("One PIN opens all of a customer's numbers, each once, and nobody else's")
+    @Test("One PIN ports each of a customer's numbers once, and no other numbers")
     func onePIN() async throws {
         let acme = try await add("Acme Inc.", "A-1077")
         let ours = try await numbers(3, of: "A-1077", from: "+12122201000")
@@ -218,7 +218,7 @@ struct CustomerTests {
         #expect(again.pin == nil, "locked, and asked for before")
     }
 
-    @Test("Many numbers with one PIN give no more tries than one carrier has")
+    @Test("Sharing a PIN among many numbers does not raise a carrier's attempt limit")
     func guessing() async throws {
         let acme = try await add("Acme Inc.", "A-1077")
         let ours = try await numbers(24, of: "A-1077", from: "+12122201000")

@@ -21,7 +21,7 @@ struct HistoryTests {
         return fixture
     }
 
-    @Test("P10: every version is there, with who made it and what it changed, and the chain holds")
+    @Test("P10: every version is kept with its author and changes, and the hash chain verifies")
     func complete() async throws {
         let fixture = try await fixtureWithThreeVersions()
         guard
@@ -40,7 +40,7 @@ struct HistoryTests {
         #expect(history.entries[2].base == history.entries[1].hash)
     }
 
-    @Test("P10: a missing version and a changed one are found")
+    @Test("P10: a missing version and an altered version are detected")
     func flaws() async throws {
         let key = RegisterKey("n" + number.digits)
         let gap = try await fixtureWithThreeVersions()
@@ -66,7 +66,7 @@ struct HistoryTests {
         #expect(broken.flaw == .wrongHash(version: 3))
     }
 
-    @Test("Another carrier may not read it")
+    @Test("Another carrier cannot read the history")
     func closed() async throws {
         let fixture = try await fixtureWithThreeVersions()
         guard case .rejected(.denied) = await fixture.registry.numbers.history(of: number, caller: fixture.telnyxCaller)
@@ -90,9 +90,9 @@ struct HistoryTests {
         #expect(notes.allSatisfy { $0.old == nil && $0.new == nil })
     }
 
-    // MARK: - A subscriber's part
+    // MARK: - A subscriber's view
 
-    /// Verizon has the number for somebody in 10025, then Telnyx for somebody in 99501, whose GUSI is another one.
+    /// Verizon holds the number for a subscriber in 10025, then Telnyx for one in 99501 with a different GUSI.
     private func twoSubscribers() async throws -> (fixture: RegistryFixture, subscriber: Caller, first: Timestamp) {
         let fixture = try await fixtureWithThreeVersions()
         let registry = fixture.registry
@@ -116,7 +116,7 @@ struct HistoryTests {
         return (fixture, subscriber, first)
     }
 
-    @Test("A subscriber's history begins where the number became theirs, and shows nothing of who had it before")
+    @Test("A subscriber's history starts when they got the number, and shows nothing about earlier holders")
     func subscriber() async throws {
         let (fixture, subscriber, _) = try await twoSubscribers()
         guard case .done(let history, _) = await fixture.registry.numbers.history(of: number, caller: subscriber) else {
@@ -130,7 +130,7 @@ struct HistoryTests {
         #expect(history.flaw == nil)
     }
 
-    @Test("Nor does a subscriber see the number as it was before")
+    @Test("A subscriber cannot view the number as of a time before they got it")
     func subscriberAsOf() async throws {
         let (fixture, subscriber, first) = try await twoSubscribers()
         for past in [PastVersion.number(1), .number(4), .number(5), .asOf(first)] {
@@ -148,12 +148,12 @@ struct HistoryTests {
 
     // MARK: - Long histories
 
-    @Test("A history of 2,500 versions comes in parts that join, each proven from the part before")
+    @Test("A history of 2,500 versions is returned in contiguous pages, each verified against the previous one")
     func long() async throws {
         let fixture = try await fixtureWithThreeVersions()
         for index in 4...2_500 {
             let changes = try NumberChanges(["cnam": "NAME \(index)"])
-            // So far apart that the record forgets the requests.
+            // The changes are so far apart that the record forgets their requests.
             fixture.clock.advance(seconds: 20)
             _ = await fixture.registry.numbers.update(
                 number,
@@ -180,7 +180,7 @@ struct HistoryTests {
             window = part.next.map { HistoryWindow(after: $0, limit: 700) }
         }
         #expect(versions == Array(1...2_500))
-        // Where two parts meet, a forged version is found as well.
+        // A forged version at a page boundary is also detected.
         fixture.registers.forget(RegisterKey("n" + number.digits), version: 1_700)
         guard
             case .done(let holed, _) = await fixture.registry.numbers.history(
@@ -193,7 +193,7 @@ struct HistoryTests {
         #expect(holed.entries.map(\.version) == Array(1_701...1_710))
     }
 
-    @Test("A part that ends in a version that nobody has says so")
+    @Test("A page that ends at a version that no node has reports that")
     func missingAtTheEnd() async throws {
         let fixture = try await fixtureWithThreeVersions()
         fixture.registers.forget(RegisterKey("n" + number.digits), version: 2)

@@ -4,11 +4,11 @@ import Registry
 import RegistryTestSupport
 import Testing
 
-@Suite("Orders on numbers that somebody has")
+@Suite("Bulk orders on held numbers")
 struct HoldingsOrderTests {
     private let first = RegistryFixture.number("+12122200000")
 
-    /// So many numbers of a carrier, every third of them mobile.
+    /// Allocates the given count of numbers to a carrier. Every third one is mobile.
     private func fixture(_ count: Int) async throws -> RegistryFixture {
         let fixture = try await RegistryFixture()
         let taken = Order(operation: .allocate, selection: .range(first: first, count: count))
@@ -50,7 +50,7 @@ struct HoldingsOrderTests {
         return count
     }
 
-    @Test("Each operation does to each number of a list what its command does")
+    @Test("Each bulk operation has the same effect on each number as the single-number command")
     func operations() async throws {
         let fixture = try await fixture(3)
         let registry = fixture.registry
@@ -80,7 +80,7 @@ struct HoldingsOrderTests {
         }
     }
 
-    @Test("All that match are suspended, though they stop matching meanwhile, and others are left alone")
+    @Test("All matching numbers are suspended, even though that makes them stop matching; others are unchanged")
     func filters() async throws {
         let fixture = try await fixture(4_000)
         var query = HoldingsQuery(limit: 1)
@@ -102,7 +102,7 @@ struct HoldingsOrderTests {
         let results = await registry.orders.results(of: job, from: 999, limit: 3)
         #expect(results.map(\.number) == [999, 1_000, 1_001].compactMap { first.advanced(by: 3 * $0) })
         #expect(results.allSatisfy { if case .done = $0.outcome { true } else { false } })
-        // The same request again is the same order.
+        // A retry returns the same order.
         #expect(try await registry.orders.submit(dry.carriedOut, RegistryFixture.request("real", caller)) == job)
         // Nothing matches any more.
         _ = try await registry.orders.submit(dry.carriedOut, RegistryFixture.request("again", caller))
@@ -110,7 +110,7 @@ struct HoldingsOrderTests {
         #expect(again.step == .done && again.total == 0)
     }
 
-    @Test("Another node goes on with an order whose node is gone, with the same numbers")
+    @Test("Another node resumes an order whose node is down, with the same numbers")
     func goingOn() async throws {
         let fixture = try await fixture(4_000)
         let caller = fixture.verizonCaller
@@ -129,7 +129,7 @@ struct HoldingsOrderTests {
         #expect(try await count(fixture, .suspended) == 4_000)
     }
 
-    @Test("What does not go together is refused before anything is done")
+    @Test("Incompatible options are rejected before any work is done")
     func flaws() async throws {
         let fixture = try await fixture(1)
         let free = AvailableQuery(place: .everywhere, limit: 1)

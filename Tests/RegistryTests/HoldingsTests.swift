@@ -4,7 +4,7 @@ import RegistryTestSupport
 import Testing
 import Wire
 
-@Suite("Finding what a carrier has")
+@Suite("Searching a carrier's holdings")
 struct HoldingsTests {
     private static let names = ["ANNA PIZZA", "BERTA", "PIZZA PLAZA", "CAFE 24", nil]
     private static let types: [LineType?] = [.mobile, .landline, .voip, nil]
@@ -51,7 +51,7 @@ struct HoldingsTests {
         return found
     }
 
-    @Test("Every combination of filters finds what a look at every record finds", arguments: [1, 3, 50])
+    @Test("Every combination of filters returns the same results as a full scan", arguments: [1, 3, 50])
     func combinations(limit: Int) async throws {
         let fixture = try await fixture()
         let now = fixture.registry.records.now
@@ -91,7 +91,7 @@ struct HoldingsTests {
         }
     }
 
-    /// The rule of the search text, written down once more.
+    /// An independent implementation of the text search rule.
     private func matches(_ record: NumberRecord, _ text: String?) -> Bool {
         guard let text else { return true }
         if text.allSatisfy({ $0.isNumber || $0 == " " }) {
@@ -102,7 +102,7 @@ struct HoldingsTests {
         return text.uppercased().split(separator: " ").allSatisfy { part in words.contains { $0.hasPrefix(part) } }
     }
 
-    @Test("A page looks at a bounded count of rows, and the next one goes on")
+    @Test("A page scans a bounded number of rows, and the next page continues from there")
     func budget() async throws {
         var limits = RegistryLimits()
         limits.examinedRows = 64
@@ -139,12 +139,15 @@ struct HoldingsTests {
         #expect(page.items.map(\.record.number) == [last] && page.next == nil)
     }
 
-    @Test("Texts are digits or words", arguments: ["", "   ", "+-", String(repeating: "x", count: 101)])
+    @Test(
+        "Search text is treated as digits or words",
+        arguments: ["", "   ", "+-", String(repeating: "x", count: 101)]
+    )
     func nothingToLookFor(text: String) {
         #expect(SearchText(text) == nil)
     }
 
-    @Test("Cursors are read as they are written", arguments: ["12125550123", "12125550123.414e4e41"])
+    @Test("Cursors round-trip through their text form", arguments: ["12125550123", "12125550123.414e4e41"])
     func cursors(text: String) {
         #expect(HoldingsCursor(text)?.description == text)
         #expect(HoldingsCursor(text + ".") == nil)
@@ -152,7 +155,7 @@ struct HoldingsTests {
     }
 
     @Test(
-        "A number's standing is read the same with and without the rest of its record",
+        "A number's status decodes the same with or without the rest of its record",
         arguments: NumberState.allCases
     )
     func standing(state: NumberState) async throws {

@@ -4,9 +4,9 @@ import RegistryTestSupport
 import Synchronization
 import Testing
 
-@Suite("Logging in by a carrier's identity provider")
+@Suite("Login through a carrier's identity provider")
 struct IdentityProviderTests {
-    /// Logs in whom a test names, to whoever brings the right code back.
+    /// Authenticates the identity that a test chooses, for any caller who returns the correct code.
     private final class Provider: IdentityProviderAccess {
         let identity = Mutex(ProvidedIdentity(name: .init(issuer: issuer, subject: "1"), mail: LogInTests.jane))
         let secrets = Mutex<[String?]>([])
@@ -87,7 +87,7 @@ struct IdentityProviderTests {
         }
     }
 
-    @Test("The visitor who went there comes back within ten minutes, and nobody else")
+    @Test("Only the browser that started a login can complete it, and only within ten minutes")
     func wayBack() async throws {
         let setting = try await Setting()
         let state = try await setting.state()
@@ -110,7 +110,7 @@ struct IdentityProviderTests {
         guard case .failure(.outOfDate) = try await setting.logIn(state) else { throw Unexpected() }
     }
 
-    @Test("It opens accounts of its carrier and its domains alone, and each for the person of the first log-in")
+    @Test("A provider logs in only to accounts of its carrier and domains, each linked to its first identity")
     func whose() async throws {
         let setting = try await Setting()
         try await LogInTests.account(
@@ -138,7 +138,7 @@ struct IdentityProviderTests {
         #expect(try await outcome(LogInTests.jane.text, "4") == nil)
     }
 
-    @Test("Its sessions, and those of programs that they let in, end with the provider; those by password stay")
+    @Test("Removing a provider ends its sessions and the program sessions they authorized, but not password sessions")
     func end() async throws {
         let setting = try await Setting()
         let sessions = setting.fixture.registry.sessions
@@ -167,7 +167,7 @@ struct IdentityProviderTests {
         #expect(try await sessions.authentication(by: password).caller.account == LogInTests.jane)
     }
 
-    @Test("Where it is required the password opens nothing, and only who has come in by it can ask for that")
+    @Test("A required provider disables passwords, and only a user who logged in through it can require it")
     func required() async throws {
         let setting = try await Setting()
         let mary = LogInTests.mail("mary@verizon.example")
@@ -198,7 +198,7 @@ struct IdentityProviderTests {
         _ = try await LogInTests.token(setting.fixture)
     }
 
-    @Test("A mail domain is one carrier's")
+    @Test("An email domain belongs to only one carrier")
     func oneOwner() async throws {
         let setting = try await Setting()
         let answer = await setting.answer(RegistryFixture.telnyx) { $0.mailDomains = ["Verizon.example"] }
@@ -206,7 +206,7 @@ struct IdentityProviderTests {
         #expect(error.field == "mailDomains" && error.rule.contains("Verizon New York, Inc. (9104)"))
     }
 
-    @Test("Steps towards a session are none")
+    @Test("Intermediate login tokens are not sessions")
     func steps() async throws {
         let setting = try await Setting()
         let opened = try await setting.logIn(try await setting.state()).get()

@@ -62,7 +62,7 @@ struct ImportTests {
         #expect(found[1]?.companyType == .wireless)
     }
 
-    @Test("While a carrier can't be added, the rows wait; none is rejected for it")
+    @Test("Rows wait while their carrier cannot be added, and are not rejected for that")
     func carrierNotAdded() async throws {
         let fixture = try await RegistryFixture()
         let rows = [row(1, "1212220", "8888"), row(2, "1212221", "9104")]
@@ -78,7 +78,7 @@ struct ImportTests {
         #expect(report.changed == 2)
     }
 
-    @Test("A list says where a block's calls go; one that does not leaves them there")
+    @Test("A list can set a block's LRN, and a list without one leaves it unchanged")
     func routing() async throws {
         let fixture = try await RegistryFixture()
         let block = RegistryFixture.block("1212220-1")
@@ -97,7 +97,7 @@ struct ImportTests {
         #expect(fixture.registry.blocks.show(block)?.version == 3)
     }
 
-    @Test("Numbers are taken, updated or left alone, as their rows say")
+    @Test("Numbers are allocated, updated, or left unchanged according to their rows")
     func numbers() async throws {
         let fixture = try await RegistryFixture()
         let caller = fixture.verizonCaller
@@ -121,7 +121,7 @@ struct ImportTests {
             counts.append([report.changed, report.unchanged, report.problems.count])
         }
         #expect(counts == [[2, 0, 0], [0, 2, 0], [2, 0, 0]])
-        // A chunk that a client sends again, because its answer got lost, is what the import did.
+        // A chunk that is retried after a lost response returns the original results.
         let repeated = RegistryFixture.request("c", caller)
         guard case .done(let again, _) = await fixture.registry.orders.importNumbers(try rows("TWO"), repeated) else {
             throw Unexpected()
@@ -134,7 +134,7 @@ struct ImportTests {
         #expect(report.problems.count == 2)
     }
 
-    @Test("A row that breaks a rule is refused without a round; one of a number that the carrier has is looked at")
+    @Test("A row that breaks a rule is rejected without a round, unless the carrier already holds its number")
     func rules() async throws {
         let fixture = try await RegistryFixture()
         func row(_ line: Int, _ number: String) throws -> NumberImportRow {
@@ -163,7 +163,7 @@ struct ImportTests {
         #expect(fixture.registers.proposalCount == before + 1)
     }
 
-    @Test("Holdings list what a carrier has, by the filters")
+    @Test("Holdings list a carrier's numbers that match the filters")
     func holdings() async throws {
         let fixture = try await RegistryFixture()
         let caller = fixture.verizonCaller

@@ -44,7 +44,7 @@ struct JobTests {
         return count
     }
 
-    @Test("A job takes its range in parts; each number has a result, and the same request shows the same job")
+    @Test("A job allocates its range in parts, with a result per number, and a retry returns the same job")
     func range() async throws {
         let fixture = try await RegistryFixture()
         let taken = try #require(first.advanced(by: 1_500))
@@ -71,7 +71,7 @@ struct JobTests {
         }
     }
 
-    @Test("A dry run writes nothing, and all or nothing takes nothing when one number can't be had")
+    @Test("A dry run writes nothing, and an all-or-nothing job allocates nothing if one number is unavailable")
     func trials() async throws {
         let fixture = try await RegistryFixture()
         let caller = fixture.verizonCaller
@@ -90,7 +90,7 @@ struct JobTests {
         #expect(fits.step == .done && fits.counts.done == 1_200)
     }
 
-    @Test("A job picks numbers itself, part by part, and stops where there are no more")
+    @Test("A job picks numbers one part at a time, and stops when none are left")
     func matching() async throws {
         let fixture = try await RegistryFixture()
         let caller = fixture.verizonCaller
@@ -110,11 +110,11 @@ struct JobTests {
         #expect(rest.counts.done == 1_000 && rest.total == 1_000)
     }
 
-    @Test("A job that its node left is gone on with by the node that is asked, and takes nothing twice")
+    @Test("The node that is queried resumes an abandoned job, and allocates nothing twice")
     func goingOn() async throws {
         let fixture = try await RegistryFixture()
         let caller = fixture.verizonCaller
-        // Too few nodes can be reached while it is under way, so whoever works on it gives up or waits.
+        // The quorum is lost while the job runs, so the node that runs it gives up or waits.
         _ = try await fixture.registry.orders.submit(range(3_000), RegistryFixture.request("job", caller))
         fixture.registers.setQuorumReachable(false)
         try await Task.sleep(for: .milliseconds(20))
@@ -126,7 +126,7 @@ struct JobTests {
         #expect(try await holdings(fixture, caller) == 3_000)
     }
 
-    @Test("A cancelled job stops; what it took stays, or goes back with all or nothing")
+    @Test("A canceled job stops and keeps its numbers, or releases them if it is all-or-nothing")
     func cancelled() async throws {
         let fixture = try await RegistryFixture()
         let caller = fixture.verizonCaller
@@ -144,7 +144,7 @@ struct JobTests {
         else { throw Unexpected() }
     }
 
-    @Test("A carrier's job is no other carrier's business")
+    @Test("Other carriers cannot access a carrier's job")
     func access() async throws {
         let fixture = try await RegistryFixture()
         let request = RegistryFixture.request("job", fixture.verizonCaller)

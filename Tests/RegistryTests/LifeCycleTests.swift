@@ -8,7 +8,7 @@ import Testing
 struct LifeCycleTests {
     static let number = RegistryFixture.number("+12122200123")
 
-    /// A move with a state to make it from: what was done before, and the state afterwards.
+    /// A transition to test: the steps that set up its starting state, and the resulting state.
     struct Move: Sendable, CustomTestStringConvertible {
         var name: String
         var before: [String] = []
@@ -65,7 +65,7 @@ struct LifeCycleTests {
         return fixture
     }
 
-    @Test("A move is done once, whether its first outcome was known or not", arguments: moves, [true, false])
+    @Test("A transition is applied once, whether or not its first outcome was known", arguments: moves, [true, false])
     func repetition(move: Move, isWritten: Bool) async throws {
         let fixture = try await prepared(move)
         fixture.registers.prepare(.unknown(isWritten: isWritten))
@@ -81,7 +81,7 @@ struct LifeCycleTests {
         #expect(again == entry)
     }
 
-    @Test("A move that no node could try has written nothing", arguments: moves)
+    @Test("A transition that no node could attempt writes nothing", arguments: moves)
     func refused(move: Move) async throws {
         let fixture = try await prepared(move)
         fixture.registers.prepare(.refused(.noQuorum))
@@ -94,7 +94,7 @@ struct LifeCycleTests {
         #expect(entry.version == UInt64(move.before.count + 1))
     }
 
-    @Test("A move is made on the version that the caller saw, and on no other", arguments: moves)
+    @Test("A transition applies only to the expected version", arguments: moves)
     func ifMatch(move: Move) async throws {
         let fixture = try await prepared(move)
         let seen = UInt64(move.before.count)
@@ -111,7 +111,7 @@ struct LifeCycleTests {
         }
     }
 
-    @Test("A reservation that has run out leaves the number to whoever comes next")
+    @Test("After a reservation expires, the next caller can get the number")
     func expiry() async throws {
         let fixture = try await RegistryFixture()
         _ = try await Self.make("reserve", fixture, id: "r")
@@ -140,7 +140,7 @@ struct LifeCycleTests {
         #expect(entry.record.ocn == RegistryFixture.telnyx)
     }
 
-    @Test("What breaks a rule is refused without a round")
+    @Test("A request that breaks a rule is rejected without a consensus round")
     func earlyRefusal() async throws {
         let fixture = try await RegistryFixture()
         let before = fixture.registers.proposalCount
@@ -152,7 +152,7 @@ struct LifeCycleTests {
         #expect(fixture.registers.proposalCount == before)
     }
 
-    @Test("An alternative provider must be in the OCN table, by update, allocation and import alike")
+    @Test("An alternative provider must be in the OCN table, for updates, allocations, and imports")
     func alternativeProvider() async throws {
         let fixture = try await RegistryFixture()
         let unknown = try NumberChanges(["alt_spid": "ZZZZ"])

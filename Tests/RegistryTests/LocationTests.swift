@@ -37,7 +37,7 @@ struct LocationTests {
     private struct Unexpected: Error {}
 
     @Test(
-        "A code that is known brings its place, whether one had to ask or not; one that is not leaves it empty",
+        "A known postal code sets the place, with or without a remote lookup; an unknown one leaves it empty",
         arguments: [
             ("10025", "New York, NY 10025, USA"), ("10025-1234", "New York, NY 10025, USA"),
             ("99501", "Anchorage, AK 99501, USA"), ("00000", nil),
@@ -58,7 +58,7 @@ struct LocationTests {
         #expect(moved.record.location == place)
     }
 
-    @Test("A place that is named goes before the code's; clearing the code clears the place")
+    @Test("An explicit place overrides the postal code's, and clearing the code clears the place")
     func explicit() async throws {
         let (fixture, taken) = try await allocate(["location_zip": "10025", "location": "Harlem"])
         #expect(taken.location == "Harlem")
@@ -70,7 +70,7 @@ struct LocationTests {
         #expect(cleared.record.location == nil)
     }
 
-    @Test("A retry is a repetition even when the place was found out only afterwards")
+    @Test("A retry is recognized even if the place was resolved only after the first attempt")
     func repetition() async throws {
         let (fixture, _) = try await allocate([:])
         let changes = try NumberChanges(["location_zip": "00000"])

@@ -54,7 +54,7 @@ struct LogInTests {
         return opened.token.text[...]
     }
 
-    @Test("Whoever knows the password acts with the account's role until the log-out")
+    @Test("A correct password gives the account's role until logout")
     func life() async throws {
         let fixture = try await RegistryFixture()
         try await Self.account(fixture)
@@ -70,12 +70,12 @@ struct LogInTests {
         }
     }
 
-    @Test("A session holds on every node at once, and outlives the node that made it")
+    @Test("A session is valid on every node immediately, and outlives the node that created it")
     func everyNode() async throws {
         let fixture = try await RegistryFixture()
         try await Self.account(fixture)
         let token = try await Self.token(fixture)
-        // A node that has heard of nothing yet, over the same registers.
+        // A node of the same cluster that has not received any updates yet.
         let other = fixture.anotherNode()
         #expect(try await other.sessions.authentication(by: token).caller.role == .carrier)
         // One that starts now and loads its tables.
@@ -84,7 +84,7 @@ struct LogInTests {
         #expect(try await third.sessions.authentication(by: token).caller.role == .carrier)
     }
 
-    @Test("Every way to fail is the same, takes one computation, and is refused at the register")
+    @Test("All login failures look the same, cost one hash computation, and are decided on the record")
     func indistinguishable() async throws {
         let fixture = try await RegistryFixture()
         try await Self.account(fixture)
@@ -124,7 +124,7 @@ struct LogInTests {
         }
     }
 
-    @Test("P6: after five wrong passwords the right one is wrong, at every node, until the lock ends")
+    @Test("P6: after five wrong passwords, every node rejects the correct one until the lockout ends")
     func lockOut() async throws {
         let fixture = try await RegistryFixture()
         try await Self.account(fixture)
@@ -138,7 +138,7 @@ struct LogInTests {
             let answer = await node.sessions.logIn(.account(Self.jane), password: Self.password, from: RequestOrigin())
             guard case .rejected(.wrongCredentials) = answer else { throw Unexpected() }
         }
-        // The holder hears of it.
+        // The account holder is notified.
         guard case .wrongPasswords(let until)? = fixture.outbox.entries.first?.event else { throw Unexpected() }
         #expect(until == fixture.clock.now.adding(milliseconds: 60_000))
         fixture.clock.advance(seconds: 60)
@@ -148,7 +148,7 @@ struct LogInTests {
         }
     }
 
-    @Test("P6: many guesses at once at several nodes count as five, and the right one among them opens nothing")
+    @Test("P6: concurrent guesses on several nodes count as five, and a correct one among them is rejected")
     func flood() async throws {
         let fixture = try await RegistryFixture()
         try await Self.account(fixture)
@@ -172,12 +172,12 @@ struct LogInTests {
             return await group.reduce(into: 0) { if $1 { $0 += 1 } }
         }
         let failures = fixture.registry.records.tables.account(Self.jane)?.record.passwordAttempts.failures
-        // The right one may have been decided before the fifth wrong one: then it opened, and rightly so.
+        // If the correct password was decided before the fifth wrong one, the login rightly succeeded.
         #expect(failures == 5 || opened == 1)
         #expect((failures ?? 99) <= 5)
     }
 
-    @Test("One client address, and one account from anywhere, can try so often a minute")
+    @Test("Login attempts are limited per minute, for each client address and for each account")
     func rates() async throws {
         let fixture = try await RegistryFixture()
         func attempt(_ address: String?, _ name: String) async -> String {
@@ -201,7 +201,7 @@ struct LogInTests {
         #expect(await attempt("203.0.113.1", "one@a.example") == "rate-limited")
     }
 
-    @Test("Without a quorum nobody is told that a password is wrong")
+    @Test("Without a quorum, a password is never reported as wrong")
     func noQuorum() async throws {
         let fixture = try await RegistryFixture()
         try await Self.account(fixture)
@@ -210,7 +210,7 @@ struct LogInTests {
     }
 
     @Test(
-        "Sessions end without use, after twelve hours, with the password, the account's standing and the holder's wish"
+        "Sessions end when idle, after twelve hours, on a password or account status change, and on request"
     )
     func ends() async throws {
         let fixture = try await RegistryFixture()
@@ -254,7 +254,7 @@ struct LogInTests {
         #expect(await !isOpen(last.token.text[...]))
     }
 
-    @Test("A use keeps a session open for another hour, written every five minutes at most, up to twelve hours")
+    @Test("Activity extends a session by an hour, up to twelve hours, and is saved at most every five minutes")
     func lastUse() async throws {
         var limits = RegistryFixture.limits
         limits.recordsUse = true
@@ -279,7 +279,7 @@ struct LogInTests {
         }
     }
 
-    @Test("Everything that is not exactly a session's token opens nothing")
+    @Test("Anything other than an exact session token is rejected")
     func badTokens() async throws {
         let fixture = try await RegistryFixture()
         try await Self.account(fixture)
@@ -293,7 +293,7 @@ struct LogInTests {
         }
     }
 
-    @Test("No secret stands in any register, nor in the description of anything")
+    @Test("No secret appears in any record or in any value's description")
     func noSecrets() async throws {
         let fixture = try await RegistryFixture()
         try await Self.account(fixture)
@@ -311,7 +311,7 @@ struct LogInTests {
         for secret in secrets { #expect(!descriptions.contains(secret)) }
     }
 
-    @Test("An API key is used while its owner could make it, and its use is written down once an hour")
+    @Test("An API key works while its owner could still create it, and its last use is saved once an hour")
     func keysOfAccounts() async throws {
         var limits = RegistryFixture.limits
         limits.recordsUse = true

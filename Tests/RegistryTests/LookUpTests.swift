@@ -3,11 +3,11 @@ import Registry
 import RegistryTestSupport
 import Testing
 
-@Suite("Looking many numbers up")
+@Suite("Bulk lookups")
 struct LookUpTests {
     private func number(_ line: Int) -> TelephoneNumber { RegistryFixture.number("+1212220\(1_000 + line)") }
 
-    @Test("Each number has its state, carrier, type and obstacles, in the order that was asked for")
+    @Test("Each number has its state, carrier, type, and portability obstacles, in request order")
     func findings() async throws {
         let fixture = try await RegistryFixture()
         let numbers = fixture.registry.numbers
@@ -28,14 +28,14 @@ struct LookUpTests {
         #expect(findings.map(\.number) == asked)
         #expect(findings.map(\.state) == [.assigned, .assigned, .assigned, .available, nil, .assigned])
         #expect(findings[0].ocn == RegistryFixture.telnyx && findings[0].type == .mobile)
-        // One's own number could go to others; another's could come here.
+        // Portability means port-out for the caller's own number, and port-in for another carrier's.
         #expect(findings[0].obstacles.isEmpty && findings[2].obstacles.isEmpty)
         #expect(findings[1].obstacles == [.portLocked(.carrierPort)])
         #expect(findings[4].refusal != nil && findings[3].refusal == nil)
         #expect(findings.allSatisfy { $0.isDisconnected == nil })
     }
 
-    @Test("A number counts as given back since a day when its holder of then has lost it")
+    @Test("A number counts as disconnected since a date if its holder on that date has lost it")
     func disconnected() async throws {
         let fixture = try await RegistryFixture()
         let numbers = fixture.registry.numbers
@@ -49,7 +49,7 @@ struct LookUpTests {
         }
         let (verizon, telnyx) = (fixture.verizonCaller, fixture.telnyxCaller)
         for line in 1...4 { await step("take\(line)", line, "take", verizon) }
-        // 1 stays; 2 rests; 3 is taken back while it rests; 4 goes to somebody else after its rest.
+        // Number 1 stays assigned, 2 is aging, 3 is reclaimed while aging, and 4 is reassigned after aging.
         fixture.clock.advance(days: 10)
         let before = fixture.clock.now
         fixture.clock.advance(days: 1)

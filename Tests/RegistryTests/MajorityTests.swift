@@ -5,7 +5,7 @@ import RegistryTestSupport
 import Replication
 import Testing
 
-@Suite("A node that missed what the tables say now")
+@Suite("A node with stale tables")
 struct MajorityTests {
     private static let newcomer = RegistryFixture.ocn("555K")
 
@@ -13,7 +13,7 @@ struct MajorityTests {
         BlockImportRow(line: 1, prefix: RegistryFixture.block(block), ocn: ocn, companyType: nil)
     }
 
-    /// Gives out a number at `registry`, for a system administrator.
+    /// Allocates a number at `registry` as a system administrator.
     private static func allocate(
         _ number: String,
         to ocn: OCN,
@@ -28,7 +28,7 @@ struct MajorityTests {
         )
     }
 
-    @Test("Asks a majority before it refuses a carrier, an area code or a block, for one number and for many")
+    @Test("It does a quorum read before it rejects a carrier, area code, or block, for single and bulk requests")
     func asks() async throws {
         let fixture = try await RegistryFixture()
         let second = await fixture.neighbour(NodeID(2))
@@ -65,7 +65,7 @@ struct MajorityTests {
         }
     }
 
-    @Test("Lets in whoever has a key that was made elsewhere a moment ago, and nobody with another secret")
+    @Test("It accepts a key that was just created on another node, but not a wrong secret")
     func keys() async throws {
         let fixture = try await RegistryFixture()
         let second = await fixture.neighbour(NodeID(2))
@@ -81,7 +81,7 @@ struct MajorityTests {
         }
     }
 
-    @Test("Asks for the same missing carrier once a second, and refuses nobody when it can't ask")
+    @Test("It checks for the same missing carrier once a second, and rejects no one when it cannot check")
     func limits() async throws {
         let fixture = try await RegistryFixture()
         let before = fixture.registers.readCount

@@ -6,9 +6,9 @@ import Replication
 import Testing
 import Wire
 
-@Suite("Notices to be sent")
+@Suite("Queued notifications")
 struct NoticeTests {
-    @Test("A change that people are to be told of is in the queue from the same batch on, and stays there")
+    @Test("A change that needs a notification is queued in the same batch, and stays queued")
     func causes() async throws {
         let fixture = try await RegistryFixture()
         let number = RegistryFixture.number("+12127360001")
@@ -41,7 +41,7 @@ struct NoticeTests {
         #expect(await fixture.registry.messages.noticeCauses(since: fixture.clock.now, seen: []).isEmpty)
     }
 
-    @Test("Of a number that was given back the version before comes along: it tells whose it was")
+    @Test("A release is queued with the previous version, which identifies the former holder")
     func released() async throws {
         let fixture = try await RegistryFixture()
         let number = RegistryFixture.number("+12127360001")
@@ -54,7 +54,7 @@ struct NoticeTests {
         #expect(causes.map(\.former?.state) == [.assigned])
     }
 
-    @Test("A lock against porting is told of when it is set and when it is lifted, though nothing of it is left then")
+    @Test("Setting and removing a port lock both notify, even though a removed lock leaves no trace")
     func locks() async throws {
         let fixture = try await RegistryFixture()
         let number = RegistryFixture.number("+12127360001")
@@ -67,7 +67,7 @@ struct NoticeTests {
         #expect(causes.map(\.record.provenance.operation) == [.lockNumber, .unlockNumber])
     }
 
-    @Test("Versions that were told of long ago are forgotten, later ones are not")
+    @Test("Versions that were notified long ago are forgotten, and recent ones are kept")
     func forgetting() async throws {
         let fixture = try await RegistryFixture()
         let number = RegistryFixture.number("+12127360001")
@@ -98,13 +98,13 @@ struct NoticeTests {
         return MessageMark(id: id, owner: owner, queuedAt: queuedAt, state: state, attempts: 1, problem: problem)
     }
 
-    /// Ids of messages whose marks share a register.
+    /// IDs of messages whose delivery marks share a record.
     private static func id(_ number: Int) -> String {
         let digits = String(number)
         return "0a1b" + String(repeating: "0", count: 28 - digits.count) + digits
     }
 
-    @Test("What became of a message is known at every node, what is done stays done, and who is late is told so")
+    @Test("Every node sees a message's delivery status, a final status stays final, and a late sender is told so")
     func marks() async throws {
         let fixture = try await RegistryFixture()
         let id = Self.id(1)
@@ -126,12 +126,12 @@ struct NoticeTests {
         #expect(fixture.registry.messages.mark(Self.id(2)) == nil)
     }
 
-    @Test("A mark goes when nobody can want to send its message any more, and not sooner")
+    @Test("A delivery mark is removed only when no node could still send its message")
     func oldMarks() async throws {
         let fixture = try await RegistryFixture()
         for day in 0..<200 {
             #expect(await fixture.registry.messages.keep(Self.mark(Self.id(day), .sent(at: fixture.clock.now))))
-            // Found three days after it happened, again three days after that, and tried for three.
+            // Found three days after the event, found again three days later, and then retried for three days.
             for age in 0...min(day, 9) {
                 #expect(fixture.registry.messages.mark(Self.id(day - age)) != nil, "day \(day), \(age) days old")
             }
@@ -144,7 +144,7 @@ struct NoticeTests {
     }
 
     @Test(
-        "A message queued long ago keeps its mark as long as it is tried, and one of a node with a wrong clock drives out none"
+        "An old message keeps its mark while it is retried, and a node with a wrong clock evicts no marks"
     )
     func wrongClocks() async throws {
         let fixture = try await RegistryFixture()
@@ -157,13 +157,13 @@ struct NoticeTests {
         for index in 0..<8 { #expect(fixture.registry.messages.mark(Self.id(index)) != nil, "\(index)") }
     }
 
-    @Test("However many messages there are, the marks of a register have a limit, and the oldest go")
+    @Test("The delivery marks in a record are limited, and the oldest are evicted")
     func manyMarks() async throws {
         let fixture = try await RegistryFixture()
         let start = fixture.clock.now
         #expect(await fixture.registry.messages.keep(Self.mark(Self.id(0), .sent(at: start))))
-        // A thousand at once, made of the first one's line: kept one by one, each would be read and written again with
-        // all before it, which takes minutes without optimisation.
+        // Create a thousand marks at once from the first one's line. Adding them one by one would rewrite all earlier
+        // marks each time, which takes minutes in an unoptimized build.
         let key = RegisterKey("m0a1b")
         let first = try #require(fixture.registers.local(key)).version
         let line = String(decoding: first.content, as: UTF8.self)

@@ -9,7 +9,7 @@ struct OrderTests {
         if case .done = result.outcome { true } else { false }
     }
 
-    @Test("A range is taken number by number: what others have is refused, the rest is done")
+    @Test("A range is allocated number by number: numbers held by others are rejected, and the rest succeed")
     func range() async throws {
         let fixture = try await RegistryFixture()
         let first = RegistryFixture.number("+12122200100")
@@ -44,7 +44,7 @@ struct OrderTests {
         else { throw Unexpected() }
     }
 
-    @Test("All or nothing takes nothing when one number can't be had")
+    @Test("An all-or-nothing order allocates nothing if one number is unavailable")
     func allOrNothing() async throws {
         let fixture = try await RegistryFixture()
         let first = RegistryFixture.number("+12122200100")

@@ -39,7 +39,7 @@ struct PasskeyTests {
         return opened.caller
     }
 
-    @Test("One logs in alone; another page's, an old or a foreign answer, and one without the person open nothing")
+    @Test("A passkey alone logs in; an assertion that is invalid, stale, or lacks user verification does not")
     func alone() async throws {
         let fixture = try await RegistryFixture()
         let key = SoftwareKey()
@@ -69,7 +69,7 @@ struct PasskeyTests {
         #expect(await Self.logIn(fixture, try key.signed(challenge: Self.challenge(fixture))) == nil)
     }
 
-    @Test("Where the role needs one, the password alone opens nothing but the adding of the first")
+    @Test("If the role requires a passkey, a password only allows enrolling the first one")
     func required() async throws {
         var policy = SessionPolicy()
         policy.passkeyRoles = [.carrier]
@@ -90,7 +90,7 @@ struct PasskeyTests {
         guard case .done = await sessions.finishLogIn(first, adding: made, from: Self.origin) else {
             throw Unexpected()
         }
-        // From now on the password adds no other one. After it the person need not be made sure of again.
+        // From now on, the password cannot enroll another passkey. After the password, user verification is not needed.
         let second = try await step()
         let other = SoftwareKey().made(challenge: Self.challenge(fixture, second))
         guard case .rejected = await sessions.finishLogIn(second, adding: other, from: Self.origin) else {
@@ -106,7 +106,7 @@ struct PasskeyTests {
         }
     }
 
-    @Test("Another administrator removes lost ones, which ends the sessions; the carrier's own people can't")
+    @Test("Another administrator can remove lost passkeys, which ends the sessions; the carrier's users cannot")
     func recovery() async throws {
         let fixture = try await RegistryFixture()
         let key = SoftwareKey()
@@ -125,7 +125,7 @@ struct PasskeyTests {
         }
     }
 
-    @Test("A code from the browser is one session of the program that asked for it")
+    @Test("A code from the browser gives one session to the program that requested it")
     func program() async throws {
         let fixture = try await RegistryFixture()
         let jane = try await Self.jane(fixture, SoftwareKey())

@@ -1,12 +1,12 @@
 import Registry
 import Testing
 
-@Suite("Slow hashes")
+@Suite("Password hashing")
 struct PasswordHasherTests {
-    /// Cheap, as a test is no attacker.
+    /// Low cost parameters keep the tests fast.
     static let cost = ScryptCost(logRounds: 4, blockSize: 8, parallelism: 1)
 
-    @Test("A hash is scrypt's, with its parameters, and no two are the same")
+    @Test("A hash uses scrypt, includes its parameters, and is unique")
     func form() async throws {
         let hasher = PasswordHasher(cost: Self.cost)
         let one = try await hasher.hash("correct horse")
@@ -20,7 +20,7 @@ struct PasswordHasherTests {
         #expect(try await !hasher.matches("", one))
     }
 
-    @Test("Another program's scrypt is ours")
+    @Test("Our scrypt matches another implementation's")
     func otherProgram() async throws {
         // Python 3: hashlib.scrypt(b"password", salt=b"NaClNaCl", n=1024, r=8, p=16, dklen=32)
         let stored = "$scrypt$ln=10,r=8,p=16$TmFDbE5hQ2w$XsC2ZTdXJ4zsfzVdRtTQNNSXMToqf+tcSxiTF5U/EW4"
@@ -29,7 +29,7 @@ struct PasswordHasherTests {
         #expect(try await !hasher.matches("Password", Array(stored.utf8)))
     }
 
-    @Test("Letters that look the same are the same, however they were typed")
+    @Test("Equivalent Unicode spellings of a password match")
     func normalisation() async throws {
         let hasher = PasswordHasher(cost: Self.cost)
         let hash = try await hasher.hash("caf\u{E9} au lait")
@@ -37,7 +37,7 @@ struct PasswordHasherTests {
     }
 
     @Test(
-        "What is no hash, or one that would take the node's memory, matches nothing and takes as long all the same",
+        "An invalid hash, or one that needs too much memory, matches nothing but takes the same time",
         arguments: [
             "", "x", "$scrypt$ln=4,r=8,p=1$AAAA", "$scrypt$ln=40,r=8,p=1$AAAAAAAAAAAAAAAAAAAAAA$", "$argon2id$",
             "$scrypt$ln=20,r=32,p=16$AAAAAAAAAAAAAAAAAAAAAA$AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA",
@@ -50,7 +50,7 @@ struct PasswordHasherTests {
         #expect(hasher.computationCount == 1)
     }
 
-    @Test("A flood meets a full queue, and the node goes on afterwards")
+    @Test("A flood of requests fills the queue, and the node recovers afterward")
     func flood() async throws {
         // Expensive enough that a thousand are asked for before the first few are done.
         let hasher = PasswordHasher(

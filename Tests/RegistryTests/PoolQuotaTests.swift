@@ -5,7 +5,7 @@ import RegistryTestSupport
 import Replication
 import Testing
 
-@Suite("What a carrier may take of the open pool in a month")
+@Suite("A carrier's monthly quota for the open pool")
 struct PoolQuotaTests {
     private func fixture(_ limit: Int) async throws -> RegistryFixture {
         var policy = NumberingPolicy()
@@ -25,7 +25,7 @@ struct PoolQuotaTests {
         return refusal
     }
 
-    @Test("As many as the limit, at whatever nodes and however many at once, and not one more")
+    @Test("The quota is exact across nodes and concurrent requests")
     func limit() async throws {
         let fixture = try await fixture(30)
         let other = await fixture.neighbour(NodeID(2))
@@ -46,7 +46,7 @@ struct PoolQuotaTests {
         #expect(await take(fixture.registry, 71, caller) == nil, "another month")
     }
 
-    @Test("Numbers of the own block, of the registry's giving and repeated requests count for nothing")
+    @Test("Numbers from the carrier's own block, numbers assigned by the registry, and retries do not count")
     func uncounted() async throws {
         let fixture = try await fixture(1)
         let registry = fixture.registry
@@ -59,7 +59,7 @@ struct PoolQuotaTests {
         #expect(await take(registry, 1, caller) == nil)
     }
 
-    @Test("An order takes what is left, and says of the others why")
+    @Test("An order uses the remaining quota, and gives the reason for the numbers it cannot allocate")
     func orders() async throws {
         let fixture = try await fixture(7)
         let range = Order.Selection.range(first: RegistryFixture.number("+12122201000"), count: 10)

@@ -7,7 +7,7 @@ import Testing
 struct PortOrderPINTests {
     let fixture: RegistryFixture
     let customer: CustomerID
-    /// Three of the customer's, and one of another.
+    /// Three numbers of the customer, and one of another customer.
     let numbers = (1...4).map { RegistryFixture.number("+1212736000\($0)") }
     let pin: PINText
     private var registry: Registry { fixture.registry }
@@ -58,7 +58,7 @@ struct PortOrderPINTests {
         return refusal
     }
 
-    @Test("The PIN orders all numbers that it stands for, and nobody is asked; it is used up then")
+    @Test("The PIN orders all the numbers it covers without approval, and is then consumed")
     func all() async throws {
         let wanted = draft(nil, pin)
         #expect(try done(await check("check", wanted)).numbers == Array(numbers[0...2]))
@@ -76,7 +76,7 @@ struct PortOrderPINTests {
         #expect(carriers == Array(repeating: RegistryFixture.telnyx, count: 3) + [RegistryFixture.verizon])
     }
 
-    @Test("A wrong PIN tells nothing and counts once for the order, in a dry run too, up to the carrier's limit")
+    @Test("A wrong PIN reveals nothing and counts once per order, even in a dry run, up to the carrier's limit")
     func wrong() async throws {
         let guess = try draft(nil, PINText("7Q4M-K2XD-9F3T"))
         for count in 1...20 {
@@ -86,7 +86,7 @@ struct PortOrderPINTests {
         #expect(refusal(await check("right", draft(nil, pin)))?.code == "locked-out")
     }
 
-    @Test("Wrong PINs for a list lock it after five, for the right one too; a request that had a wrong one stays wrong")
+    @Test("Five wrong PINs lock a list, even for the correct PIN, and a request that had a wrong PIN keeps failing")
     func wrongForList() async throws {
         let guess = try draft(numbers, PINText("7Q4M-K2XD-9F3T"))
         for count in 1...5 {
@@ -98,7 +98,7 @@ struct PortOrderPINTests {
         #expect(try done(await place("right", draft(Array(numbers[0...2]), pin))).order?.record.state == .approved)
     }
 
-    @Test("Of a list all numbers are named that the PIN does not open, and nothing is ordered")
+    @Test("If the PIN does not cover a whole list, the uncovered numbers are named and nothing is ordered")
     func list() async throws {
         let report = try done(await place("place", draft(numbers, pin)))
         #expect(report.order == nil && report.obstacles.keys.sorted { $0.value < $1.value } == [numbers[3]])
@@ -108,7 +108,7 @@ struct PortOrderPINTests {
         #expect(try done(await place("rest", rest)).order?.record.count == 3)
     }
 
-    @Test("A customer hears of each step once, after the move too, and stops a number")
+    @Test("A customer is notified once of each step, even after the port, and can stop a number's port")
     func people() async throws {
         let start = fixture.clock.now
         let order = try #require(try done(await place("place", draft(nil, pin))).order?.record)

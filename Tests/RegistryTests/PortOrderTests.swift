@@ -59,7 +59,7 @@ struct PortOrderTests {
         fixture.clock.advance(seconds: Int(milliseconds / 1_000))
     }
 
-    @Test("All numbers move at the order's time, for switches too, and then the order is completed")
+    @Test("All numbers are ported at the due date, including for routing, and then the order is completed")
     func moving() async throws {
         let id = try await agreed()
         #expect(try await place().order?.record.id == id)
@@ -72,7 +72,7 @@ struct PortOrderTests {
         #expect(fixture.registry.routes.route(of: numbers[0]).ocn == RegistryFixture.verizon)
         #expect(try await carriers() == [RegistryFixture.verizon])
         wait(until: dueAt)
-        // No node has written anything down yet.
+        // No node has recorded the port yet.
         #expect(fixture.registry.routes.route(of: numbers[0]).ocn == RegistryFixture.telnyx)
         #expect(try await carriers() == [RegistryFixture.telnyx])
         await fixture.registry.portOrders.workOnce()
@@ -81,7 +81,7 @@ struct PortOrderTests {
         #expect(await fixture.registry.portOrders.workOnce() == 0)
     }
 
-    @Test("When nobody closed an order in time, whoever asks for a number does, for all of them")
+    @Test("If no node completed a due order, a request for one of its numbers completes it for all of them")
     func closingLate() async throws {
         _ = try await agreed()
         wait(until: dueAt.adding(days: 1))
@@ -89,7 +89,7 @@ struct PortOrderTests {
         #expect(try await carriers() == [RegistryFixture.telnyx])
     }
 
-    @Test("Another node goes on with an order whose node died while it bound the numbers")
+    @Test("Another node resumes an order whose node died while binding the numbers")
     func interrupted() async throws {
         let second = await fixture.neighbour(NodeID(2))
         fixture.registers.prepare(.unknown(isWritten: true), .unknown(isWritten: true))
@@ -102,7 +102,7 @@ struct PortOrderTests {
         #expect(report.order?.record.state == .requested && report.order?.record.count == 5)
     }
 
-    @Test("All that is in the way is said at once; nothing is ordered then, or what can be")
+    @Test("All portability problems are reported at once; then either nothing or the portable numbers are ordered")
     func obstacles() async throws {
         let (locked, foreign) = (numbers[0], RegistryFixture.number("+12127360009"))
         let numbers = fixture.registry.numbers
@@ -117,7 +117,7 @@ struct PortOrderTests {
         #expect(Set(second.order?.record.removals.compactMap(\.obstacle) ?? []) == ["port-lock", "field"])
     }
 
-    @Test("A lock, a cancellation and a rejection of one number take it out; the others move")
+    @Test("A lock, cancellation, or rejection drops one number from the order, and the others are ported")
     func takingOut() async throws {
         let id = try await agreed()
         let (numbers, ports) = (fixture.registry.numbers, fixture.registry.ports)
@@ -138,7 +138,7 @@ struct PortOrderTests {
         #expect(carriers == [verizon, verizon, telnyx, telnyx, telnyx])
     }
 
-    @Test("Its two carriers and administrators see an order, in their lists too, and nobody else")
+    @Test("Only its two carriers and administrators can view or list an order")
     func reading() async throws {
         let id = try #require(try await place().order?.record.id)
         let portOrders = fixture.registry.portOrders
@@ -154,7 +154,7 @@ struct PortOrderTests {
         #expect(refusal(await portOrders.show(id, caller: stranger)) == .notFound)
     }
 
-    @Test("An order to a carrier that is closed ends with it")
+    @Test("An order ends when its gaining carrier is deactivated")
     func closedCarrier() async throws {
         let id = try #require(try await place().order?.record.id)
         var draft = OCNDraft()

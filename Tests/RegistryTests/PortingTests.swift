@@ -49,7 +49,7 @@ struct PortingTests {
         await fixture.registry.ports.request(of: number, to: nil, pin: pin, request(id, caller ?? fixture.telnyxCaller))
     }
 
-    @Test("A PIN is shown once and ports the number once; asked again, the request says so")
+    @Test("A PIN is shown once and ports the number once, and a retry reports the same port")
     func pinPort() async throws {
         let pin = try await pin()
         let repeated = try done(
@@ -64,7 +64,7 @@ struct PortingTests {
         #expect(refusal(back) == .wrongPIN(attemptsLeft: 4))
     }
 
-    @Test("A second PIN in a short time says that a port with it waits")
+    @Test("A second PIN issued soon after the first reports that a port with it has a hold period")
     func secondPIN() async throws {
         for (id, hours) in [("first", 0), ("second", 24)] as [(String, Int64)] {
             let issued = try done(
@@ -74,7 +74,7 @@ struct PortingTests {
         }
     }
 
-    @Test("The first wrong PIN of a request id is what counts for it, whatever is tried with it later")
+    @Test("A request ID stays tied to its first wrong PIN, whatever PIN is sent with it later")
     func manyPINsAsOneRequest() async throws {
         let right = try await pin()
         let wrong = try PINText("7Q4M-K2XD-9F3T")
@@ -83,7 +83,7 @@ struct PortingTests {
         #expect(try done(await port(right, "two")).record.portState == .completed)
     }
 
-    @Test("Five wrong PINs in all, however many come at once and with whatever request ids", arguments: [true, false])
+    @Test("At most five wrong PINs are tried, regardless of concurrency and request IDs", arguments: [true, false])
     func guessing(hasPIN: Bool) async throws {
         if hasPIN { _ = try await pin() }
         let wrong = try PINText("7Q4M-K2XD-9F3T")
@@ -200,7 +200,7 @@ struct PortingTests {
     }
 
     @Test(
-        "A port that is due is completed by a node's own round, and by whoever looks at the number",
+        "A due port is completed by a node's background pass, or by any read of the number",
         arguments: [true, false]
     )
     func due(byRound: Bool) async throws {
@@ -217,7 +217,7 @@ struct PortingTests {
         #expect(entry.record.provenance.operation == .completePort)
     }
 
-    @Test("Portability is told before anything happens, and never whether there is a PIN")
+    @Test("A portability check works before any request, and never reveals whether a PIN is set")
     func portability() async throws {
         func obstacles(_ ocn: OCN? = nil) async throws -> [Numbering.Refusal] {
             try done(await fixture.registry.ports.obstacles(toMoving: number, to: ocn, caller: fixture.telnyxCaller))
@@ -235,7 +235,7 @@ struct PortingTests {
         #expect(refusal(status) == .notHolder)
     }
 
-    @Test("A check of one's own number says what the request would")
+    @Test("A portability check of a carrier's own number gives the same result as a port request")
     func ownNumber() async throws {
         let (ports, verizon) = (fixture.registry.ports, fixture.verizonCaller)
         let obstacles = try done(await ports.obstacles(toMoving: number, to: nil, caller: verizon))
@@ -243,7 +243,7 @@ struct PortingTests {
         #expect(obstacles.count == 1 && obstacles.first == refusal(answer))
     }
 
-    @Test("Choosing a PIN is the policy's to allow, and costs a stranger nothing")
+    @Test("Choosing a PIN must be allowed by policy, and an unauthorized caller triggers no hashing")
     func chosen() async throws {
         let chosen = try PINText("480215")
         let answer = await fixture.registry.ports.setPIN(
@@ -259,7 +259,7 @@ struct PortingTests {
         #expect(refusal(foreign) == .notHolder && fixture.hasher.computationCount == before)
     }
 
-    @Test("The history tells of PINs and ports, and shows neither a PIN nor its hash")
+    @Test("The history records PIN changes and ports, but shows neither a PIN nor its hash")
     func history() async throws {
         let pin = try await pin()
         _ = await port(try PINText("7Q4M-K2XD-9F3T"), "wrong")

@@ -3,7 +3,7 @@ import Registry
 import RegistryTestSupport
 import Testing
 
-@Suite("Free numbers in a rate centre")
+@Suite("Available numbers in a rate center")
 struct RateCentreTests {
     private func row(_ block: String, _ ocn: OCN, _ centre: RateCentre?) -> BlockImportRow {
         BlockImportRow(
@@ -15,7 +15,7 @@ struct RateCentreTests {
         )
     }
 
-    /// Blocks of two carriers in three rate centres, two of which have one name.
+    /// Blocks of two carriers in three rate centers, two of which have the same name.
     private func fixture() async throws -> RegistryFixture {
         let fixture = try await RegistryFixture()
         let rows = [
@@ -47,7 +47,7 @@ struct RateCentreTests {
         throw Unexpected()
     }
 
-    @Test("A carrier finds its own blocks and the open pool of the rate centre, and nobody else's blocks")
+    @Test("A carrier finds its own blocks and the open pool in the rate center, but not other carriers' blocks")
     func search() async throws {
         let fixture = try await fixture()
         let pool = Set((0...9).filter { $0 != 1 }.map { "1212220\($0)" })
@@ -58,13 +58,13 @@ struct RateCentreTests {
         #expect(try await codes(fixture, "Nowhere", nil).isEmpty)
     }
 
-    @Test("Who names no state means every rate centre of the name")
+    @Test("Without a state, the search covers every rate center with that name")
     func states() async throws {
         let found = try await codes(try await fixture(), "bellevue", nil)
         #expect(Set(found.map { $0.prefix(7) }) == ["1212220", "1415230"])
     }
 
-    @Test("A list with a rate centre adds it to blocks that are held already; one without leaves it")
+    @Test("A list with a rate center adds it to blocks that are already held; a list without one leaves it unchanged")
     func later() async throws {
         let fixture = try await fixture()
         let block = RegistryFixture.block("1212220-1")

@@ -3,7 +3,7 @@ import Registry
 import RegistryTestSupport
 import Testing
 
-@Suite("A carrier's own reference of a number")
+@Suite("A carrier's own reference for a number")
 struct ReferenceTests {
     private let number = RegistryFixture.number("+12122200100")
 
@@ -38,7 +38,7 @@ struct ReferenceTests {
         return found
     }
 
-    @Test("It is found letter by letter, by its own carrier and nobody else")
+    @Test("A reference is matched exactly, and only for its own carrier")
     func search() async throws {
         let fixture = try await fixture()
         let caller = fixture.verizonCaller
@@ -60,7 +60,7 @@ struct ReferenceTests {
         }
     }
 
-    @Test("It goes when the number is given back, and its search ends with it")
+    @Test("Releasing a number removes its reference, including from searches")
     func release() async throws {
         let fixture = try await fixture()
         let caller = fixture.verizonCaller
@@ -72,7 +72,7 @@ struct ReferenceTests {
         #expect(entry.record.reference == nil)
     }
 
-    @Test("The history tells it neither administrators nor the next carrier")
+    @Test("The history hides the reference from administrators and from the next carrier")
     func history() async throws {
         let fixture = try await fixture()
         let registry = fixture.registry
@@ -92,7 +92,7 @@ struct ReferenceTests {
         }
     }
 
-    @Test("An administrator's export, where it is empty, empties nothing when it is imported")
+    @Test("Importing an administrator's export, whose references are blank, does not clear them")
     func administratorsImport() async throws {
         let fixture = try await fixture()
         for (caller, expected) in [(fixture.administrator, "B-4711"), (fixture.verizonCaller, nil)] {

@@ -5,8 +5,8 @@ import Testing
 
 @Suite("Reports")
 struct ReportTests {
-    /// Verizon holds the code 212-220 but for 212-220-3, which is Telnyx's. Verizon has 750 numbers of it, of which 50
-    /// age, and took one in the open pool; Telnyx has 10 of its block.
+    /// Verizon holds the CO code 212-220, except for block 212-220-3, which Telnyx holds. Verizon has 750 numbers in
+    /// the code, 50 of them aging, and one from the open pool. Telnyx has 10 numbers in its block.
     private func fixture() async throws -> RegistryFixture {
         let fixture = try await RegistryFixture()
         let registry = fixture.registry
@@ -44,7 +44,7 @@ struct ReportTests {
         return page.items
     }
 
-    @Test("By carrier: what it has, and what is left of its blocks")
+    @Test("By carrier: the numbers it holds, and what remains in its blocks")
     func byOCN() async throws {
         let fixture = try await fixture()
         let own = try await rows(fixture, ReportQuery(grouping: .ocn, limit: 10), fixture.verizonCaller)
@@ -62,7 +62,7 @@ struct ReportTests {
         #expect(all[1].utilisation.assigned == 10 && all[1].utilisation.capacity == 1_000)
     }
 
-    @Test("By block, a thousands-block with a holder of its own is no part of the code around it")
+    @Test("By block: a thousands-block with its own holder is not counted in the enclosing CO code")
     func byBlock() async throws {
         let fixture = try await fixture()
         let found = try await rows(fixture, ReportQuery(grouping: .block, limit: 10), fixture.administrator)
@@ -71,7 +71,7 @@ struct ReportTests {
         #expect(found[1].utilisation.assigned == 10 && found[1].utilisation.available == 990)
     }
 
-    @Test("By area code, pages join")
+    @Test("By area code: pages are contiguous")
     func byAreaCode() async throws {
         let fixture = try await fixture()
         var query = ReportQuery(grouping: .areaCode, limit: 1)
@@ -92,7 +92,7 @@ struct ReportTests {
         #expect(assigned == 711)
     }
 
-    @Test("Each number that was given back comes once, with the last time and the carrier that had it")
+    @Test("Each released number appears once, with its latest release time and the carrier that held it")
     func disconnected() async throws {
         let fixture = try await fixture()
         let registry = fixture.registry
@@ -131,7 +131,7 @@ struct ReportTests {
     }
 
     @Test(
-        "A number that its carrier took back while it rested was not disconnected, and is when it is given back again"
+        "A number reclaimed while aging does not count as disconnected until it is released again"
     )
     func reclaimed() async throws {
         let fixture = try await RegistryFixture()

@@ -4,13 +4,13 @@ import Registry
 import RegistryTestSupport
 import Testing
 
-@Suite("Where calls go")
+@Suite("Call routing")
 struct RouteTests {
     private let number = RegistryFixture.number("+12122200100")
     private let verizonSwitch = RegistryFixture.number("+12125550000")
     private let telnyxSwitch = RegistryFixture.number("+19175550000")
 
-    /// Two carriers with a switch each, and a number of the first one's block.
+    /// Two carriers, each with an LRN, and a number in the first carrier's block.
     private func fixture() async throws -> RegistryFixture {
         let fixture = try await RegistryFixture()
         let registry = fixture.registry
@@ -34,7 +34,7 @@ struct RouteTests {
         return fixture
     }
 
-    @Test("A number that is handed over leaves its block's switch at once, also at a node that knows of no other yet")
+    @Test("A handed-over number stops using its block's LRN at once, even on a node that knows no other LRN yet")
     func handOver() async throws {
         let fixture = try await fixture()
         let registry = fixture.registry
@@ -62,7 +62,7 @@ struct RouteTests {
         #expect(registry.routes.route(of: RegistryFixture.number("+12122200101")).ocn == nil)
     }
 
-    @Test("A port that is due counts before any node has written it down")
+    @Test("A due port affects routing before any node has recorded it")
     func due() async throws {
         let fixture = try await fixture()
         let registry = fixture.registry
@@ -84,7 +84,7 @@ struct RouteTests {
         #expect(after.reachability.isEmpty)
     }
 
-    @Test("Digits that an open area code begins with, or that begin with one, can lead to numbers")
+    @Test("Digits that are a prefix of an open area code, or that start with one, can lead to numbers")
     func beginnings() async throws {
         let routes = try await fixture().registry.routes
         for (digits, isThere) in [

@@ -3,7 +3,7 @@ import Registry
 import RegistryTestSupport
 import Testing
 
-@Suite("Taking over an inventory")
+@Suite("Inventory migration")
 struct TakeOverTests {
     private static func row(
         _ line: Int,
@@ -18,7 +18,7 @@ struct TakeOverTests {
         row(2, "+12122200001"), row(3, "+12122200002", verizon, InventoryEntry(state: .suspended)),
         row(4, "+12122200003", verizon, InventoryEntry(state: .aging)),
         row(5, "+12122200004", telnyx, InventoryEntry(portedFrom: verizon)),
-        // Another carrier's block, a closed carrier, the number of line 2 again.
+        // Another carrier's block, a deactivated carrier, and a duplicate of the number on line 2.
         row(6, "+12122200005", telnyx), row(7, "+12122200006", RegistryFixture.defunct), row(8, "+12122200001"),
     ]
     private static let verizon = RegistryFixture.verizon
@@ -40,7 +40,7 @@ struct TakeOverTests {
         return report
     }
 
-    @Test("Each row is decided by itself; a dry run says the same and writes nothing; a repetition changes nothing")
+    @Test("Rows are decided independently; a dry run gives the same results without writing; a rerun changes nothing")
     func decisions() async throws {
         let fixture = try await RegistryFixture()
         let grant = RegistryFixture.request("grant", fixture.administrator)
@@ -59,7 +59,7 @@ struct TakeOverTests {
         }
     }
 
-    @Test("What a majority took counts, though this node has not learned of it yet")
+    @Test("A write that a majority accepted counts, even if this node has not learned of it yet")
     func lag() async throws {
         let fixture = try await RegistryFixture()
         fixture.registers.fallBehind()
@@ -79,7 +79,7 @@ struct TakeOverTests {
         #expect(history.entries.map(\.provenance.source) == ["old.csv"])
     }
 
-    @Test("A carrier may not")
+    @Test("A carrier cannot migrate an inventory")
     func rights() async throws {
         let fixture = try await RegistryFixture()
         await #expect(throws: Unexpected.self) {

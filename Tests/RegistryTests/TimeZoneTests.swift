@@ -3,31 +3,31 @@ import Registry
 import RegistryTestSupport
 import Testing
 
-/// Business days where an area code is.
+/// Business days in an area code's time zone.
 struct TimeZoneTests {
     @Test(
-        "A business day ends at local midnight; after 13:00 it begins the next day",
+        "A business day ends at local midnight, and a request after 13:00 counts from the next day",
         arguments: [
             // Wednesday 2026-01-14, 12:59 and 13:00 Eastern.
             ("E", "2026-01-14T17:59:59Z", 1, "2026-01-15T05:00:00Z"),
             ("E", "2026-01-14T18:00:00Z", 1, "2026-01-16T05:00:00Z"),
-            // Friday afternoon before Martin Luther King Day: Tuesday is the day.
+            // A request on the Friday afternoon before Martin Luther King Day counts from Tuesday.
             ("E", "2026-01-16T20:00:00Z", 1, "2026-01-21T05:00:00Z"),
             // Four days over a weekend, in Pacific time.
             ("P", "2026-01-08T16:00:00Z", 4, "2026-01-14T08:00:00Z"),
-            // The night to 2026-03-08 springs forward: Monday's midnight is an hour earlier in UTC.
+            // Clocks spring forward on 2026-03-08, so Monday's midnight is an hour earlier in UTC.
             ("E", "2026-03-09T12:00:00Z", 1, "2026-03-10T04:00:00Z"),
             ("C", "2026-11-02T15:00:00Z", 1, "2026-11-03T06:00:00Z"),
-            // Hawaii and Guam know no daylight saving.
+            // Hawaii and Guam do not observe daylight saving time.
             ("UTC-10", "2026-07-06T20:00:00Z", 1, "2026-07-07T10:00:00Z"),
             ("UTC+10", "2026-07-06T00:00:00Z", 1, "2026-07-06T14:00:00Z"),
             ("(UTC-10)", "2026-07-06T20:00:00Z", 1, "2026-07-07T10:00:00Z"),
-            // Phoenix keeps standard time, Anchorage does not; St. John's is half an hour beside the others.
+            // Phoenix stays on standard time and Anchorage does not. St. John's has a half-hour offset.
             ("America/Phoenix", "2026-07-06T16:00:00Z", 1, "2026-07-07T07:00:00Z"),
             ("America/Anchorage", "2026-07-06T16:00:00Z", 1, "2026-07-07T08:00:00Z"),
             ("America/St_Johns", "2026-07-06T14:00:00Z", 1, "2026-07-07T02:30:00Z"),
             ("America/Los_Angeles", "2026-07-06T16:00:00Z", 1, "2026-07-07T07:00:00Z"),
-            // What nobody knows is Eastern.
+            // An unknown area defaults to Eastern time.
             ("Mars/Phobos", "2026-01-14T17:59:59Z", 1, "2026-01-15T05:00:00Z"),
             // An area in two zones: the deadline ends when it has ended in both.
             ("EC", "2026-01-14T17:00:00Z", 1, "2026-01-15T06:00:00Z"),
@@ -40,7 +40,7 @@ struct TimeZoneTests {
     }
 
     @Test(
-        "An area code has a zone that there is, in any case",
+        "An area code's time zone must exist, and is matched case-insensitively",
         arguments: [
             ("america/los_angeles", "America/Los_Angeles"), ("EC", "EC"), ("UTC-10", "UTC-10"), ("Mars/Phobos", nil),
         ]

@@ -3,7 +3,7 @@ import Registry
 import RegistryTestSupport
 import Testing
 
-@Suite("A node whose clock nobody agrees with")
+@Suite("A node with a skewed clock")
 struct WrongClockTests {
     let number = RegistryFixture.number("+12122200123")
 
@@ -12,7 +12,7 @@ struct WrongClockTests {
         return await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request)
     }
 
-    @Test("It leaves a number whose reservation is over to other nodes, and gives out any other")
+    @Test("It leaves numbers with expired reservations to other nodes, and allocates any other number")
     func reservation() async throws {
         let fixture = try await RegistryFixture()
         let reserve = RegistryFixture.request("reserve", fixture.verizonCaller)
@@ -27,12 +27,12 @@ struct WrongClockTests {
         }
         fixture.registers.setTimeCertain(true)
         guard case .done = await allocate(fixture, "late") else { throw Unexpected() }
-        // What took effect before is told all the same.
+        // A request that took effect earlier still gets its result.
         fixture.registers.setTimeCertain(false)
         guard case .done(_, isRepetition: true) = await allocate(fixture, "late") else { throw Unexpected() }
     }
 
-    @Test("It completes no port, neither by itself nor for whoever reads the number")
+    @Test("It completes no ports, either in the background or when a number is read")
     func port() async throws {
         let fixture = try await RegistryFixture()
         let (verizon, telnyx) = (fixture.verizonCaller, fixture.telnyxCaller)
