@@ -12,7 +12,7 @@ struct ContactPagesTests {
     /// The latest code that was sent.
     private func code(_ web: WebFixture) throws -> String { try #require(web.core.outbox.contactCode) }
 
-    @Test("A contact counts once its code came back, and is shown to those who look after the number alone")
+    @Test("A contact takes effect once its code is verified, and only users who manage the number can see it")
     func verify() async throws {
         let web = try await WebFixture()
         let mail = "eve@work.example"
@@ -21,7 +21,8 @@ struct ContactPagesTests {
         #expect(waiting.text.contains(mail) && waiting.text.contains("awaiting verification"))
         let wrong = try await web.post(path + "/contact/verify", as: .subscriber, ["code": "0000-0000"])
         #expect(wrong.status == 403 && wrong.text.contains("That code is not valid"))
-        // The word on a contact is the subscriber's: a carrier could get the password by way of one of its own.
+        // Only the subscriber can verify a contact. Otherwise, a carrier could reset the password through its own
+        // contact.
         let foreign = try await web.post(path + "/contact/verify", as: .carrier, ["code": try code(web)])
         #expect(foreign.status == 403)
         #expect(!(try await web.ask(.get, path, as: .carrier)).text.contains("/contact/verify"))
@@ -38,7 +39,7 @@ struct ContactPagesTests {
     }
 
     @Test(
-        "What is no address is refused with the reason",
+        "An invalid address is rejected with the reason",
         arguments: ["", "no mail", "<script>@x", "\u{202E}@x.example"]
     )
     func refused(text: String) async throws {
@@ -50,12 +51,12 @@ struct ContactPagesTests {
         }
     }
 
-    @Test("A code for a forgotten password goes to the contact that is asked for, if there is one")
+    @Test("A password reset code goes to the requested contact, if it exists")
     func forgotten() async throws {
         let web = try await WebFixture()
         _ = try await web.post(path + "/contact", as: .subscriber, ["mail": "eve@work.example"])
         _ = try await web.post(path + "/contact/verify", as: .subscriber, ["code": try code(web)])
-        // Codes come once a minute.
+        // Codes are limited to one per minute.
         web.core.clock.advance(seconds: 120)
         let fields = ["as": "subscriber", "name": WebFixture.number.description, "to": "mail"]
         let sent = try await web.post("/forgot", fields, from: "/forgot?as=subscriber")

@@ -5,14 +5,14 @@ import RegistryTestSupport
 import RegistryWeb
 import Testing
 
-@Suite("All pages, one after the other")
+@Suite("A crawl of all pages")
 struct CrawlTests {
     /// Bytes of a page without its files. Together with them it is under 300 kB, which the browser tests measure.
     private static let weight = 200_000
     /// Pages of one visitor.
     private static let limit = 220
 
-    /// Forms that somebody must come by, by the ends of their actions.
+    /// The forms that the crawl must reach, by the suffixes of their actions.
     private static let expected: [WebFixture.Visitor: [String]] = [
         .nobody: ["/login", "/forgot", "/register", "/find", "/lookup"],
         .subscriber: ["/contact", "/contact/verify", "/update", "/me/password", "/pin", "/ports/request"],
@@ -43,7 +43,7 @@ struct CrawlTests {
         _ = try WebFixture.value(
             await registry.ports.request(of: RegistryFixture.number("+12122201004"), to: nil, pin: nil, asked)
         )
-        // One contact that is verified, and one that awaiting verification.
+        // One verified contact, and one that is awaiting verification.
         let contact = "/numbers/\(WebFixture.number)/contact"
         #expect(try await web.post(contact, as: .subscriber, ["mail": "jane@home.example"]).status == 303)
         let code = try #require(web.core.outbox.contactCode)
@@ -67,7 +67,7 @@ struct CrawlTests {
         }
     }
 
-    /// The kind of page: of many numbers a few will do.
+    /// The kind of page. A few of the many number pages are enough.
     private func kind(_ path: String) -> String {
         String(path.map { $0.isNumber ? "0" : $0 }.prefix(60))
     }
@@ -92,7 +92,7 @@ struct CrawlTests {
         return pages
     }
 
-    @Test("No link of any page leads nowhere, and no page is heavy", arguments: WebFixture.Visitor.allCases)
+    @Test("No page has a broken link or is too large", arguments: WebFixture.Visitor.allCases)
     func links(visitor: WebFixture.Visitor) async throws {
         let web = try await filled()
         let pages = try await crawl(web, as: visitor)
@@ -139,11 +139,11 @@ struct CrawlTests {
         return Array(forms.values)
     }
 
-    /// Never shown again, whoever typed them.
+    /// These are never shown again, no matter who typed them.
     private static let secrets: Set<String> = ["password", "present", "again", "code", "pin", "list", "clientSecret"]
 
     @Test(
-        "A form that is refused comes back with what was typed, and says which of its fields is to blame",
+        "A rejected form keeps what was typed and marks the invalid field",
         arguments: WebFixture.Visitor.allCases
     )
     func refusals(visitor: WebFixture.Visitor) async throws {
@@ -179,7 +179,7 @@ struct CrawlTests {
         if form.isPost {
             var fields = form.values
             fields[field] = text
-            // Each time a form of its own: another request's id is refused before anything is looked at.
+            // Use a fresh form each time, because a reused request ID is rejected before any validation.
             fields["request"] = nil
             reply = try await web.post(form.action, as: visitor, fields)
         } else {

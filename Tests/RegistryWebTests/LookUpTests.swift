@@ -3,7 +3,7 @@ import Numbering
 import RegistryWeb
 import Testing
 
-@Suite("The look-up field")
+@Suite("The lookup field")
 struct LookUpTests {
     @Test(
         "A number is found however it is written, with an extension too",
@@ -23,13 +23,13 @@ struct LookUpTests {
         }
     }
 
-    @Test("A plus sign that begins a number in an address is one")
+    @Test("A leading plus sign in a URL is read as part of the number")
     func plus() async throws {
         let web = try await WebFixture { text in try #require(TelephoneNumber(e164: text)) }
         #expect(try await web.ask(.get, "/lookup?q=+442079460958").location == "/numbers/+442079460958")
     }
 
-    @Test("A password that was copied with a blank opens a session", arguments: ["", " ", "\t"])
+    @Test("A password pasted with surrounding whitespace still logs in", arguments: ["", " ", "\t"])
     func copiedPassword(blank: String) async throws {
         let web = try await WebFixture()
         let fields = ["name": "carrier@test.example", "password": WebFixture.password + blank]
@@ -37,7 +37,7 @@ struct LookUpTests {
         #expect(try await web.post("/login", fields.merging(["password": "wrong" + blank]) { $1 }).status == 401)
     }
 
-    @Test("A number with something wrong about it is explained, and not looked for among words")
+    @Test("An invalid number gets an explanation and is not used as a text search")
     func explained() async throws {
         let web = try await WebFixture { text in try #require(TelephoneNumber(digits: try NumberText(text).digits)) }
         let reply = try await web.ask(.get, "/lookup?q=212-2200%20fax", as: .carrier)

@@ -4,9 +4,9 @@ import Registry
 import RegistryTestSupport
 import Testing
 
-@Suite("The page of messages")
+@Suite("The messages page")
 struct MessagePageTests {
-    @Test("Administrators see which provider fails and why, and send a test to a mail address or a telephone")
+    @Test("Administrators see which provider is failing and why, and can send a test to an email address or a phone")
     func services() async throws {
         let web = try await WebFixture()
         let none = try await web.ask(.get, "/messages", as: .systemAdministrator)

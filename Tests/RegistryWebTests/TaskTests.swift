@@ -7,7 +7,7 @@ import Testing
 
 @Suite("What people do with the console")
 struct TaskTests {
-    @Test("A carrier takes a number, edits it, and finds both in its history")
+    @Test("A carrier allocates a number, edits it, and sees both changes in its history")
     func carrier() async throws {
         let web = try await WebFixture()
         let path = "/numbers/+12122200555"
@@ -26,7 +26,7 @@ struct TaskTests {
         #expect(csv.text.split(separator: "\n").contains { $0.contains("+12122200555,ACME & SONS,9104") })
     }
 
-    @Test("Who is too late hears who won, and is offered near equals")
+    @Test("A user who loses the race is told who won, and is offered similar numbers")
     func tooLate() async throws {
         let web = try await WebFixture()
         let number = RegistryFixture.number("+12122200777")
@@ -40,7 +40,7 @@ struct TaskTests {
 
     private func core(_ web: WebFixture) -> RegistryFixture { web.core }
 
-    @Test("A form that is sent twice counts once; another version's form is refused")
+    @Test("A form submitted twice counts once, and a form for another version is rejected")
     func repeated() async throws {
         let web = try await WebFixture()
         let path = "/numbers/\(WebFixture.number)"
@@ -56,7 +56,7 @@ struct TaskTests {
         #expect(late.text.contains("value=\"LATE\""))
     }
 
-    @Test("A refused value stands beside its field, with what was typed")
+    @Test("A rejected value shows its error next to the field, with what was typed")
     func fieldErrors() async throws {
         let web = try await WebFixture()
         let path = "/numbers/\(WebFixture.number)/update"
@@ -67,7 +67,7 @@ struct TaskTests {
         #expect(reply.text.contains("Nothing was changed"))
     }
 
-    @Test("A subscriber sees the own number with a lock, and other numbers like the public")
+    @Test("A subscriber sees their own number with a lock, and other numbers as the public does")
     func subscriber() async throws {
         let web = try await WebFixture()
         let path = "/numbers/\(WebFixture.number)"
@@ -83,7 +83,7 @@ struct TaskTests {
     @Test("Forgotten password: a code, a new password, and the old sessions are over")
     func forgotten() async throws {
         let web = try await WebFixture()
-        // Codes come once a minute.
+        // Codes are limited to one per minute.
         web.core.clock.advance(seconds: 120)
         let asked = try await web.post("/forgot", ["name": "carrier@test.example"], from: "/forgot")
         #expect(asked.location?.hasPrefix("/register?reset=1&name=carrier") == true)
@@ -102,7 +102,7 @@ struct TaskTests {
         #expect(try await web.ask(.get, "/numbers", as: .carrier).status == 303)
     }
 
-    @Test("Somebody without a number gets one with a code, a password and a log-in; a wrong code gives nothing")
+    @Test("A visitor without a number gets one with a code, a password, and a login; a wrong code gets nothing")
     func subscribe() async throws {
         let web = try await WebFixture()
         let path = "/numbers/+12122200321"
@@ -187,7 +187,7 @@ struct TaskTests {
         #expect(try await web.ask(.get, "/numbers/+12122200903").text.contains("THREE"))
     }
 
-    @Test("An inventory is tried, taken over and counted, and the history says where it came from")
+    @Test("An inventory gets a dry run, is migrated, and is counted, and the history names its source")
     func takeOver() async throws {
         let web = try await WebFixture()
         let table = "number,status,ported from\n+12122200911,active,073H\n+12122200912,spare,\n+12122200913,asleep,\n"
@@ -203,7 +203,7 @@ struct TaskTests {
         #expect(try await web.post("/take-over", as: .carrier, form).status == 403)
     }
 
-    @Test("The grid shows a block's thousand numbers by their states and takes those that are ticked")
+    @Test("The grid shows the states of a block's thousand numbers and allocates the selected ones")
     func grid() async throws {
         let web = try await WebFixture()
         let page = try await web.ask(.get, "/blocks/1212220-0", as: .carrier)
@@ -212,11 +212,11 @@ struct TaskTests {
         let taken = try await web.post("/blocks/1212220-0/take", as: .carrier, ["number": "+12122200042"])
         #expect(taken.status == 303, "\(taken.text)")
         #expect(try await web.ask(.get, "/blocks/1212220-0").text.matches(of: /state-assigned/).count == 3)
-        // Whoever can take nothing here has no boxes to tick.
+        // A user who cannot allocate here sees no checkboxes.
         #expect(!(try await web.ask(.get, "/blocks/1212220-0").text.contains("type=\"checkbox\"")))
     }
 
-    @Test("The grid offers only what the numbering plan lets be given out: of 555 the fictional hundred, or nothing")
+    @Test("The grid offers only what the numbering plan allows: the fictional hundred of 555, or nothing")
     func barred() async throws {
         let demo = try await WebFixture(policy: NumberingPolicy(allowsFictionalNumbers: true))
         let grid = try await demo.ask(.get, "/blocks/1212555-0", as: .carrier)
@@ -229,7 +229,7 @@ struct TaskTests {
                 "type=\"checkbox\" name=\"number\""
             )
         )
-        // A number that somebody has shows its state, whatever the plan says of the others.
+        // A held number shows its state, whatever the numbering plan says about the others.
         let request = RegistryFixture.request("555", demo.core.verizonCaller)
         let number = RegistryFixture.number("+12125550142")
         _ = try WebFixture.value(await demo.core.registry.numbers.allocate(number, to: nil, changes: .none, request))
@@ -238,13 +238,13 @@ struct TaskTests {
         let strict = try await WebFixture()
         let closed = try await strict.ask(.get, "/blocks/1212555-0", as: .carrier)
         #expect(closed.text.matches(of: /class="cell barred"/).count == 1_000)
-        // Where all may be had, nothing is barred; in a closed area code, everything is.
+        // Where all numbers are allowed, none is barred. In a closed area code, all are.
         #expect(!(try await strict.ask(.get, "/blocks/1212220-0", as: .carrier)).text.contains("barred"))
         let area = try await strict.ask(.get, "/blocks/1226220-0", as: .carrier)
         #expect(area.text.matches(of: /class="cell barred"/).count == 1_000)
     }
 
-    @Test("A list of numbers leads on page by page, and back again over the same pages")
+    @Test("A list of numbers pages forward, and back over the same pages")
     func paging() async throws {
         let web = try await WebFixture()
         let first = RegistryFixture.number("+12122201000")
@@ -270,7 +270,7 @@ struct TaskTests {
             #expect(numbers(page) == numbers(pages[index - 1]), "page \(index)")
         }
         #expect(try link("prev", pages[0]) == nil)
-        // Nothing that somebody wrote into the address leads anywhere else.
+        // A value inserted into the URL cannot make the links lead anywhere else.
         let cursor = try #require(try link("next", pages[0])?.firstMatch(of: /cursor=([0-9]+)/)).1
         let path = "/numbers?cursor=\(cursor)&back="
         for text in ["%3Cscript%3E", "~", "a%2Cb%2C%2C", String(repeating: "1%2C", count: 2_000)] {
