@@ -12,7 +12,7 @@ import Server
 import Synchronization
 import Testing
 
-@Suite("Webhooks of a cluster", .timeLimit(.minutes(1)))
+@Suite("Webhooks in a cluster", .timeLimit(.minutes(1)))
 struct HookPostTests {
     /// The fixture's clock, which stands still until a test sets it.
     private struct Clock: MessageClock {
@@ -33,7 +33,7 @@ struct HookPostTests {
             second = await fixture.neighbour(NodeID(2)).registry
         }
 
-        /// A node's way to its webhooks, as after a start.
+        /// A node's webhook dispatcher, as it is after startup.
         func post(_ registry: Registry, room: Int = 400) throws -> WebhookDispatcher {
             WebhookDispatcher(
                 registry: registry,
@@ -76,7 +76,7 @@ struct HookPostTests {
         asked.headers[try #require(HTTPField.Name("webhook-id"))]
     }
 
-    @Test("Each carrier is told of its own numbers and ports, once, whichever nodes know of it")
+    @Test("Each carrier gets one event for each change to its numbers and ports, whichever nodes know of it")
     func carriers() async throws {
         let cluster = try await Cluster()
         let server = LocalServer { _, _ in .init(200, "") }
@@ -99,7 +99,7 @@ struct HookPostTests {
                 RegistryFixture.request("a", verizon)
             )
             cluster.fixture.clock.advance(seconds: 1)
-            // Twice between two looks: the feed has the last version alone.
+            // Two changes between polls: the feed has only the last version.
             let locked = await cluster.fixture.registry.numbers.lock(
                 Self.number,
                 [.carrierPort],
@@ -140,7 +140,7 @@ struct HookPostTests {
         #expect(event["data"]?["operation"]?.string == "requestPort")
     }
 
-    @Test("When a node dies another one sends what it had to send, and nobody sends it again")
+    @Test("When a node dies, another node sends its pending events, and none is sent twice")
     func takeOver() async throws {
         let cluster = try await Cluster()
         let server = LocalServer { _, _ in .init(200, "thanks") }
@@ -168,7 +168,7 @@ struct HookPostTests {
             let delivery = try #require(await back.deliveries(of: hook.id).first)
             #expect(delivery.state == "sent" && delivery.node == 2 && delivery.answer == "200 thanks")
             #expect(try Self.id(server.asked[0]) == delivery.event)
-            // Sent again, under its id, and once for one request.
+            // The event is resent with the same ID, once per request.
             for _ in 0..<2 {
                 let request = RegistryFixture.request("again", caller)
                 let again = await cluster.fixture.registry.hooks.resend(delivery.id, of: hook.id, request)
@@ -179,7 +179,7 @@ struct HookPostTests {
         }
     }
 
-    @Test("An address that events could never go to is refused before a webhook is made")
+    @Test("A URL that could never receive events is rejected before the webhook is created")
     func addresses() async throws {
         let fixture = try await RegistryFixture()
         let networks = try #require(AddressNetworks(["127.0.0.1"]))
@@ -195,7 +195,7 @@ struct HookPostTests {
         #expect(none.problem(of: named) == nil)
     }
 
-    @Test("A webhook that fell behind stops reading, and in the end gets everything")
+    @Test("A webhook that falls behind pauses reading, and eventually gets every event")
     func backlog() async throws {
         let cluster = try await Cluster()
         let isDown = Switch()
@@ -223,7 +223,7 @@ struct HookPostTests {
     }
 }
 
-/// Something that a test switches while others look.
+/// A value that a test changes while other tasks read it.
 private final class Switch: Sendable {
     private let state = Mutex(false)
 

@@ -8,7 +8,7 @@ import Wire
 
 @Suite(.timeLimit(.minutes(1)))
 struct NodeExperimentTests {
-    @Test("A node that is down is known to be so at once, not when the time for its answer is up")
+    @Test("A node that is down is detected immediately, without waiting for the timeout")
     func nodeIsDown() async throws {
         let experiment = NodeExperiment(gate: ExperimentGate(node: NodeID(1)), members: [2: "http://127.0.0.1:1"])
         let elapsed = await ContinuousClock().measure {
@@ -17,7 +17,7 @@ struct NodeExperimentTests {
         #expect(elapsed < NodeExperiment.patience / 2)
     }
 
-    @Test("Of more messages than are kept at once, as an import sends, the newest are shown")
+    @Test("If there are more messages than can be kept, as during an import, the newest are shown")
     func manyMessages() throws {
         let gate = ExperimentGate(node: NodeID(1))
         let numbers = (0..<10_000).compactMap { TelephoneNumber(value: 12_122_200_000 + $0) }

@@ -6,7 +6,7 @@ import Testing
 
 struct ServerConfigurationTests {
     @Test(
-        "A mistake that only the console or the mail provider can see is named, with its file",
+        "A mistake that only the console or the email provider can detect is reported with its file",
         arguments: [
             ("web: {tiles: {url: tiles.example, attribution: somebody}}", "'web.tiles.url'"),
             (
