@@ -41,7 +41,7 @@ struct FeedTests {
         #expect(page.next == 11)
     }
 
-    @Test("Pages of any size put together are the feed", arguments: [1, 2, 3, 7], [1, 300, 100_000])
+    @Test("Pages of any size add up to the complete feed", arguments: [1, 2, 3, 7], [1, 300, 100_000])
     func pages(limit: Int, limitBytes: Int) {
         fill()
         var after: UInt64 = 0
@@ -60,7 +60,7 @@ struct FeedTests {
         #expect(limitBytes > 1 || pages >= 10)
     }
 
-    @Test("A page ends where it was asked to, and an empty one says so")
+    @Test("A page ends at the requested position, and an empty page is reported as empty")
     func bounds() {
         fill()
         let part = store.feed(FeedRange(after: 2, through: 6, withVersions: false), limit: 100, limitBytes: 1000)
@@ -76,7 +76,7 @@ struct FeedTests {
         #expect(last.next == .max)
     }
 
-    @Test("Nobody reads an unchosen change from a feed")
+    @Test("A feed never returns a change that is not chosen")
     func stopsAtPending() {
         for index in 1...3 as ClosedRange<UInt64> {
             let row = sampleRow(sampleVersion(1, mark: index), at: index)
@@ -88,14 +88,14 @@ struct FeedTests {
         #expect(page.next == 1)
     }
 
-    @Test("A restart finds bound, positions, cursors and what is unsettled")
+    @Test("A restart recovers the bound, positions, cursors, and unsettled registers")
     func recovers() throws {
         for index in 1...6 as ClosedRange<UInt64> {
             let row = sampleRow(sampleVersion(1, mark: index), round: index, at: index)
             driver.write(.accept(key(index), row, replacing: 0, settledBase: nil))
             if ![3, 5].contains(index) { driver.write(.chosen(key(index), row, previous: nil)) }
         }
-        // Register 5 is accepted anew, so position 5 is gone and 7 is open.
+        // Register 5 is accepted again, so position 5 is gone and 7 is open.
         let row = sampleRow(sampleVersion(1, mark: 50), round: 9, at: 7)
         driver.write(.accept(key(5), row, replacing: 5, settledBase: nil))
         driver.write(.settledThrough(2), .roundBound(1 << 20), .cursor(StoreID(.max), 77), .cursor(StoreID(0), 1))
@@ -117,7 +117,7 @@ struct FeedTests {
         )
     }
 
-    @Test("The last position counts though the register behind it is the only one left")
+    @Test("The last position is recovered even if the feed contains only one register")
     func lastPosition() throws {
         var base: Version?
         for index in 1...20 as ClosedRange<UInt64> {

@@ -4,7 +4,7 @@ import Testing
 
 @Suite("Files and warnings")
 struct FilesTests {
-    @Test("A durable file replaces the old one whole and leaves nothing beside it")
+    @Test("A durable write replaces the old file atomically and leaves no temporary file")
     func durableFile() throws {
         let directory = try TemporaryDirectory()
         let path = directory.path + "/note"
@@ -15,7 +15,7 @@ struct FilesTests {
         #expect(try TemporaryDirectory.files(in: directory.path, suffix: "") == [path])
     }
 
-    @Test("A file that can't be written says which and why")
+    @Test("A failed write reports the file and the reason")
     func unwritable() throws {
         let directory = try TemporaryDirectory()
         let error = #expect(throws: StoreError.self) {
@@ -27,14 +27,14 @@ struct FilesTests {
     }
 
     @Test(
-        "The directory above",
+        "The parent directory",
         arguments: [("/a/b", "/a"), ("/a", "/"), ("a", "."), ("a/b/", "a"), ("/", "/")]
     )
     func parent(path: String, parent: String) {
         #expect(Directory.parent(of: path) == parent)
     }
 
-    @Test("Free space is asked for once per second, and no answer counts as full")
+    @Test("Free space is checked once per second, and a failed check counts as full")
     func diskSpace() {
         final class Machine: Sendable {
             let free = Mutex<UInt64?>(100)
@@ -63,7 +63,7 @@ struct FilesTests {
     }
 
     @Test(
-        "Files are merged while there is room for the result; a pause ends a little later than it begins",
+        "Files are compacted while there is room for the result, and resuming needs a little more room than pausing",
         arguments: [
             (80, 10, false, false), (70, 10, false, true), (80, 10, true, true), (100, 10, true, false),
             (570, 90_000, false, true), (580, 90_000, false, false),
@@ -73,7 +73,7 @@ struct FilesTests {
         #expect(CompactionPause.isDue(free: free << 20, stored: stored << 20, isPaused: wasPaused) == isPaused)
     }
 
-    @Test("A real file system answers")
+    @Test("A real file system reports its free space")
     func realDiskSpace() throws {
         let directory = try TemporaryDirectory()
         #expect(!DiskSpace(path: directory.path, reserveBytes: 0).isNearlyFull)
@@ -81,7 +81,7 @@ struct FilesTests {
         #expect(DiskSpace(path: directory.path + "/absent", reserveBytes: 1).isNearlyFull)
     }
 
-    @Test("Swap is worth one warning")
+    @Test("Swap produces one warning")
     func swapWarning() {
         let heading = "Filename\t\t\t\tType\t\tSize\t\tUsed\t\tPriority\n"
         #expect(StartupWarnings.warnings(swaps: heading).isEmpty)

@@ -18,7 +18,7 @@ struct IndexTests {
 
     private var rows: [UInt8] { driver.store.indexScan(prefix: [], limit: 100).map { $0[0] } }
 
-    @Test("They come with the acceptance and go when the successor is chosen, unless it has them too")
+    @Test("Index rows are added on acceptance and removed when the successor is chosen, unless it has them too")
     func follow() {
         let first = sampleVersion(1, content: [1, 2])
         let firstRow = sampleRow(first, at: 1)
@@ -33,7 +33,7 @@ struct IndexTests {
         #expect(rows == [2, 3])
     }
 
-    @Test("A row that lasts stays when the next version is chosen, even if it is the version's own row")
+    @Test("A lasting row stays when the next version is chosen, even if it is the version's own row")
     func lasting() throws {
         let rules = IndexRules(lasting: { $0.filter { $0[0] >= 0x80 } }) { _, version in version.content.map { [$0] } }
         let driver = try StoreDriver(in: TemporaryDirectory(), rules: rules)
@@ -50,7 +50,7 @@ struct IndexTests {
         #expect(driver.store.indexScan(prefix: [], limit: 100) == [[2]])
     }
 
-    @Test("Where earlier versions are not worth keeping, only what a pending version may have to give way to stays")
+    @Test("Where history is not kept, only the version that a pending one might fall back to remains")
     func withoutHistory() throws {
         let forgotten = RegisterKey("m0a1b")
         let rules = IndexRules(keepsHistory: { $0.kind != "m" }) { _, _ in [] }
@@ -93,7 +93,7 @@ struct IndexTests {
         #expect(driver.store.feed(range, limit: 9, limitBytes: 999).entries.map(\.sequence) == [3])
     }
 
-    @Test("A search looks at so many rows, and returns those with the text")
+    @Test("A search scans a limited number of rows and returns those that contain the text")
     func search() {
         let rules = [7, 1, 3].map { UInt8($0) }
         let row = sampleRow(sampleVersion(1, content: rules), at: 1)
@@ -115,7 +115,7 @@ struct IndexTests {
         #expect(search([7], limit: 2).last == [3] + own)
     }
 
-    @Test("A walk comes to the same rows as a scan, however far it is sent")
+    @Test("A walk reaches the same rows as a scan, however far it skips")
     func walk() {
         let row = sampleRow(sampleVersion(1, content: (0..<100).map { $0 * 2 }), at: 1)
         driver.write(.accept(key, row, replacing: 0, settledBase: nil))

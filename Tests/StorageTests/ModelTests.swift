@@ -69,7 +69,7 @@ struct ModelTests {
         }
     }
 
-    /// With no room for marks, with some, and with more than are needed.
+    /// Test with no room for marks, with some room, and with more than enough.
     @Test(
         "Every view agrees with the model, before and after a restart",
         arguments: 0..<12 as Range<UInt64>,
@@ -100,12 +100,15 @@ struct ModelTests {
         }
     }
 
-    @Test("Many registers at once are what each is alone", arguments: 0..<4 as Range<UInt64>)
+    @Test(
+        "Reading many registers at once gives the same results as reading each one",
+        arguments: 0..<4 as Range<UInt64>
+    )
     func many(seed: UInt64) throws {
         var random = SplitMix64(seed: seed)
         let directory = try TemporaryDirectory()
         let driver = try StoreDriver(in: directory)
-        // Neighbours across two ranges, longer numbers and whole codes between them, and some that stand alone.
+        // Adjacent numbers across two ranges, longer numbers and CO codes between them, and some isolated ones.
         var keys = (9_900..<10_100).flatMap { ["n1212\(5_540_000 + $0)", "n1212\(5_540_000 + $0)7"] }
         keys += (2_000..<2_060).map { "b1212\($0 / 10)-\($0 % 10)" } + ["b1212203", "o9104", "n13125550000"]
         for (place, key) in keys.enumerated() where random.next() % 4 > seed {

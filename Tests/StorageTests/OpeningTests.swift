@@ -37,7 +37,7 @@ struct OpeningTests {
         store.close()
     }
 
-    @Test("Formatting makes the directories above")
+    @Test("Formatting creates parent directories")
     func formatsDeep() throws {
         let deep = path + "/a/b"
         try Store.format(at: deep, StoreDriver.identity)
@@ -54,14 +54,14 @@ struct OpeningTests {
         #expect(refusal() == nil, "the store is still whole")
     }
 
-    @Test("Formatting overlooks what a file system puts there itself")
+    @Test("Formatting ignores entries that the file system creates itself")
     func formatAcceptsLostAndFound() throws {
         try FileManager.default.createDirectory(atPath: path + "/lost+found", withIntermediateDirectories: true)
         try formatted()
         #expect(refusal() == nil)
     }
 
-    @Test("A missing or empty directory is no reason to begin anew", arguments: [false, true])
+    @Test("A missing or empty directory does not cause a new store to be created", arguments: [false, true])
     func refusesMissing(exists: Bool) throws {
         if exists { try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: true) }
         let error = refusal()
@@ -71,7 +71,7 @@ struct OpeningTests {
         #expect(FileManager.default.fileExists(atPath: path) == exists, "nothing was made")
     }
 
-    @Test("Another node's or cluster's store is refused and both are named")
+    @Test("Another node's or cluster's store is refused, and the error names both")
     func refusesOthers() throws {
         try formatted()
         let node = refusal(node: NodeID(3))
@@ -84,7 +84,7 @@ struct OpeningTests {
         #expect(cluster?.message.contains("cluster another") == true)
     }
 
-    @Test("A later program's store is refused before it is touched")
+    @Test("A store from a newer release is refused before it is modified")
     func refusesNewer() throws {
         try formatted()
         try TemporaryDirectory.write(Array("e164.space store\nformat 2\nwhatever\n".utf8), to: path + "/identity")
@@ -104,7 +104,7 @@ struct OpeningTests {
     }
 
     @Test(
-        "An identity file that makes no sense is refused",
+        "An invalid identity file is refused",
         arguments: [
             "", "hello", "e164.space store\n", "e164.space store\nformat x\n", "e164.space store\nformat 1\n",
             "e164.space store\nformat 1\ncluster a b\nnode 2\nstore 1\n",
@@ -120,7 +120,7 @@ struct OpeningTests {
         #expect(refusal()?.code == .notAStore)
     }
 
-    @Test("Parts of two stores are not put together")
+    @Test("Parts of two different stores cannot be combined")
     func refusesMixed() throws {
         try formatted()
         let other = directory.path + "/other"
@@ -134,7 +134,7 @@ struct OpeningTests {
         #expect(error?.message.contains("00000000feedbeef") == true)
     }
 
-    @Test("A store is open once at a time")
+    @Test("A store can be open only once at a time")
     func refusesSecondOpening() throws {
         try formatted()
         let first = try Store.open(at: path, expecting: (StoreDriver.cluster, StoreDriver.node))
@@ -146,7 +146,7 @@ struct OpeningTests {
         #expect(refusal() == nil)
     }
 
-    @Test("Another process can't open the store of this one")
+    @Test("Another process cannot open a store that this process has open")
     func refusesSecondProcess() async throws {
         try formatted()
         let path = path
@@ -171,7 +171,7 @@ struct OpeningTests {
         #expect(error?.message.contains("replace this node") == true)
     }
 
-    @Test("A lost table of contents is damage, not a new beginning", arguments: ["CURRENT", "MANIFEST"])
+    @Test("A lost manifest is reported as damage, not treated as a new store", arguments: ["CURRENT", "MANIFEST"])
     func refusesLostFile(prefix: String) throws {
         try formatted()
         for name in try FileManager.default.contentsOfDirectory(atPath: path + "/rocksdb") where name.hasPrefix(prefix)

@@ -63,7 +63,7 @@ struct QueueTests {
         #expect(try syncs() - before == 10)
     }
 
-    @Test("A step without writes is reported in its turn")
+    @Test("A step without writes is reported in order")
     func reportsEmptySteps() throws {
         let driver = try StoreDriver(in: directory)
         driver.write()
@@ -83,7 +83,7 @@ struct QueueTests {
         #expect(again.store.recover().roundBound == 2)
     }
 
-    @Test("The queue says when it is full")
+    @Test("The queue reports when it is full")
     func saysWhenFull() throws {
         let path = directory.path + "/store"
         try Store.format(at: path, StoreDriver.identity)
@@ -116,7 +116,7 @@ struct QueueTests {
         #expect(driver.store.chosenVersion(key)?.isPending == false)
     }
 
-    @Test("An index row that goes and comes again within one batch is there, and the last of a register's rows")
+    @Test("An index row removed and added again in one batch exists, and a register's last row wins")
     func orderWithinBatch() throws {
         let driver = try StoreDriver(in: directory, rules: IndexRules { _, version in [version.content] })
         let key = RegisterKey("n12125551000")
@@ -138,7 +138,7 @@ struct QueueTests {
         #expect(driver.store.chosenVersion(key)?.version == last)
     }
 
-    @Test("A mark alone is reported at once, but never before a write that came before it")
+    @Test("A lone mark is reported immediately, but never before an earlier write")
     func marksWaitTheirTurn() throws {
         let driver = try StoreDriver(in: directory)
         let rows = [1, 2].map { (key: RegisterKey("k\($0)"), row: sampleRow(sampleVersion(1), at: $0)) }
@@ -153,7 +153,7 @@ struct QueueTests {
         #expect(driver.durable == [1, 2, 3, 5])
     }
 
-    @Test("The feed does not pass over an acceptance that is not yet on disk")
+    @Test("The feed does not skip an acceptance that is not yet on disk")
     func feedWaitsForDisk() throws {
         let driver = try StoreDriver(in: directory)
         let first = sampleRow(sampleVersion(1, mark: 1), at: 1)

@@ -34,7 +34,7 @@ struct RowTests {
         #expect(left?.content == right.content)
     }
 
-    @Test("A row comes back as it was", arguments: 0..<200 as Range<UInt64>)
+    @Test("A row round-trips", arguments: 0..<200 as Range<UInt64>)
     func roundTrip(seed: UInt64) throws {
         var random = SplitMix64(seed: seed)
         let row = Self.randomRow(&random)
@@ -57,7 +57,10 @@ struct RowTests {
         #expect(feedRow.isChosen == (seed % 2 == 0))
     }
 
-    @Test("A damaged row is an error or another row, never a crash", arguments: 0..<200 as Range<UInt64>)
+    @Test(
+        "A damaged row decodes to an error or a different row, and never crashes",
+        arguments: 0..<200 as Range<UInt64>
+    )
     func damaged(seed: UInt64) throws {
         var random = SplitMix64(seed: seed)
         var bytes: [UInt8] = []
@@ -86,7 +89,7 @@ struct RowTests {
         }
     }
 
-    @Test("The layout is what the comment says")
+    @Test("The layout matches its documentation")
     func layout() {
         let version = Version(
             number: 300,

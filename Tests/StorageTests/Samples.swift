@@ -1,7 +1,7 @@
 import Paxos
 import Replication
 
-/// The `number`th version of a chain, told apart by `mark`.
+/// The `number`th version of a chain, distinguished by `mark`.
 func sampleVersion(_ number: UInt64, after base: Version? = nil, mark: UInt64 = 0, content: [UInt8]? = nil) -> Version {
     var random = SplitMix64(seed: number &* 1_000_003 &+ mark)
     return Version(

@@ -4,7 +4,7 @@ import Replication
 import Storage
 import Synchronization
 
-/// A store as a node drives it, with ways to hold up the storage thread.
+/// Drives a store as a node does, and can pause the storage thread.
 final class StoreDriver: Sendable {
     static let cluster = "6f1c2a7e-0b7f-4c8e-9a56-1d2e3f405162"
     static let node = NodeID(2)
@@ -15,7 +15,7 @@ final class StoreDriver: Sendable {
         let gate = DispatchSemaphore(value: 0)
         /// The commit after whose report the storage thread waits.
         let heldAt = Mutex<UInt64?>(nil)
-        /// What `onDurable` said, in order.
+        /// The values that `onDurable` reported, in order.
         let reports = Mutex<[UInt64]>([])
         let reported = DispatchSemaphore(value: 0)
 
@@ -31,7 +31,7 @@ final class StoreDriver: Sendable {
     private let commit = Mutex<UInt64>(0)
     private let thread = Thread()
 
-    /// Formats the directory's `store` folder if it is not there, and opens it.
+    /// Formats the directory's `store` folder if it does not exist, and opens it.
     convenience init(
         in directory: TemporaryDirectory,
         options: StoreOptions = StoreOptions(),
@@ -68,7 +68,7 @@ final class StoreDriver: Sendable {
     /// Stops the storage thread after its next batch, which this call makes it write.
     func hold() { wait(for: enqueue([], isLast: true)) }
 
-    /// Lets the storage thread go on.
+    /// Resumes the storage thread.
     func release() {
         let wasHeld = thread.heldAt.withLock { held in
             defer { held = nil }

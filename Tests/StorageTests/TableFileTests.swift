@@ -15,7 +15,7 @@ struct TableFileTests {
         try TemporaryDirectory.files(in: directory.path + "/store/rocksdb", suffix: suffix)
     }
 
-    @Test("A node that stops leaves no log to be read again, unless its disk is nearly full", arguments: [false, true])
+    @Test("A stopping node leaves no log to replay, unless its disk is nearly full", arguments: [false, true])
     func emptiesLog(isFull: Bool) throws {
         let key = RegisterKey("n12125551000")
         let row = sampleRow(sampleVersion(1), at: 1)
@@ -31,8 +31,8 @@ struct TableFileTests {
         again.close()
     }
 
-    /// The merge itself would take gigabytes to show.
-    @Test("RocksDB has taken the settings that keep one merge from writing a whole store anew")
+    /// Testing the compaction itself would take gigabytes.
+    @Test("RocksDB has applied the settings that keep one compaction from rewriting the whole store")
     func boundsMerges() throws {
         try StoreDriver(in: directory).close()
         let file = try #require(try files(suffix: "").last { $0.contains("/OPTIONS-") })

@@ -1,6 +1,6 @@
 import FoundationEssentials
 
-/// A directory that goes with its last reference.
+/// A directory that is deleted with its last reference.
 final class TemporaryDirectory: Sendable {
     /// An existing directory of its own.
     let path: String

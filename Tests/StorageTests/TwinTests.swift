@@ -3,7 +3,7 @@ import Replication
 import Storage
 import Testing
 
-@Suite("A store's copy for another node")
+@Suite("Copying a store for another node")
 struct TwinTests {
     private let key = RegisterKey("n12125551000")
     private let row = sampleRow(sampleVersion(1), at: 1)
@@ -21,7 +21,7 @@ struct TwinTests {
         try Store.open(at: directory.path + "/twin", expecting: (identity.clusterID, identity.node))
     }
 
-    @Test("It opens under its own name with the same rows, and gets nothing that is written later")
+    @Test("The copy opens under its own identity with the same rows, and gets no later writes")
     func copies() throws {
         driver.write(.accept(key, row, replacing: 0, settledBase: nil))
         try driver.store.copy(into: openTwin())
@@ -31,7 +31,7 @@ struct TwinTests {
         #expect(twin.register(key) == row)
     }
 
-    @Test("A store that has promised something is not written over")
+    @Test("A store that has made a promise is not overwritten")
     func refuses() throws {
         driver.write(.roundBound(7))
         let twin = try openTwin()

@@ -24,7 +24,7 @@ struct ViewTests {
         #expect(store.history(key).isEmpty)
     }
 
-    @Test("Many registers are read as one by one: in any order, some of them untouched, some named twice")
+    @Test("A bulk read matches single reads, in any order and with untouched or duplicate registers")
     func many() {
         let keys = (0..<200 as Range<UInt64>).map { RegisterKey("n\($0 * 7_919 % 1_000)") }
         for (index, key) in keys.enumerated() where index % 3 > 0 {
@@ -37,7 +37,7 @@ struct ViewTests {
         #expect(store.registers([]).isEmpty)
     }
 
-    @Test("A pending version hides behind the one before it")
+    @Test("While a version is pending, the view shows the previous one")
     func pending() {
         let first = sampleVersion(1)
         let firstRow = sampleRow(first, round: 1, at: 1)
@@ -63,14 +63,14 @@ struct ViewTests {
         #expect(store.history(key) == [first, second])
     }
 
-    @Test("A pending version whose base is unknown hides behind the last version known to be chosen")
+    @Test("If a pending version's base is unknown, the view shows the last version known to be chosen")
     func pendingWithoutBase() {
         let first = sampleVersion(1)
         let missed = sampleVersion(2, after: first)
         let row = sampleRow(sampleVersion(3, after: missed), at: 1)
         driver.write(.accept(key, row, replacing: 0, settledBase: nil))
         #expect(store.chosenVersion(key) == ChosenVersion(key: key, version: nil, ballot: nil, isPending: true))
-        // A neighbour in the order of rows is none of its.
+        // An adjacent row does not belong to this register.
         driver.write(.history(RegisterKey("n1212555100"), first), .history(RegisterKey("n121255510000"), first))
         #expect(store.chosenVersion(key)?.version == nil)
         driver.write(.history(key, first))
@@ -104,7 +104,7 @@ struct ViewTests {
     }
 
     @Test(
-        "Many registers at once look as they do one by one, neighbours in a range too",
+        "A bulk view matches the single views, including for adjacent registers in a range",
         arguments: [0, 12_125_550_100]
     )
     func manyAtOnce(from start: Int) {
@@ -162,7 +162,7 @@ struct ViewTests {
         #expect(contents == 3)
     }
 
-    @Test("History is read by numbers and skips what was missed")
+    @Test("History is read by version number and skips missed versions")
     func history() {
         var versions: [Version] = []
         for number in 1...6 as ClosedRange<UInt64> { versions.append(sampleVersion(number, after: versions.last)) }
@@ -181,7 +181,7 @@ struct ViewTests {
         #expect(store.approximateKeyCount == 1)
     }
 
-    @Test("Estimates answer")
+    @Test("Size estimates are available")
     func estimates() {
         driver.write(.accept(key, sampleRow(sampleVersion(1), at: 1), replacing: 0, settledBase: nil))
         #expect(store.memoryUse > 0)

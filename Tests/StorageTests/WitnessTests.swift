@@ -4,8 +4,8 @@ import Replication
 import Storage
 import Testing
 
-/// Rule 15: what a store once held is known outside of its log.
-@Suite("The witness beside the database")
+/// Rule 15: a record of what a store once held is kept outside its log.
+@Suite("The witness stored next to the database")
 struct WitnessTests {
     let directory: TemporaryDirectory
 
@@ -18,7 +18,7 @@ struct WitnessTests {
         return .accept(RegisterKey("n1212555\(1000 + index)"), row, replacing: 0, settledBase: nil)
     }
 
-    @Test("A store that was closed, or copied while open, lacks nothing")
+    @Test("A store that was closed, or copied while open, is missing nothing")
     func nothingLost() throws {
         let driver = try StoreDriver(in: directory)
         for index in 0..<5 { driver.write(Self.accept(index)) }
@@ -32,7 +32,7 @@ struct WitnessTests {
         }
     }
 
-    @Test("A database older than its witness is in quarantine, and is told what it lacks")
+    @Test("A database older than its witness is quarantined, and is told what it is missing")
     func lostTail() throws {
         var driver = try StoreDriver(in: directory)
         let path = driver.store.path
@@ -51,7 +51,7 @@ struct WitnessTests {
         driver.close()
     }
 
-    @Test("Quarantine and what was seen of other stores outlive a restart")
+    @Test("Quarantine and observations of other stores survive a restart")
     func marksStay() throws {
         var driver = try StoreDriver(in: directory)
         let seen = StoreWitness(feedSequence: 7, roundBound: 9)
