@@ -1,9 +1,9 @@
 import Foundation
 import Testing
 
-/// The alert rules, by Prometheus's own tool.
+/// Checks the alert rules with Prometheus's own tool.
 struct AlertTests {
-    /// `nil` where it is not installed: Debian has it in the package `prometheus`.
+    /// `nil` if it is not installed. Debian has it in the `prometheus` package.
     static let promtool: String? = {
         let path = ProcessInfo.processInfo.environment["PATH"] ?? ""
         let files = path.split(separator: ":").map { "\($0)/promtool" }
@@ -11,7 +11,7 @@ struct AlertTests {
     }()
 
     @Test(
-        "The alert rules are right, and tell what their tests say",
+        "The alert rules are valid and pass their tests",
         .enabled(if: promtool != nil, "there is no promtool"),
         arguments: [["check", "rules", "alerts.yml"], ["test", "rules", "alerts_test.yml"]]
     )

@@ -1,16 +1,16 @@
 import Foundation
 import Testing
 
-/// What comments, messages and pages name has to be there for a reader: rules by their numbers, pages, headings, files.
+/// Everything that comments, messages, and pages cite must exist: numbered rules, pages, headings, and files.
 struct CitationTests {
-    /// The pages that explain numbered rules. There a row of a table or an item of a list begins with the number.
+    /// The pages that explain numbered rules. On these pages, a table row or list item starts with the rule's number.
     static let explaining = ["internals/PROTOCOL", "concepts/RULES", "concepts/PORTING", "internals/TESTING"]
         .map { "docs/\($0).md" }
 
-    /// 211, 311 and so on, and no rule.
+    /// Means 211, 311, and so on. It is not a rule.
     static let notations: Set<String> = ["N11"]
 
-    @Test("Every numbered rule that the code or a page names is explained, and in one place")
+    @Test("Every numbered rule that the code or a page cites is explained in exactly one place")
     func rulesAreExplained() throws {
         var explained: [String] = []
         for page in CitationTests.explaining {
@@ -31,7 +31,7 @@ struct CitationTests {
         }
     }
 
-    @Test("Pages, their headings and decisions are there where somebody names them")
+    @Test("Every cited page, heading, and decision exists")
     func pagesExist() throws {
         let others = ["scripts", "Benchmarks", "proto"].flatMap { Tree.files($0, ending: "") }
         let decisions = Tree.files("docs/internals/decisions", ending: ".md")
@@ -54,7 +54,7 @@ struct CitationTests {
         }
     }
 
-    @Test("Swift files that a page names are there")
+    @Test("Every Swift file that a page names exists")
     func filesExist() throws {
         let files = Tree.files("Sources", ending: ".swift") + Tree.files("Tests", ending: ".swift")
         let names = Set(files.map { ($0 as NSString).lastPathComponent })
@@ -68,9 +68,9 @@ struct CitationTests {
 
     // MARK: - Reading
 
-    /// All places of a text where a pattern fits, with its groups. Comments count as if they were not broken into lines.
+    /// All matches of a pattern in a text, with their groups. Comments are matched as if they had no line breaks.
     ///
-    /// By Foundation: Swift's own `Regex` takes half a minute for all files.
+    /// Uses Foundation, because Swift's own `Regex` takes half a minute for all files.
     private static func matches(of pattern: String, in text: String) throws -> [[String]] {
         let joined = text.replacingOccurrences(of: "\n *//+ ", with: " ", options: .regularExpression) as NSString
         let found = try NSRegularExpression(pattern: pattern)
@@ -83,8 +83,8 @@ struct CitationTests {
         }
     }
 
-    /// The rules that a file names, as "N3" and "rule 12". Of tests, comments and names count: what they try can look like
-    /// anything.
+    /// The rules that a file cites, such as "N3" and "rule 12". In tests, only comments and titles count, because test
+    /// input can look like anything.
     private static func rules(in file: String) throws -> Set<String> {
         var text = try Tree.text(file)
         if file.hasPrefix("Tests/") {
@@ -97,7 +97,7 @@ struct CitationTests {
         return Set(names).union(numbers.map { "rule \($0)" })
     }
 
-    /// The page that a file means: from the root, beside the file, or among the docs.
+    /// Resolves a page that a file refers to: relative to the root, next to the file, or in the docs.
     private static func page(_ name: String, from file: String) -> String? {
         let folder = (file as NSString).deletingLastPathComponent
         let docs = Tree.files("docs", ending: "/" + name)

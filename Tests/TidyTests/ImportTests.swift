@@ -1,8 +1,8 @@
 import Testing
 
-/// Who may import whom. The table is that of docs/internals/ARCHITECTURE.md.
+/// Which modules can import which. The table matches docs/internals/ARCHITECTURE.md.
 struct ImportTests {
-    /// Standard library only, and these of our own.
+    /// These can import only the standard library and the listed project modules.
     static let core: [(module: String, may: Set<String>)] = [
         ("Paxos", []),
         ("Replication", ["Paxos"]),
@@ -13,7 +13,7 @@ struct ImportTests {
         ("Simulation", ["Paxos", "Replication", "Numbering"]),
     ]
 
-    /// Anything from outside, but of our own modules only these.
+    /// These can import any external module, but only the listed project modules.
     static let above: [(module: String, may: Set<String>)] = [
         ("Wire", ["Paxos", "Replication", "Numbering"]),
         ("Compression", ["CZlib"]),

@@ -1,9 +1,9 @@
 import Foundation
 import Testing
 
-/// Habits that a program can check.
+/// Conventions that a program can check.
 struct TextTests {
-    /// What must not stand in hand-written Swift, and what to do instead. Written in parts, so that this file passes.
+    /// Text that must not appear in handwritten Swift, and what to use instead. It is split so that this file passes.
     static let banned: [(text: String, advice: String)] = [
         ("TO" + "DO", "file an issue, or do it"),
         ("FIX" + "ME", "file an issue, or do it"),
@@ -21,7 +21,7 @@ struct TextTests {
         }
     }
 
-    @Test("Files stay small enough to hold one noun")
+    @Test("Files stay within the size limit")
     func filesAreSmall() throws {
         for file in Tree.sources {
             let lines = try Tree.text(file).split(separator: "\n", omittingEmptySubsequences: false).count
@@ -29,7 +29,7 @@ struct TextTests {
         }
     }
 
-    @Test("Links in Markdown lead somewhere")
+    @Test("Markdown links resolve")
     func linksResolve() throws {
         for file in Tree.pages {
             let folder = Tree.root.appendingPathComponent(file).deletingLastPathComponent()
@@ -41,7 +41,7 @@ struct TextTests {
         }
     }
 
-    @Test("No path of a developer's machine stands in the tree")
+    @Test("No path from a developer's machine appears in the tree")
     func noMachinePaths() throws {
         let files =
             Tree.sources + Tree.files("docs", ending: ".md") + Tree.files("scripts", ending: "") + ["README.md"]

@@ -6,7 +6,7 @@ enum Tree {
     static let root = URL(fileURLWithPath: #filePath)
         .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
 
-    /// The paths below a folder that end so, relative to the root, sorted.
+    /// The sorted paths under a folder that have the given suffix, relative to the root.
     static func files(_ folder: String, ending: String) -> [String] {
         let base = root.appendingPathComponent(folder)
         guard let walk = FileManager.default.enumerator(atPath: base.path) else { return [] }
@@ -33,7 +33,8 @@ enum Tree {
             + files("docs", ending: ".md") + files("Sources", ending: ".md")
     }
 
-    /// The folders of our modules: those of a tier, as `Sources/Core/Paxos`, and `Sources/Registry`, which is one itself.
+    /// The folders of our modules: those inside a tier, such as `Sources/Core/Paxos`, and `Sources/Registry`, which is
+    /// a module itself.
     static let modules: [String: String] = {
         let tiers: Set<String> = ["Core", "Adapters", "Edge", "Program"]
         var modules: [String: String] = [:]
