@@ -6,7 +6,7 @@ import Wire
 
 @Suite("Batches between nodes")
 struct PeerBatchTests {
-    @Test("Every message comes back as it was", arguments: Maker.kinds)
+    @Test("Every message round-trips", arguments: Maker.kinds)
     func roundTrip(kind: Int) throws {
         var maker = Maker(seed: UInt64(kind))
         for _ in 0..<100 {
@@ -16,14 +16,14 @@ struct PeerBatchTests {
         }
     }
 
-    @Test("Batches come back in order", arguments: 0..<50 as Range<UInt64>)
+    @Test("Batches round-trip in order", arguments: 0..<50 as Range<UInt64>)
     func batchRoundTrip(seed: UInt64) throws {
         var maker = Maker(seed: seed)
         let batch = maker.batch()
         #expect(try PeerBatchCodec.decode(PeerBatchCodec.encode(batch)) == batch)
     }
 
-    @Test("The bytes are those of the proto", arguments: 0..<100 as Range<UInt64>)
+    @Test("The encoding matches the proto", arguments: 0..<100 as Range<UInt64>)
     func twin(seed: UInt64) throws {
         var maker = Maker(seed: seed)
         let bytes = PeerBatchCodec.encode(maker.batch())
@@ -31,7 +31,7 @@ struct PeerBatchTests {
     }
 
     @Test(
-        "Spoilt bytes give messages or an error, and what they give can be sent on",
+        "Corrupted bytes decode to messages or an error, and decoded messages can be encoded again",
         arguments: 0..<3000 as Range<UInt64>
     )
     func spoilt(seed: UInt64) {
@@ -41,7 +41,7 @@ struct PeerBatchTests {
         #expect((try? PeerBatchCodec.decode(PeerBatchCodec.encode(messages))) == messages, "replay with seed \(seed)")
     }
 
-    @Test("Each cut gives whole messages or an error", arguments: Maker.kinds)
+    @Test("Truncation at any point gives complete messages or an error", arguments: Maker.kinds)
     func cuts(kind: Int) {
         var maker = Maker(seed: 7)
         let bytes = PeerBatchCodec.encode([maker.message(kind: kind)])
@@ -50,7 +50,7 @@ struct PeerBatchTests {
         }
     }
 
-    @Test("Nothing at all is an empty batch")
+    @Test("Empty input is an empty batch")
     func empty() throws {
         #expect(PeerBatchCodec.encode([]) == [])
         #expect(try PeerBatchCodec.decode([]) == [])
@@ -69,7 +69,7 @@ struct PeerBatchTests {
         }
     }
 
-    @Test("An order's messages travel as one, with what their records share said once")
+    @Test("An order's messages are sent as one, with the bytes that their records share encoded once")
     func runs() throws {
         let record = [UInt8](repeating: 7, count: 150)
         let order = Self.order(1_000) { index in record + [UInt8(index & 0xff), UInt8(index >> 8)] + record }
@@ -79,13 +79,13 @@ struct PeerBatchTests {
         #expect(try rewrittenByTwin(WireBatch.self, bytes) == bytes)
     }
 
-    @Test("Runs of any contents, confirmations and marks come back as they were", arguments: 0..<200 as Range<UInt64>)
+    @Test("Runs of arbitrary contents, confirmations, and marks round-trip", arguments: 0..<200 as Range<UInt64>)
     func anyRuns(seed: UInt64) throws {
         var maker = Maker(seed: seed)
         var batch: [PeerMessage] = []
         for prefix in ["n1212555", "b1212", "n4930123456789"] {
             let order = Self.order(Int.random(in: 1...20, using: &maker.random), prefix: prefix) { _ in
-                // Few different bytes, so that beginnings and ends meet.
+                // Use few distinct bytes, so that shared prefixes and suffixes overlap.
                 (0..<Int.random(in: 0...20, using: &maker.random)).map { _ in .random(in: 0...1, using: &maker.random) }
             }
             batch += order + [maker.message(kind: Int.random(in: Maker.kinds, using: &maker.random))]
@@ -98,18 +98,18 @@ struct PeerBatchTests {
         _ = try? PeerBatchCodec.decode(spoil(bytes, using: &maker.random))
     }
 
-    @Test("A run that would grow beyond all bounds is refused")
+    @Test("A run that would expand beyond the limit is refused")
     func bomb() {
-        // 10,000 contents of 64 kB, each said in a few bytes.
+        // 10,000 contents of 64 kB, each encoded in a few bytes.
         let content = [UInt8](repeating: 1, count: PeerBatchCodec.contentByteLimit)
         let bytes = PeerBatchCodec.encode(Self.order(1_400) { _ in content })
         #expect(bytes.count < 100_000)
         #expect(throws: WireError.invalid("accept_run.contents")) { try PeerBatchCodec.decode(bytes) }
     }
 
-    // MARK: - Whole codes, beside nodes of the first release
+    // MARK: - CO codes, in a cluster with nodes of the first release
 
-    @Test("A promise covers only the whole codes that it names", arguments: [[], [0, 9_999], [7, 10_000, 10_999]])
+    @Test("A promise covers only the CO codes that it names", arguments: [[], [0, 9_999], [7, 10_000, 10_999]])
     func coveredCodes(places: [Int]) throws {
         let range = try #require(RegisterRange(checking: RegisterKey("b1212")))
         let promise = [PeerMessage.promiseRange(range, Self.ballot, touched: RangeMap(places: places))]
@@ -126,7 +126,7 @@ struct PeerBatchTests {
         #expect(read == [.promiseRange(range, Self.ballot, touched: allCodes)])
     }
 
-    @Test("A promise with a word more than its registers need is refused", arguments: [(158, 16), (157, 17)])
+    @Test("A promise with one more word than its registers need is refused", arguments: [(158, 16), (157, 17)])
     func longMaps(touched: Int, codes: Int) throws {
         let range = try #require(RegisterRange(checking: RegisterKey("b1212")))
         let promise = PeerMessage.promiseRange(range, Self.ballot, touched: RangeMap())
@@ -137,7 +137,7 @@ struct PeerBatchTests {
         #expect(throws: WireError.self) { try PeerBatchCodec.decode(bytes) }
     }
 
-    @Test("Whole codes travel one by one")
+    @Test("CO codes are sent individually")
     func codesMakeNoRun() throws {
         let marks = ["b1212736", "b1212737"].map { PeerMessage.chosen(RegisterKey($0), Self.ballot) }
         #expect(PeerBatchCodec.encode(marks) == marks.flatMap { PeerBatchCodec.encode([$0]) })
@@ -213,7 +213,7 @@ struct PeerBatchTests {
 
     // MARK: - What is refused
 
-    @Test("A message of a kind that nobody here knows counts as lost")
+    @Test("A message of an unknown kind counts as lost")
     func unknownKind() throws {
         var bytes = PeerBatchCodec.encode([.fetch(Self.key)])
         // Field 99 of a Message, holding an empty message.
@@ -221,7 +221,7 @@ struct PeerBatchTests {
         #expect(try PeerBatchCodec.decode(bytes) == [.fetch(Self.key)])
     }
 
-    @Test("An unknown field of a message is passed over")
+    @Test("An unknown field of a message is skipped")
     func unknownField() throws {
         // prepare { key: "nx" ballot { round: 1 node: 1 } 15: 7 }
         let bytes: [UInt8] = [
@@ -232,7 +232,7 @@ struct PeerBatchTests {
     }
 
     @Test(
-        "What can't be is refused by name",
+        "Invalid values are refused by name",
         arguments: [
             ("0a00", .missing("message")),
             ("0a02 0a00", .missing("prepare.key")),
@@ -248,7 +248,7 @@ struct PeerBatchTests {
             ("0a05 1a03 0a016e", .missing("accept.accepted")),
             ("0a0d 1a0b 0a016e 1a06 0a021801 1200", .invalid("accept.accepted.version.number")),
             ("0a09 2a07 0a016e 1202 1801", .missing("refused.seen")),
-            // A group, a field of another type, field number 0, a length and a tag beyond all bounds.
+            // A group, a field of the wrong type, field number 0, and an out-of-range length and tag.
             ("0b", .malformed),
             ("0800", nil),
             ("00", .malformed),

@@ -2,7 +2,7 @@ import Paxos
 import Replication
 import Wire
 
-/// Values for round trips, with the edges of every range more often than chance would have them.
+/// Random values for round-trip tests, biased toward the edges of each range.
 struct Maker {
     var random: SplitMix64
 
@@ -24,7 +24,7 @@ struct Maker {
         array(atMost: count) { .random(in: .min ... .max, using: &$0.random) }
     }
 
-    /// Of every length in bytes of a varint.
+    /// Covers every varint length.
     mutating func counter() -> UInt64 {
         UInt64.random(in: 0..<PeerBatchCodec.counterLimit, using: &random) >> UInt64.random(in: 0..<63, using: &random)
     }

@@ -2,9 +2,9 @@ import Numbering
 import Testing
 import Wire
 
-@Suite("Records as bytes")
+@Suite("Record encoding")
 struct RecordCodecTests {
-    @Test("Numbers come back as they were, in the bytes of the proto", arguments: 0..<300 as Range<UInt64>)
+    @Test("Numbers round-trip and match the proto encoding", arguments: 0..<300 as Range<UInt64>)
     func numbers(seed: UInt64) throws {
         var maker = Maker(seed: seed)
         let record = maker.numberRecord()
@@ -14,7 +14,7 @@ struct RecordCodecTests {
         #expect(try rewrittenByTwin(WireNumber.self, bytes) == bytes)
     }
 
-    @Test("Blocks come back as they were, in the bytes of the proto", arguments: 0..<100 as Range<UInt64>)
+    @Test("Blocks round-trip and match the proto encoding", arguments: 0..<100 as Range<UInt64>)
     func blocks(seed: UInt64) throws {
         var maker = Maker(seed: seed)
         let record = maker.blockRecord()
@@ -24,7 +24,7 @@ struct RecordCodecTests {
         #expect(try rewrittenByTwin(WireBlock.self, bytes) == bytes)
     }
 
-    @Test("Area codes come back as they were, in the bytes of the proto", arguments: 0..<100 as Range<UInt64>)
+    @Test("Area codes round-trip and match the proto encoding", arguments: 0..<100 as Range<UInt64>)
     func areaCodes(seed: UInt64) throws {
         var maker = Maker(seed: seed)
         let record = maker.areaCodeRecord()
@@ -33,7 +33,7 @@ struct RecordCodecTests {
         #expect(try rewrittenByTwin(WireAreaCode.self, bytes) == bytes)
     }
 
-    @Test("OCNs come back as they were, in the bytes of the proto", arguments: 0..<100 as Range<UInt64>)
+    @Test("OCNs round-trip and match the proto encoding", arguments: 0..<100 as Range<UInt64>)
     func ocns(seed: UInt64) throws {
         var maker = Maker(seed: seed)
         let record = maker.ocnRecord()
@@ -43,7 +43,7 @@ struct RecordCodecTests {
     }
 
     @Test(
-        "Certificates of carriers come back as they were, in the bytes of the proto",
+        "Carrier certificates round-trip and match the proto encoding",
         arguments: 0..<100 as Range<UInt64>
     )
     func carrierCertificates(seed: UInt64) throws {
@@ -54,7 +54,7 @@ struct RecordCodecTests {
         #expect(try rewrittenByTwin(WireCarrierCertificate.self, bytes) == bytes)
     }
 
-    @Test("Port orders come back as they were, in the bytes of the proto", arguments: 0..<100 as Range<UInt64>)
+    @Test("Port orders round-trip and match the proto encoding", arguments: 0..<100 as Range<UInt64>)
     func portOrders(seed: UInt64) throws {
         var maker = Maker(seed: seed)
         let record = maker.portOrderRecord()
@@ -66,7 +66,7 @@ struct RecordCodecTests {
         #expect((try? RecordCodec.decodePortOrder(RecordCodec.encode(record, over: spoilt))) == record)
     }
 
-    @Test("API keys come back as they were, in the bytes of the proto", arguments: 0..<100 as Range<UInt64>)
+    @Test("API keys round-trip and match the proto encoding", arguments: 0..<100 as Range<UInt64>)
     func apiKeys(seed: UInt64) throws {
         var maker = Maker(seed: seed)
         let record = maker.apiKeyRecord()
@@ -75,7 +75,7 @@ struct RecordCodecTests {
         #expect(try rewrittenByTwin(WireAPIKey.self, bytes) == bytes)
     }
 
-    @Test("Accounts come back as they were, in the bytes of the proto", arguments: 0..<100 as Range<UInt64>)
+    @Test("Accounts round-trip and match the proto encoding", arguments: 0..<100 as Range<UInt64>)
     func accounts(seed: UInt64) throws {
         var maker = Maker(seed: seed)
         let record = maker.accountRecord()
@@ -84,7 +84,7 @@ struct RecordCodecTests {
         #expect(try rewrittenByTwin(WireAccount.self, bytes) == bytes)
     }
 
-    @Test("Sessions come back as they were, in the bytes of the proto", arguments: 0..<100 as Range<UInt64>)
+    @Test("Sessions round-trip and match the proto encoding", arguments: 0..<100 as Range<UInt64>)
     func sessions(seed: UInt64) throws {
         var maker = Maker(seed: seed)
         let record = maker.sessionRecord()
@@ -93,7 +93,7 @@ struct RecordCodecTests {
         #expect(try rewrittenByTwin(WireSession.self, bytes) == bytes)
     }
 
-    @Test("Webhooks come back as they were, in the bytes of the proto", arguments: 0..<100 as Range<UInt64>)
+    @Test("Webhooks round-trip and match the proto encoding", arguments: 0..<100 as Range<UInt64>)
     func hooks(seed: UInt64) throws {
         var maker = Maker(seed: seed)
         let record = maker.hookRecord()
@@ -102,7 +102,7 @@ struct RecordCodecTests {
         #expect(try rewrittenByTwin(WireHook.self, bytes) == bytes)
     }
 
-    @Test("Customers come back as they were, in the bytes of the proto", arguments: 0..<100 as Range<UInt64>)
+    @Test("Customers round-trip and match the proto encoding", arguments: 0..<100 as Range<UInt64>)
     func customers(seed: UInt64) throws {
         var maker = Maker(seed: seed)
         let record = maker.customerRecord()
@@ -111,7 +111,7 @@ struct RecordCodecTests {
         #expect(try rewrittenByTwin(WireCustomer.self, bytes) == bytes)
     }
 
-    @Test("Requests for blocks come back as they were, in the bytes of the proto", arguments: 0..<100 as Range<UInt64>)
+    @Test("Block requests round-trip and match the proto encoding", arguments: 0..<100 as Range<UInt64>)
     func blockRequests(seed: UInt64) throws {
         var maker = Maker(seed: seed)
         let record = maker.blockRequestRecord()
@@ -120,7 +120,7 @@ struct RecordCodecTests {
         #expect(try rewrittenByTwin(WireBlockRequest.self, bytes) == bytes)
     }
 
-    @Test("Identity providers come back as they were, in the bytes of the proto", arguments: 0..<100 as Range<UInt64>)
+    @Test("Identity providers round-trip and match the proto encoding", arguments: 0..<100 as Range<UInt64>)
     func identityProviders(seed: UInt64) throws {
         var maker = Maker(seed: seed)
         let record = maker.identityProviderRecord()
@@ -132,7 +132,10 @@ struct RecordCodecTests {
         #expect((try? RecordCodec.decodeIdentityProvider(RecordCodec.encode(record, over: spoilt))) == record)
     }
 
-    @Test("Spoilt bytes give a record or an error, and the record can be kept", arguments: 0..<4800 as Range<UInt64>)
+    @Test(
+        "Corrupted bytes decode to a record or an error, and a decoded record can be stored",
+        arguments: 0..<4800 as Range<UInt64>
+    )
     func spoilt(seed: UInt64) {
         var maker = Maker(seed: seed)
         switch seed % 8 {
@@ -171,7 +174,7 @@ struct RecordCodecTests {
         }
     }
 
-    @Test("Bytes of chance give a record or an error", arguments: 0..<500 as Range<UInt64>)
+    @Test("Random bytes decode to a record or an error", arguments: 0..<500 as Range<UInt64>)
     func chance(seed: UInt64) {
         var maker = Maker(seed: seed)
         let bytes = maker.bytes()
@@ -199,7 +202,7 @@ struct RecordCodecTests {
         let changed = RecordCodec.encode(record, over: base)
         #expect(changed == RecordCodec.encode(record) + newer)
         #expect(try RecordCodec.decodeNumber(changed) == record)
-        // A second change carries them once more, and once only.
+        // A second change preserves them too, without duplicating them.
         #expect(RecordCodec.encode(record, over: changed) == changed)
     }
 
@@ -271,7 +274,7 @@ struct RecordCodecTests {
         }
     }
 
-    @Test("A mail address with capital letters is nobody's")
+    @Test("An email address with uppercase letters is rejected")
     func mailSpelling() throws {
         let account = try #require(Sample.account)
         let bytes = RecordCodec.encode(account)

@@ -3,7 +3,7 @@ import Replication
 import Testing
 import Wire
 
-@Suite("Keys of registers")
+@Suite("Register keys")
 struct RegisterKeysTests {
     @Test("Numbers", arguments: ["1", "12125550123", "442079460000", "999999999999999"])
     func numbers(digits: String) throws {
@@ -61,7 +61,7 @@ struct RegisterKeysTests {
         #expect(RegisterKeys.key(apiKey: String(repeating: "a", count: 33)) == nil)
     }
 
-    @Test("Webhooks, and what seals their secrets, which is none")
+    @Test("Webhooks, and the key that encrypts their secrets, which is not a webhook")
     func hooks() throws {
         let key = try #require(RegisterKeys.key(hook: "ab12cdef"))
         #expect(key.text == "wab12cdef")
@@ -71,7 +71,7 @@ struct RegisterKeysTests {
         #expect(RegisterKeys.key(hook: "-seal") == nil)
     }
 
-    @Test("Certificates of carriers")
+    @Test("Carrier certificates")
     func certificates() throws {
         let ocn = try #require(OCN("9104"))
         let fingerprint = String(repeating: "0a", count: 32)
@@ -113,7 +113,7 @@ struct RegisterKeysTests {
     }
 
     @Test(
-        "What no record would be called is nobody's key",
+        "A key that no record could have is not recognized",
         arguments: [
             "n", "n0123", "n1234567890123456", "n12a", "b121255", "b1212555-", "b1212555-a", "b2212555", "a212",
             "a01-212",
@@ -134,7 +134,7 @@ struct RegisterKeysTests {
         #expect(RegisterKeys.hook(key) == nil)
     }
 
-    @Test("Each kind has a letter of its own")
+    @Test("Each kind has its own letter")
     func kinds() {
         #expect(Set(RegisterKind.allCases.map(RegisterKeys.prefix)).count == RegisterKind.allCases.count)
         #expect(RegisterKeys.kind(of: RegisterKey("x1")) == nil)

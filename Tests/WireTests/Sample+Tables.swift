@@ -1,6 +1,6 @@
 import Numbering
 
-/// Records of the tables, with something in every field.
+/// Table records with a value in every field.
 extension Sample {
     static var block: BlockRecord? {
         guard let provenance = sparseNumber?.provenance, let prefix = BlockPrefix("1212555-0") else { return nil }
@@ -285,7 +285,7 @@ extension Sample {
         )
     }
 
-    /// `holder`: the lines that tell whose session it is.
+    /// `holder` contains the lines that identify the session's holder.
     static func sessionText(_ holder: String) -> String {
         #"""
         provenance {

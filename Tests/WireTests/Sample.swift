@@ -1,7 +1,7 @@
 import Numbering
 
-/// Records whose bytes are pinned. Change the texts only with the proto, and then read the difference: what is stored
-/// on disks must stay readable.
+/// Records whose encoding is pinned. Change these texts only together with the proto, and review the difference: data
+/// that is already on disk must stay readable.
 enum Sample {
     static let time = Timestamp(millisecondsSinceEpoch: 1_790_000_000_000)
 

@@ -1,7 +1,7 @@
 import SwiftProtobuf
 
-/// What generated code makes of our bytes, by way of JSON, which has no room for fields that the proto does not know:
-/// the very same bytes come back if and only if every tag, type and default is as the proto says.
+/// Passes our bytes through the generated protobuf code by way of JSON, which drops fields that the proto does not
+/// define. The same bytes come back if and only if every tag, type, and default matches the proto.
 func rewrittenByTwin<Twin: SwiftProtobuf.Message>(_ type: Twin.Type, _ bytes: [UInt8]) throws -> [UInt8] {
     let json = try Twin(serializedBytes: bytes).jsonString()
     return try Twin(jsonString: json).serializedBytes()
@@ -17,7 +17,8 @@ func hex(_ bytes: [UInt8]) -> String {
     return String(bytes.flatMap { [digits[Int($0 >> 4)], digits[Int($0 & 15)]] })
 }
 
-/// Spoils bytes as a broken sender or an attacker would: cut short, bits turned, pieces put in, taken out or doubled.
+/// Corrupts bytes as a broken sender or an attacker would, by truncating them, flipping bits, or inserting, removing,
+/// or duplicating pieces.
 func spoil(_ bytes: [UInt8], using random: inout some RandomNumberGenerator) -> [UInt8] {
     var bytes = bytes
     for _ in 0..<Int.random(in: 1...4, using: &random) where !bytes.isEmpty {

@@ -2,7 +2,7 @@ import Paxos
 import Testing
 import Wire
 
-@Suite("Hashes of versions")
+@Suite("Version hashes")
 struct VersionHashTests {
     /// Made by Python's hashlib from the layout in VersionHash.swift.
     @Test(
@@ -25,7 +25,7 @@ struct VersionHashTests {
         #expect(hash.low == expected.low)
     }
 
-    @Test("Each part counts", arguments: 0..<200 as Range<UInt64>)
+    @Test("Every input affects the hash", arguments: 0..<200 as Range<UInt64>)
     func parts(seed: UInt64) {
         var maker = Maker(seed: seed)
         let version = maker.version()
