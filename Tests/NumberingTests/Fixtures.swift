@@ -1,12 +1,12 @@
 import Numbering
 import Testing
 
-/// Two carriers, a number between them, and the commands in their usual form.
+/// Two carriers, a number that they both work with, and the commands with typical arguments.
 enum Fixture {
     static let number: TelephoneNumber = "+12125550123"
     static let verizon: OCN = "9104"
     static let telnyx: OCN = "073H"
-    /// Of Verizon's.
+    /// A customer of Verizon.
     static let customer = CustomerID(ocn: verizon, bits: 7)
     static let noon: Timestamp = "2026-01-31T12:00:00.123Z"
     static let id = Identifier(high: 1, low: 2)
@@ -83,7 +83,7 @@ enum Fixture {
         ReserveNumber(context: context, claim: claim, days: days, id: id, gusi: gusi)
     }
 
-    /// A generated PIN that was got an hour ago.
+    /// A generated PIN that was issued an hour ago.
     static func pin(_ kind: PortingPIN.Kind = .generated) -> PortingPIN {
         PortingPIN(
             hash: [1],
@@ -93,7 +93,7 @@ enum Fixture {
         )
     }
 
-    /// A number as Verizon holds it, with something in every field that a holder can fill.
+    /// A number held by Verizon, with a value in every field that a holder can set.
     static func record(_ state: NumberState = .assigned, until: Timestamp? = nil) -> NumberRecord {
         var record = NumberRecord(
             id: Identifier(high: 8, low: 8),
@@ -153,7 +153,7 @@ extension Decision {
 }
 
 extension Refusal {
-    /// The rule of a refusal by rule.
+    /// The rule that a rule-based refusal names.
     var brokenRule: NumberingPlanRule? {
         guard case .rule(let violation) = self else {
             return nil
@@ -161,7 +161,7 @@ extension Refusal {
         return violation.rule
     }
 
-    /// The field of a refusal by field.
+    /// The field that a field-based refusal names.
     var field: String? {
         guard case .field(let error) = self else {
             return nil
@@ -180,7 +180,7 @@ func thrown<Failure: Error>(_ body: () throws(Failure) -> some Any) -> Failure? 
     }
 }
 
-/// A change that makes a good command a bad one, and the field that is refused then.
+/// A change that makes a valid command invalid, and the field that is then rejected.
 struct Spoiling<Command: Sendable>: Sendable, CustomTestStringConvertible {
     var field: String
     var change: @Sendable (inout Command) -> Void

@@ -28,12 +28,12 @@ struct RequestRingTests {
         var ring = RequestRing()
         for index in 0..<100 { ring.append(entry(index, at: Fixture.noon.adding(milliseconds: Int64(index) * 1000))) }
         #expect(ring.entries.map(\.version) == Array(36..<100))
-        // Ten minutes after the last but nine, those before it are forgotten.
+        // Requests that are more than ten minutes old are forgotten.
         ring.append(entry(100, at: Fixture.noon.adding(milliseconds: 90_000 + RequestRing.retention)))
         #expect(ring.entries.map(\.version) == Array(91...100))
     }
 
-    @Test("Attempts never push a change out of the ring or crowd it", arguments: [0, 3, 60, 63, 64])
+    @Test("Attempts never evict a change from the ring or make the ring crowded", arguments: [0, 3, 60, 63, 64])
     func attempts(changes: Int) {
         var ring = RequestRing()
         for index in 0..<changes { ring.append(entry(index)) }
@@ -47,7 +47,7 @@ struct RequestRingTests {
         #expect((ring.crowdedUntil(Fixture.noon, at: 1) != nil) == (changes == RequestRing.maximumCount))
     }
 
-    @Test("A ring full of young requests is crowded until the oldest is old enough")
+    @Test("A ring full of recent requests is crowded until the oldest one is old enough")
     func crowded() {
         var ring = RequestRing()
         for index in 0..<63 { ring.append(entry(index)) }
@@ -57,18 +57,18 @@ struct RequestRingTests {
         #expect(ring.crowdedUntil(Fixture.noon, at: 1) == end)
         #expect(ring.crowdedUntil(end.adding(milliseconds: -1), at: 1) == end)
         #expect(ring.crowdedUntil(end, at: 1) == nil)
-        // A node that has made none of them has nothing else to go by.
+        // A node that made none of these requests has no other time to go by.
         #expect(ring.crowdedUntil(end.adding(milliseconds: -1), at: 2) == end)
         #expect(ring.crowdedUntil(end, at: 2) == nil)
     }
 
     @Test(
-        "No clock that is wrong makes the ring forget a young request",
+        "A wrong clock never makes the ring forget a recent request",
         arguments: [11, -11, 60 * 24 * 365, -60 * 24]
     )
     func wrongClock(minutes: Int64) {
         let wrong = minutes * 60_000
-        // The last one of the right nodes' requests may be repeated soon; then the node with the wrong clock has its turn.
+        // The last request from the correct nodes may be retried soon. Then the node with the wrong clock writes.
         for isFirst in [true, false] {
             var ring = RequestRing()
             for index in 0..<20 {
@@ -80,7 +80,7 @@ struct RequestRingTests {
         }
     }
 
-    @Test("A clock that is set forward makes its node forget no more than what came before its own last request")
+    @Test("A node whose clock jumps forward forgets only the requests from before its own last request")
     func clockSetForward() {
         var ring = RequestRing()
         for index in 0..<10 { ring.append(entry(index, by: 1)) }
@@ -90,7 +90,7 @@ struct RequestRingTests {
         #expect(ring.entries.map(\.version) == Array(11...20))
     }
 
-    @Test("A node that leaves the ring to others for long forgets nothing, and those do")
+    @Test("The ring stays bounded when several nodes write in turn over a long time")
     func manyNodes() {
         var ring = RequestRing()
         for day in 0..<100 {
@@ -100,7 +100,7 @@ struct RequestRingTests {
         #expect(ring.entries.last?.version == 99)
     }
 
-    @Test("An update that is repeated at a node whose clock is ahead, or after that node's changes, takes effect once")
+    @Test("An update retried on a node whose clock is ahead, or after that node's changes, takes effect once")
     func retryAmongWrongClocks() throws {
         func update(_ id: String, at node: UInt16, second: Int64) throws -> UpdateNumber {
             let ahead: Int64 = node == 2 ? 11 * 60_000 : 0
@@ -129,7 +129,7 @@ struct RequestRingTests {
         }
     }
 
-    @Test("An update of unknown outcome that is retried after many others takes effect once, or says why not")
+    @Test("An update with an unknown outcome that is retried after many others takes effect once, or says why not")
     func retryAfterMany() throws {
         func update(_ id: String, ifMatch version: UInt64? = nil, now: Timestamp = Fixture.noon) throws -> UpdateNumber
         {
@@ -145,11 +145,11 @@ struct RequestRingTests {
             record = try #require(try update("u\(index)").decide(current: record, version: UInt64(index)).written)
             #expect(try update("first").decide(current: record, version: UInt64(index + 1)).repeated == record)
         }
-        // No room is left: a change of any version could be a repetition that was forgotten.
+        // The ring is full, so a change without an expected version could be a retry that was forgotten.
         let end = Fixture.noon.adding(milliseconds: RequestRing.retention)
         let next = try update("u65").decide(current: record, version: 65)
         #expect(next.refusal == .tooManyChanges(until: end))
-        // A change of a named version can't be: whatever was done moved the version on.
+        // A change with an expected version cannot be one, because any applied change advanced the version.
         record = try #require(try update("u65", ifMatch: 65).decide(current: record, version: 65).written)
         #expect(
             try update("first", ifMatch: 1).decide(current: record, version: 66).refusal?.code == "version-mismatch"
@@ -166,7 +166,7 @@ struct RequestRingTests {
         #expect(digest(of: [nil]) == 0x7B0B_83E1)
     }
 
-    @Test("Where a text ends makes a difference")
+    @Test("The boundaries between strings affect the digest")
     func digestSeparates() {
         let digests = [["ab", "c"], ["a", "bc"], ["abc"], ["abc", ""], ["abc", nil], [nil, "abc"]].map(digest)
         #expect(Set(digests).count == digests.count)

@@ -23,7 +23,7 @@ struct AccountTests {
         if case .rejected(let refusal) = answer { refusal } else { nil }
     }
 
-    @Test("An account is made once, changed by whoever looks after it, and seen by nobody else")
+    @Test("An account is created once, can be updated by its managers, and is hidden from other callers")
     func administration() async throws {
         let fixture = try await RegistryFixture()
         let registry = fixture.registry
@@ -53,7 +53,7 @@ struct AccountTests {
         var carrier = fixture.verizonCaller
         carrier.scopes = nil
         let denied = Refusal.denied(.roleNotPermitted(.carrier, .manageAccounts))
-        // It looks after the accounts of its customers, and has none.
+        // The carrier manages its customers' accounts, and has none.
         guard case .done(let none, _) = registry.accounts.list(visibleTo: carrier) else { throw Unexpected() }
         #expect(none.isEmpty)
         #expect(Self.refusal(registry.accounts.show(Self.jane, visibleTo: carrier)) == .notFound)
@@ -63,7 +63,7 @@ struct AccountTests {
         #expect(Self.refusal(await registry.accounts.invite(Self.jane, request)) == .notFound)
     }
 
-    @Test("An invitation is sent, and shown to whoever invites as nobody delivers it here")
+    @Test("An invitation is sent, and is also shown to the inviter because no provider delivers it here")
     func invitation() async throws {
         let fixture = try await RegistryFixture()
         let registry = fixture.registry
@@ -80,7 +80,7 @@ struct AccountTests {
         #expect(code.text == sent && expiresAt == fixture.clock.now.adding(milliseconds: 600_000))
         #expect(fixture.outbox.entries.first?.recipient == .mail(Self.jane, name: "Jane Doe"))
         #expect(code.text.wholeMatch(of: /[0-9A-HJKMNP-TV-Z]{4}-[0-9A-HJKMNP-TV-Z]{4}/) != nil)
-        // A repeated request neither makes nor shows another one.
+        // A retried request neither creates nor shows another code.
         guard case .done(let repeated, true) = await registry.accounts.invite(Self.jane, request) else {
             throw Unexpected()
         }
@@ -107,7 +107,7 @@ struct AccountTests {
         guard case .passwordChanged? = fixture.outbox.entries.first?.event else { throw Unexpected() }
     }
 
-    @Test("P6: five wrong codes use a code up, wherever they are tried")
+    @Test("P6: five wrong attempts invalidate a code, on any node")
     func wrongCodes() async throws {
         let fixture = try await RegistryFixture()
         _ = await fixture.registry.accounts.make(
@@ -137,7 +137,7 @@ struct AccountTests {
         #expect(Self.refusal(right) == .wrongCode)
     }
 
-    @Test("Asking for a reset looks the same whether there is somebody or not, and writes to whoever is there")
+    @Test("A reset request looks the same whether or not the account exists, and sends a message only if it does")
     func reset() async throws {
         let fixture = try await RegistryFixture()
         try await LogInTests.account(fixture)
@@ -153,7 +153,7 @@ struct AccountTests {
             #expect(fixture.hasher.computationCount == computations + 1)
             #expect(fixture.outbox.entries.count == count + sent)
         }
-        // A second code within a minute is not made, and nobody hears that.
+        // A second code within a minute is not created, and the caller is not told.
         guard case .done = await fixture.registry.accounts.requestReset(of: .account(Self.jane), from: RequestOrigin())
         else {
             throw Unexpected()
@@ -173,7 +173,7 @@ struct AccountTests {
     }
 
     @Test(
-        "A password is long, plain and not the name",
+        "A password must be long, plain text, and different from the name",
         arguments: ["", "short", "aaaaaaaaaaaaaaaa", "tab\tulated password", "Jane@Verizon.Example"]
             + [String(repeating: "abcd", count: 51)]
     )
@@ -190,7 +190,7 @@ struct AccountTests {
         #expect(fixture.hasher.computationCount == 0)
     }
 
-    @Test("A changed password needs the present one, and an API key has none")
+    @Test("Changing a password requires the current one, and an API key has none")
     func change() async throws {
         let fixture = try await RegistryFixture()
         try await LogInTests.account(fixture)
@@ -211,7 +211,7 @@ struct AccountTests {
         #expect(await change(LogInTests.password, caller) == nil)
     }
 
-    @Test("A subscriber logs in with number and password, sees that number alone, and is out when it is given back")
+    @Test("A subscriber logs in with number and password, sees only that number, and is logged out on its release")
     func subscriber() async throws {
         let fixture = try await RegistryFixture()
         let registry = fixture.registry
@@ -253,7 +253,7 @@ struct AccountTests {
         await #expect(throws: AuthenticationError.revoked) { try await registry.sessions.authentication(by: token) }
     }
 
-    @Test("The cluster's first account survives its text form, is put in place once, and opens with its password")
+    @Test("The first account round-trips through its text form, is installed once, and logs in with its password")
     func bootstrap() async throws {
         let fixture = try await RegistryFixture()
         let (password, account) = BootstrapAccount.make(mail: Self.jane, cost: fixture.hasher.cost)
@@ -269,7 +269,7 @@ struct AccountTests {
         #expect(BootstrapAccount("jane@a.example $scrypt$ln=99,r=8,p=1$AAAA$AAAA") == nil)
     }
 
-    @Test("The outbox is a system administrator's to read")
+    @Test("Only a system administrator can read the outbox")
     func outbox() async throws {
         let fixture = try await RegistryFixture()
         guard case .done = fixture.registry.messages.outbox(for: fixture.administrator) else { throw Unexpected() }

@@ -3,7 +3,7 @@ import Registry
 import RegistryTestSupport
 import Testing
 
-@Suite("Contacts of subscribers")
+@Suite("Subscriber contacts")
 struct ContactTests {
     let fixture: RegistryFixture
     let number = RegistryFixture.number("+12122200123")
@@ -72,7 +72,7 @@ struct ContactTests {
         _ = try done(await verify(try lastCode().code))
     }
 
-    @Test("A contact's code goes to the contact, is answered to nobody, and makes the contact when it comes back")
+    @Test("A verification code goes only to the contact, never into a response, and entering it verifies the contact")
     func verification() async throws {
         let issued = try done(await set(.mail(mail), "set"))
         #expect(issued.code == nil)
@@ -87,7 +87,7 @@ struct ContactTests {
         #expect(after.addresses == [.mail(mail)] && after.claim == nil)
     }
 
-    @Test("Five wrong codes at whatever node, and the right one is wrong too; so it is after ten minutes")
+    @Test("A code stops working after five wrong attempts on any node, or after ten minutes")
     func wrongCodes() async throws {
         _ = try done(await set(.mail(mail), "set"))
         let code = try lastCode().code
@@ -113,7 +113,7 @@ struct ContactTests {
         #expect(contacts == .none, "an old claim counts as none")
     }
 
-    @Test("Nobody else's contacts are seen, set, verified or removed")
+    @Test("Other callers cannot view, set, verify, or remove a subscriber's contacts")
     func denials() async throws {
         try await verified(.mail(mail), "set")
         fixture.clock.advance(seconds: 61)
@@ -132,7 +132,7 @@ struct ContactTests {
         #expect(refusal(await verify(code, stranger)) == .notHolder)
         let foreign = await fixture.registry.accounts.removeContact(.mail, of: number, request("off", stranger))
         #expect(refusal(foreign) == .notHolder)
-        // Not even the number's own carrier, which would have the subscriber's password then.
+        // This includes the number's own carrier, which could otherwise reset the subscriber's password.
         for var caller in [fixture.verizonCaller, fixture.telnyxCaller] {
             caller.scopes = nil
             #expect(refusal(await verify(code, caller)) == .denied(.roleNotPermitted(.carrier, .verifyContact)))
@@ -146,7 +146,7 @@ struct ContactTests {
         #expect(try done(await verify(code)).record.telephone?.address == .sms(mobile))
     }
 
-    @Test("A forgotten password's code goes to the contact that was asked for, or nowhere; the answer is the same")
+    @Test("A password reset code goes to the requested contact or nowhere, and the response is the same")
     func forgotten() async throws {
         let registry = fixture.registry
         let invited = try done(
@@ -188,7 +188,7 @@ struct ContactTests {
         #expect(fixture.outbox.entries.count == count)
     }
 
-    @Test("One address gets ten codes at once and no more, however many numbers ask for them")
+    @Test("One address gets at most ten codes in a burst, however many numbers request them")
     func flooding() async throws {
         var refusals: [Numbering.Refusal] = []
         for index in 0..<11 {
@@ -213,7 +213,7 @@ struct ContactTests {
         guard case .rateLimited = refusals.first else { throw Unexpected() }
     }
 
-    @Test("Where no message can go, no contact is claimed")
+    @Test("A contact cannot be added if no provider can deliver to it")
     func unreachable() async throws {
         let silent = fixture.registry(on: fixture.registers)
         await silent.start()
@@ -227,7 +227,7 @@ struct ContactTests {
         #expect(error.field == "mail")
     }
 
-    @Test("Neither code nor address is in the history")
+    @Test("The history contains neither the code nor the address")
     func history() async throws {
         try await verified(.mail(mail), "set")
         let code = try lastCode().code

@@ -1,6 +1,6 @@
 import Numbering
 
-/// People, programs, and whom carriers serve.
+/// Random records of people, programs, and carriers' customers.
 extension Maker {
     mutating func apiKeyRecord() -> APIKeyRecord {
         let requests = requests()

@@ -28,7 +28,7 @@ extension Maker {
 
     mutating func identifier() -> Identifier { Identifier(high: anyNumber(), low: anyNumber()) }
 
-    /// Half of them UUIDs; capital letters and other lengths among the rest.
+    /// Half of them are UUIDs. The rest include uppercase letters and other lengths.
     mutating func requestID() -> RequestID {
         while true {
             let uuid = identifier().uuid
