@@ -34,7 +34,7 @@ public final class Registry: Sendable {
     public let hooks: Hooks
     public let cluster: Cluster
     public let closings: Closings
-    /// Where postal codes are.
+    /// The locations of postal codes.
     public let places: any PlaceDirectory
 
     private let secrets: Secrets
@@ -199,7 +199,8 @@ public final class Registry: Sendable {
             blockHolders.note(block, version: accepted.version.number)
         }
         await loadTables()
-        // Known from the tables already, unless the cluster is new or this node was away from its beginning on.
+        // The tables already have these records, unless the cluster is new or this node has been offline since it was
+        // created.
         while let firstKey, tables.apiKey(firstKey.id) == nil, !Task.isCancelled {
             if case .done = await apiKeys.bootstrap(firstKey) { break }
             try? await Task.sleep(for: .milliseconds(200))

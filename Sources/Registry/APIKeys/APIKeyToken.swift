@@ -14,15 +14,13 @@ public struct APIKeyToken: Sendable {
     /// The maximum token length that is examined, in bytes.
     static let maximumLength = 200
 
-    /// A new token.
-    ///
-    /// `id`: 4 to 32 of `a`-`z` and `0`-`9`.
+    /// Creates a token with a random secret. The `id` must consist of 4 to 32 lowercase letters and digits.
     public init(id: String, identifiers: IdentifierSource) {
         self.id = id
         secret = Base32.encode(identifiers.bytes(32))
     }
 
-    /// Takes a token apart; `nil` when it does not look like one.
+    /// Parses a token, or returns `nil` if the text is malformed.
     public init?(_ text: Substring) {
         // This runs on every request, so compare bytes. A Unicode comparison costs more than the hash.
         var text = text
@@ -41,12 +39,12 @@ public struct APIKeyToken: Sendable {
     /// The complete token. It is a secret: show it only to the caller that created the key.
     public var text: String { Self.prefix + id + "_" + secret }
 
-    /// SHA-256 of salt and secret.
+    /// Returns the SHA-256 hash of the salt and the secret.
     public func hash(salt: [UInt8]) -> [UInt8] {
         Array(digest(salt: salt))
     }
 
-    /// Whether the record was made from this token. Takes the same time whatever the difference.
+    /// Checks in constant time whether the record was created from this token.
     func matches(_ record: APIKeyRecord) -> Bool {
         var difference: UInt8 = record.secretHash.count == SHA256.byteCount ? 0 : 1
         digest(salt: record.salt).withUnsafeBytes { digest in

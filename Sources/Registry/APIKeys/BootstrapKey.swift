@@ -10,7 +10,7 @@ public struct BootstrapKey: Hashable, Sendable {
     public let salt: [UInt8]
     public let secretHash: [UInt8]
 
-    /// The key of a token.
+    /// Creates the key for a token, with a random salt.
     public init(_ token: APIKeyToken, identifiers: IdentifierSource) {
         id = token.id
         salt = identifiers.bytes(16)
@@ -35,7 +35,7 @@ public struct BootstrapKey: Hashable, Sendable {
         secretHash = hash
     }
 
-    /// The record of the first version.
+    /// Returns the first version of the key's record.
     func record(at time: Timestamp, node: UInt16) -> APIKeyRecord {
         guard let requestID = RequestID("bootstrap-" + id) else {
             preconditionFailure("an API key's id is at most 32 lowercase letters and digits")
@@ -62,7 +62,7 @@ public struct BootstrapKey: Hashable, Sendable {
 }
 
 extension BootstrapKey: CustomStringConvertible {
-    /// `id:salt:hash`, the latter two hexadecimal: for a line of a configuration file.
+    /// The key as it appears in a configuration file: `id:salt:hash`, with the salt and hash in hexadecimal.
     public var description: String {
         id + ":" + Hexadecimal.encode(salt) + ":" + Hexadecimal.encode(secretHash)
     }

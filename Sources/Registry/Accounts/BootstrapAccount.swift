@@ -9,7 +9,8 @@ public struct BootstrapAccount: Hashable, Sendable {
     public let mail: MailAddress
     private let passwordHash: [UInt8]
 
-    /// Makes the account with a password of 80 random bits, as `7Q4M-K2XD-9F3T-0BNW`. Takes a tenth of a second.
+    /// Creates the account with an 80-bit random password, such as `7Q4M-K2XD-9F3T-0BNW`. Hashing the password takes
+    /// about a tenth of a second.
     public static func make(
         mail: MailAddress,
         cost: ScryptCost = .standard,
@@ -36,7 +37,7 @@ public struct BootstrapAccount: Hashable, Sendable {
         passwordHash = Array(parts[1].utf8)
     }
 
-    /// The record of the first version.
+    /// Returns the first version of the account's record.
     func record(at time: Timestamp, node: UInt16, requestID: RequestID) -> AccountRecord {
         var record = AccountRecord(
             mail: mail,

@@ -44,7 +44,7 @@ public final class AreaCodes: Sendable {
         return await closings.closed(answer, key)
     }
 
-    /// Versions of an area code's record. For system administrators.
+    /// Returns the history of an area code. Only system administrators can read it.
     public func history(
         of areaCode: AreaCode,
         _ window: HistoryWindow = .first,

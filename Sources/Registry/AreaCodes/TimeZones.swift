@@ -15,7 +15,7 @@ package enum TimeZones {
         ("A", "America/Halifax"), ("N", "America/Halifax"),
     ]
 
-    /// Of the tz database.
+    /// The zone names in the tz database.
     private static let names = Set(TimeZone.knownTimeZoneIdentifiers)
 
     /// Returns a zone in the form that records store, or `nil` if it is unknown.
@@ -29,7 +29,7 @@ package enum TimeZones {
     package static func civilZone(_ text: String?, around time: Timestamp) -> CivilZone {
         guard let zone = text.flatMap(zone) ?? TimeZone(identifier: "America/New_York") else { return .utc }
         let seconds = TimeInterval(time.millisecondsSinceEpoch / 1_000)
-        // Ports take days, and conflicts a month.
+        // Ports last days and conflicts last a month, so this window covers every relevant transition.
         let (start, end) = (Date(timeIntervalSince1970: max(0, seconds - 400 * 86_400)), seconds + 800 * 86_400)
         var changes: [CivilZone.Change] = []
         var last = start
@@ -47,13 +47,13 @@ package enum TimeZones {
         if let hours = offset(text) { return TimeZone(secondsFromGMT: hours * 3_600) }
         let known = Set(letters.map(\.0))
         guard !text.isEmpty, text.allSatisfy(known.contains) else {
-            // "EST" and the like are names, too; what is none has no slash in the database's list.
+            // Foundation also accepts abbreviations such as "EST", so accept only the names that the tz database lists.
             return names.contains(text) ? TimeZone(identifier: text) : nil
         }
         return letters.first { text.contains($0.0) }.flatMap { TimeZone(identifier: $0.name) }
     }
 
-    /// The hours of `UTC-10` or `(UTC+10)`.
+    /// Parses the hour offset from `UTC-10` or `(UTC+10)`.
     private static func offset(_ text: String) -> Int? {
         let plain = text.hasPrefix("(") && text.hasSuffix(")") ? text.dropFirst().dropLast() : text[...]
         guard plain.hasPrefix("UTC"), let hours = Int(plain.dropFirst(3)), (-12...14).contains(hours) else {

@@ -93,7 +93,7 @@ public final class BlockRequests: Sendable {
             if case .repeated = answer.decide(current: entry.record, version: entry.version) { break }
             if let refusal = answer.refusal(by: entry.record) { return .rejected(refusal) }
             var grant = request
-            // The version is the request's, not the block's.
+            // The expected version refers to the request, not to the block.
             grant.expectedVersion = nil
             let given = await blocks.change(block, .grant(entry.record.ocn), grant)
             guard case .done = given else { return given.map { _ in entry } }
@@ -160,7 +160,7 @@ public final class BlockRequests: Sendable {
         return .done(Page(items: items, next: next, asOf: records.now), isRepetition: false)
     }
 
-    /// One request, for its carrier and for system administrators.
+    /// Returns a block request. Only the requesting carrier and system administrators can read it.
     public func show(_ id: BlockRequestID, caller: Caller) async -> Answer<Versioned<BlockRequestRecord>> {
         switch await records.latest(RegisterKeys.key(id), as: BlockRequestRecord.self) {
         case .done(let entry, _):

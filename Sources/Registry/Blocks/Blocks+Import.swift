@@ -45,7 +45,7 @@ extension Blocks {
             return .rejected(denial)
         }
         let context = records.context(request)
-        // Nothing of the list is written yet, so all of it can be sent again.
+        // No row has been written yet, so the client can safely resend the whole list.
         if let reason = await prepare(for: rows, addsOCNs: addsOCNs, context: context) { return .unavailable(reason) }
         var report = ImportReport()
         let all = distinct(rows, &report)
@@ -67,7 +67,7 @@ extension Blocks {
         addsOCNs: Bool,
         context: CommandContext
     ) async -> Outcome.Refusal? {
-        // Lists name the same ones again and again.
+        // Lists repeat the same carriers and area codes many times, so collect the distinct ones.
         var ocns: Set<OCN> = []
         var firsts: [UInt16: TelephoneNumber] = [:]
         var last: BlockImportRow?
@@ -89,7 +89,7 @@ extension Blocks {
         return ocns.isEmpty ? nil : await add(ocns, of: rows, context: context)
     }
 
-    /// The rows without those that are about the same block as one before them.
+    /// Returns the first row for each block, and reports the others as duplicates.
     private func distinct(_ rows: [BlockImportRow], _ report: inout ImportReport) -> [BlockImportRow] {
         // Sorted rows, which is the usual case, cannot contain duplicates.
         guard !zip(rows, rows.dropFirst()).allSatisfy({ $0.prefix < $1.prefix }) else { return rows }
@@ -119,7 +119,7 @@ extension Blocks {
         }
     }
 
-    /// What a grant depends on beside the block itself.
+    /// The facts that a grant depends on, other than the block itself.
     private struct GrantKind: Hashable {
         var holder: OCN
         var areaCode: UInt16
@@ -127,7 +127,8 @@ extension Blocks {
 
     private typealias GrantDecision = @Sendable (BlockImportRow, BlockRecord?, UInt64) -> Decision<BlockRecord>
 
-    /// Decides on all blocks of an area code that a carrier gets. What is known of the two is looked up and kept once.
+    /// Returns a decision function for all blocks that one carrier receives in one area code. The carrier and the area
+    /// code are looked up only once.
     private func grant(like row: BlockImportRow, context: CommandContext) -> GrantDecision {
         var common = blockPut(row.prefix, holder: row.ocn, context: context)
         // An import of a million blocks cannot wait for every node on each block.
@@ -147,9 +148,9 @@ extension Blocks {
         }
     }
 
-    /// Adds carriers that the registry does not have.
+    /// Adds the carriers that are not in the registry yet.
     ///
-    /// - Returns: Why not all could be.
+    /// - Returns: The reason that some could not be added, or `nil` on success.
     private func add(
         _ ocns: Set<OCN>,
         of rows: [BlockImportRow],
@@ -157,7 +158,7 @@ extension Blocks {
     ) async -> Outcome.Refusal? {
         var drafts: [OCN: OCNDraft] = [:]
         for row in rows where ocns.contains(row.ocn) && drafts[row.ocn] == nil {
-            // A row that is rejected for its block makes no carrier.
+            // Do not create a carrier for a row whose block will be rejected.
             let facts = CodeFacts(
                 areaCode: blockPut(row.prefix, holder: nil, context: context).areaCode,
                 blockHolder: row.ocn
@@ -168,7 +169,7 @@ extension Blocks {
             draft.companyType = row.companyType
             drafts[row.ocn] = draft
         }
-        // The OCN may be there already, at a node that is ahead of this one.
+        // The OCN may already exist on a node that is ahead of this one.
         let commands = drafts.sorted { $0.key < $1.key }.map { ocn, draft in
             let put = OCNs.command(ocn, draft, mustExist: false, context: context)
             return Command<OCNRecord>(key: put.key) { current, version in

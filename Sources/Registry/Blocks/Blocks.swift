@@ -9,17 +9,17 @@ public struct BlockGrant: Sendable {
     /// The block's numbers that are held by other carriers, in ascending order, from the local replica. For the open
     /// pool, all held numbers.
     public let contaminated: [TelephoneNumber]
-    /// Whether there are more than are named.
+    /// Whether more exist than are listed.
     public let isTruncated: Bool
 }
 
 /// Which blocks to list.
 public struct BlockQuery: Hashable, Sendable {
-    /// `nil` for all holders.
+    /// The carrier that holds the blocks, or `nil` for all carriers.
     public var ocn: OCN?
     /// An area code under +1.
     public var areaCode: UInt16?
-    /// The last block of the page before.
+    /// The last block of the previous page.
     public var after: BlockPrefix?
     public var limit: Int
 
@@ -31,15 +31,15 @@ public struct BlockQuery: Hashable, Sendable {
     }
 }
 
-/// How a block changes hands.
+/// A change of a block's holder.
 public enum BlockChange: Hashable, Sendable {
     /// Grants an unheld block to a carrier.
     case grant(OCN)
-    /// A carrier gets another carrier's block.
+    /// Transfers the block from its current holder to the given carrier.
     case transfer(OCN)
     /// The holder donates the block to the open pool. Refused if more than 10% of its numbers are in use.
     case donate
-    /// The registry takes it for the open pool.
+    /// Returns the block to the open pool.
     case reclaim
     /// Corrects the holder. The value is the previous holder, or `nil` for the open pool.
     case correct(OCN?)
@@ -153,7 +153,7 @@ public final class Blocks: Sendable {
         }
     }
 
-    /// One block's record, as this node knows it.
+    /// Returns a block's record from the local replica.
     public func show(_ prefix: BlockPrefix) -> Versioned<BlockRecord>? {
         records.local(RegisterKeys.key(prefix))
     }
@@ -187,7 +187,7 @@ public final class Blocks: Sendable {
         return page
     }
 
-    /// Versions of a block's record. For its present holder and for system administrators.
+    /// Returns the history of a block. Only its current holder and system administrators can read it.
     public func history(
         of block: BlockPrefix,
         _ window: HistoryWindow = .first,

@@ -2,8 +2,8 @@ import Numbering
 import Synchronization
 import Wire
 
-/// Certificates by which calls are signed (STIR/SHAKEN): those of carriers, the files that verifiers fetch, and the list of what
-/// has been revoked.
+/// Manages STIR/SHAKEN call-signing certificates: carriers' certificates, the files that verifiers fetch, and the
+/// revocation list.
 public final class Certificates: Sendable {
     let records: Records
     let ended: EndedCertificates
@@ -14,7 +14,7 @@ public final class Certificates: Sendable {
 
     /// The maximum number of active certificates per carrier.
     private static let greatestCount = 20
-    /// What verifiers read of a file.
+    /// The maximum size of a certificate file that verifiers read.
     private static let fileByteCount = 8_192
     private static let shortestName = 8
 
@@ -83,7 +83,8 @@ public final class Certificates: Sendable {
         entry(name, of: ocn).flatMap { $0.record.removedAt == nil ? $0 : nil }
     }
 
-    /// Who added a carrier's certificate and who removed it. For the carrier and for system administrators.
+    /// Returns the history of a carrier's certificate, which shows who added and removed it. Only the carrier and
+    /// system administrators can read it.
     public func history(
         of name: String,
         _ ocn: OCN,
@@ -99,7 +100,7 @@ public final class Certificates: Sendable {
 
     /// Like `show`, but includes removed certificates so that a removal can be retried.
     private func entry(_ name: String, of ocn: OCN) -> Versioned<CarrierCertificate>? {
-        // As openssl prints it: capital letters, with colons.
+        // Also accept the format that OpenSSL prints, which is uppercase with colons.
         let name = name.lowercased().replacing(":", with: "")
         guard name.utf8.count >= Self.shortestName else { return nil }
         let found = records.tables.certificates(of: ocn).filter {
@@ -110,7 +111,7 @@ public final class Certificates: Sendable {
 
     // MARK: - For verifiers
 
-    /// The file of a number's certificate; `nil` when the number has another one by now, or none.
+    /// Returns the file for a number's certificate, or `nil` if the certificate has been replaced or removed.
     public func file(_ fingerprint: String, of number: TelephoneNumber) -> String? {
         let record = records.local(RegisterKeys.key(number), as: NumberRecord.self)?.record.settled(at: records.now)
         return record?.certificate.flatMap { $0.fingerprintText == fingerprint ? Self.file($0) : nil }
@@ -160,7 +161,7 @@ public final class Certificates: Sendable {
     }
 }
 
-/// A list as a node signed it.
+/// A revocation list that a node has signed.
 public struct SignedRevocationList: Sendable {
     public let list: RevocationList
     /// DER.

@@ -23,7 +23,7 @@ final class EndedCertificates: Sendable {
         self.checker = checker
     }
 
-    /// Those that a list of a time has to name; `nil` when there are too many.
+    /// Returns the certificates that a revocation list issued at `time` must include, or `nil` if there are too many.
     func list(at time: Timestamp) async -> [RevokedCertificate]? {
         var list: [RevokedCertificate] = []
         var found: [[UInt8]: RevokedCertificate] = [:]

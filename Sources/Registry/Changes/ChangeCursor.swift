@@ -6,7 +6,7 @@ import Replication
 /// that replicated it. The client can therefore resume on any node that the cursor names. It may see some changes twice
 /// but misses none. Store IDs are permanent.
 public struct ChangeCursor: Hashable, Sendable, CustomStringConvertible {
-    /// At most `maximumStores`.
+    /// The position in each store's feed. Holds at most `maximumStores` entries.
     private(set) var positions: [StoreID: UInt64]
 
     /// More stores than a cluster of 7 nodes and their predecessors accumulates in many years.
@@ -30,7 +30,7 @@ public struct ChangeCursor: Hashable, Sendable, CustomStringConvertible {
         }
     }
 
-    /// As `"00c0ffee00c0ffee-120.0123456789abcdef-98"`, stores ascending.
+    /// The positions in ascending order of store ID, such as `"00c0ffee00c0ffee-120.0123456789abcdef-98"`.
     public var description: String {
         positions.sorted { $0.key.rawValue < $1.key.rawValue }.map { "\($0.key)-\($0.value)" }.joined(separator: ".")
     }

@@ -5,7 +5,7 @@ import Wire
 
 /// A public summary of registry activity that shows liveness and recent decisions without identifying their owners.
 public struct Pulse: Sendable {
-    /// A change of a number, with the last four digits left out.
+    /// A change to a number, with the number's last four digits omitted.
     public struct Decision: Sendable {
         /// As `+1212555`.
         public let beginning: String

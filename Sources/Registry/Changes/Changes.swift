@@ -15,7 +15,7 @@ public final class Changes: Sendable {
     public enum Start: Hashable, Sendable {
         /// Starts with every existing record, followed by new changes.
         case beginning
-        /// What changes from now on.
+        /// Starts at the end of the feed, so only future changes are returned.
         case latest
         case cursor(ChangeCursor)
     }

@@ -9,7 +9,7 @@ public struct RegistryChange: Sendable {
     public let cursor: ChangeCursor
     public let content: Content
     public let provenance: Provenance
-    /// Whether the reader may know who made the change and by which request.
+    /// Whether the reader may see the actor and the request ID of the change.
     public let showsActor: Bool
 
     /// What changed.
@@ -60,7 +60,7 @@ extension RegistryChange.Content {
         }
     }
 
-    /// The record's own key, as the API writes it.
+    /// The record's key, as the API formats it.
     public var key: String {
         switch self {
         case .number(let entry): entry.record.number.description
@@ -74,7 +74,7 @@ extension RegistryChange.Content {
     }
 }
 
-/// A part of the changes, in the order in which this node learned of them.
+/// A page of changes, in the order in which this node learned of them.
 public struct ChangePage: Sendable {
     public var changes: [RegistryChange]
     /// The cursor for resuming on this or another node.

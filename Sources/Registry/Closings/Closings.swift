@@ -8,10 +8,11 @@ private struct OpenClosing {
     let operation: Numbering.Operation
     let closing: Closing
     let step: ClosingStep
-    /// The round under which this node holds the record. Once all have confirmed, it is above every round that an older
-    /// command ever had: each node confirmed by a proposal of its own, after the older ones had ended.
+    /// The round of the ballot under which this node holds the record. Once all nodes have confirmed, it is higher than
+    /// the round of any older command, because each node confirms with its own proposal after its older commands have
+    /// finished.
     let round: UInt64
-    /// The epoch in which this was so.
+    /// The membership epoch in which this state was observed.
     let epoch: UInt32
 }
 
@@ -35,7 +36,7 @@ public final class Closings: Sendable {
                 guard !Task.isCancelled, (try? await Task.sleep(for: .milliseconds(500))) != nil else { break }
             }
             self?.workers.end(key)
-            // It may have become this node's turn again in between.
+            // It may have become this node's turn again in the meantime.
             self?.note(key)
         }
     }
@@ -79,8 +80,8 @@ public final class Closings: Sendable {
         let voters = membership.quorum.voters.map(\.rawValue)
         guard voters.contains(records.node), let step = closing.next(for: records.node, voters: voters)
         else { return nil }
-        // While a later version is pending, the ballot of this one is not known here; it comes up again when that is
-        // settled.
+        // While a later version is pending, this version's ballot is unknown locally. The deactivation is checked again
+        // once the later version is decided.
         guard step == .confirm || accepted.ballot > .zero else { return nil }
         return OpenClosing(
             operation: operation,
@@ -91,7 +92,7 @@ public final class Closings: Sendable {
         )
     }
 
-    /// Takes one step. `false` when it could not be taken now.
+    /// Performs one step of a deactivation. Returns `false` if the step cannot be performed right now.
     private func take(_ open: OpenClosing, _ key: RegisterKey) async -> Bool {
         if let version = records.registers.local(key)?.version { records.tables.note(key, version) }
         if open.step == .confirm { await records.underWay.drained() }
@@ -126,7 +127,7 @@ public final class Closings: Sendable {
         let answer: Answer<Versioned<Record>> = await records.run(key, advance.decide)
         switch answer {
         case .done(let entry, _):
-            // What was chosen is here soon; until then this node would take the step again.
+            // Wait for the chosen version to arrive locally. Otherwise this node would repeat the step.
             return await arrived(key, version: entry.version)
         // The deactivation was ended or restarted.
         case .rejected: return true

@@ -2,15 +2,15 @@ import Numbering
 import Paxos
 import Replication
 
-/// Why a change of membership did not happen, or is not known to have.
+/// The reason that a membership change failed or has an unknown outcome.
 public enum MembershipFailure: Error, Sendable {
     case denied(Refusal)
     case notPossible(MembershipError)
     /// Another membership was chosen for this epoch.
     case overtaken(epoch: UInt32)
-    /// This node could not try.
+    /// This node could not attempt the change.
     case unavailable
-    /// It may happen, now or later.
+    /// The change may have taken effect, or may still do so.
     case unknown
 }
 
@@ -78,7 +78,7 @@ public final class Cluster: Sendable {
         return .success(audit.report)
     }
 
-    /// Begins a backup of everything that was acknowledged before.
+    /// Starts a backup that includes every change acknowledged so far.
     public func startBackup(caller: Caller) -> Result<BackupReport?, Refusal> {
         if let denial = records.denial(of: .backUpCluster, caller: caller, resource: .common) {
             return .failure(denial)
@@ -87,7 +87,7 @@ public final class Cluster: Sendable {
         return .success(backup.report)
     }
 
-    /// The backup that was asked for last.
+    /// Returns the report of the most recently requested backup.
     public func backupReport(caller: Caller) -> Result<BackupReport?, Refusal> {
         if let denial = records.denial(of: .backUpCluster, caller: caller, resource: .common) {
             return .failure(denial)
@@ -95,7 +95,7 @@ public final class Cluster: Sendable {
         return .success(backup.report)
     }
 
-    /// Why a caller may not see how the cluster is doing; `nil` when the caller may.
+    /// Returns the reason that a caller may not view the cluster's status, or `nil` if the caller may.
     public func denial(to caller: Caller) -> Refusal? {
         records.denial(of: .showCluster, caller: caller, resource: .common)
     }

@@ -15,9 +15,7 @@ public final class Customers: Sendable {
 
     // MARK: - Changing
 
-    /// Adds a customer.
-    ///
-    /// `ocn`: The carrier; `nil` for the caller's own.
+    /// Adds a customer to the carrier `ocn`, which defaults to the caller's carrier.
     public func add(
         _ draft: CustomerDraft,
         to ocn: OCN? = nil,
@@ -79,7 +77,7 @@ public final class Customers: Sendable {
         return await records.run(RegisterKeys.key(id), remove.decide)
     }
 
-    /// Whether this node knows of a number that names the customer.
+    /// Whether any number in the local replica belongs to the customer.
     private func hasNumbers(_ id: CustomerID) async -> Bool {
         let prefix = RegistryIndex.numbers(of: id, digits: "")
         var last: [UInt8]?
@@ -137,7 +135,7 @@ public final class Customers: Sendable {
                 containing: Array((text ?? "").uppercased().utf8)
             )
             for candidate in found.rows {
-                // While a change is under way a customer can have two rows.
+                // A customer can have two index rows while a change is pending.
                 guard let id = RegistryIndex.customer(candidate), let entry = local(id), !entry.record.isRemoved,
                     RegistryIndex.customerByName(entry.record) == candidate
                 else { continue }
@@ -162,7 +160,7 @@ public final class Customers: Sendable {
         denial(of: caller, id) == nil ? local(id)?.record : nil
     }
 
-    /// The customer that a caller names: a carrier by id or reference, a customer itself by id.
+    /// Resolves a customer name. A carrier can use an ID or its own reference, while a customer can use only an ID.
     public func find(_ name: CustomerName, caller: Caller) async -> CustomerID? {
         switch name {
         case .id(let id): return id
@@ -173,7 +171,7 @@ public final class Customers: Sendable {
         }
     }
 
-    /// Versions of a customer's record.
+    /// Returns the history of a customer.
     public func history(
         of id: CustomerID,
         _ window: HistoryWindow = .first,

@@ -7,7 +7,7 @@ public struct DirectoryEntry: Hashable, Sendable {
     public let ocn: OCN
     public let company: String?
     public let state: NumberState
-    /// When the carrier got the number, by a port or from the registry.
+    /// When the carrier obtained the number, either by a port or from the registry.
     public let since: Timestamp
     public let changedAt: Timestamp
 }

@@ -2,15 +2,15 @@ import Numbering
 
 /// A search for available numbers.
 public struct AvailableQuery: Hashable, Sendable {
-    /// Where to look; `.everywhere` is every open geographic area code, ascending.
+    /// Where to search. `.everywhere` covers all open geographic area codes in ascending order.
     public enum Place: Hashable, Sendable {
         case everywhere
         /// An area code under +1, 0...999.
         case areaCode(UInt16)
         case block(BlockPrefix)
-        /// Area codes by their distance from a point.
+        /// Area codes in order of their distance from a point.
         case near(GeographicPosition)
-        /// Area codes whose place has this name, as `NY`, ascending.
+        /// The area codes in a region, such as `NY`, in ascending order.
         case region(String)
         /// CO codes that have a block in this rate center, in ascending order.
         case rateCentre(RateCentre)
@@ -50,7 +50,7 @@ public struct AvailableCursor: Hashable, Sendable, CustomStringConvertible {
         self.position = position
     }
 
-    /// The beginning of an area code.
+    /// Creates a cursor at the start of an area code.
     init(start areaCode: UInt16, hasOwn: Bool) {
         guard let position = TelephoneNumber(value: 10_002_000_000 + UInt64(areaCode) * 10_000_000) else {
             preconditionFailure("eleven digits make a number")
@@ -68,6 +68,6 @@ public struct AvailableCursor: Hashable, Sendable, CustomStringConvertible {
         self.init(areaCode: areaCode, phase: phase, position: position)
     }
 
-    /// As `"212-p-12125550123"`.
+    /// The cursor as text, such as `"212-p-12125550123"`.
     public var description: String { "\(areaCode)-\(phase.rawValue)-\(position.digits)" }
 }

@@ -19,15 +19,15 @@ struct AvailableSearch {
 
     private(set) var found: [TelephoneNumber] = []
     private(set) var next: AvailableCursor?
-    /// In steps of about a third of a microsecond.
+    /// The remaining budget, in steps of about a third of a microsecond.
     private var costLeft: Int
     private let limit: Int
     /// The blocks of the area code that is being searched.
     private var blocks = BlockHolders.Area()
 
-    /// Candidates and blocks of one slice: `NumberSearch` finds them without a look at the store.
+    /// The number of candidates and blocks in one slice. `NumberSearch` finds them without reading the store.
     private static let sliceSteps = 1_000
-    /// What an order for many numbers may cost for each of them.
+    /// The budget that a bulk order gets for each requested number.
     private static let costPerResult = 16
     private static let costPerScannedRecord = 3
     private static let costPerLookUp = 10
@@ -121,10 +121,10 @@ struct AvailableSearch {
         return places.map(\.code)
     }
 
-    /// Searches the blocks that a carrier holds in an area code, by the index.
+    /// Uses the index to search the blocks that a carrier holds in an area code.
     private mutating func searchBlocks(of ocn: OCN, in area: UInt16, from start: TelephoneNumber?) async {
         let prefix = RegistryIndex.blocks(of: ocn, prefix: "1\(area)")
-        // "~" sorts behind all rows of a code, so this is the last row before those of the code to go on in.
+        // "~" sorts after all rows of a CO code, so the scan resumes at the first row of the cursor's CO code.
         var last = start.map { RegistryIndex.blocks(of: ocn, prefix: "\($0.value / 10_000 - 1)~") }
         var searchedCode: UInt32?
         while isOpen {
@@ -134,7 +134,7 @@ struct AvailableSearch {
                 if let start, block.numbers.upperBound < start { continue }
                 // Searching a CO code covers all of its blocks that belong to the carrier.
                 if block.thousandsDigit == nil { searchedCode = block.code }
-                // A cursor made here must not lead back to earlier blocks, so the search begins in this one.
+                // Start inside this block, so that a cursor created here never points back to earlier blocks.
                 let first = max(start ?? block.numbers.lowerBound, block.numbers.lowerBound)
                 await search(NumberSearch(block: block, pattern: query.pattern, from: first), in: area, .own) {
                     $0 == ocn
@@ -169,7 +169,7 @@ struct AvailableSearch {
                 verdict: { verdict($0, admits: admits) },
                 firstTaken: { _ in nil }
             )
-            // How many steps a slice took is not told; candidates and blocks passed bound it.
+            // The search does not report how many steps a slice took, so charge an upper bound.
             costLeft -= candidates.count == want ? want : steps
             precondition(search.position != before, "a search must make progress")
             for number in await free(among: candidates) where !excluded.contains(number) {

@@ -13,12 +13,13 @@ import Wire
 final class BlockHolders: Sendable {
     /// A snapshot of one area code's blocks.
     struct Area: Sendable {
-        /// By place: 0 without a record, 1 for the open pool, else the holder; with `changing` while it changes hands.
+        /// The holder at each position: 0 for no record, 1 for the open pool, and otherwise the OCN. The `changing` bit
+        /// is set while the holder is changing.
         fileprivate var holders = Area.zeros
         fileprivate var versions = Area.zeros
         fileprivate var isLoaded = false
 
-        /// No character of an OCN has this bit.
+        /// This bit is never set in an OCN's characters.
         private static let changing: UInt32 = 0x8000_0000
 
         /// One slot for the CO code and ten for its thousands-blocks, for each of 1,000 codes.
@@ -84,7 +85,7 @@ final class BlockHolders: Sendable {
         for code: UInt16 in 200...999 where !Task.isCancelled { _ = await area(code, from: registers) }
     }
 
-    /// The blocks of an area code, loaded if need be.
+    /// Returns the blocks of an area code, loading them if necessary.
     func area(_ code: UInt16, from registers: any Registers) async -> Area {
         // Register the area before loading it, so that no concurrent change is missed.
         let loaded = areas.withLock { areas in
@@ -99,7 +100,7 @@ final class BlockHolders: Sendable {
                 after: last,
                 limit: Self.pageSize
             )
-            // Read outside of the lock, which the replica's thread takes too.
+            // Decode outside the lock, because the replica's thread also takes it.
             let blocks = page.map(\.accepted.version).compactMap { version in
                 (try? RecordCodec.decodeBlockListing(version.content)).map { ($0, version.number) }
             }

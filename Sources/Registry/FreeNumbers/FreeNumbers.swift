@@ -1,11 +1,11 @@
 import Numbering
 
-/// Searches for numbers under +1 that can be taken now.
+/// Searches for numbers under +1 that are available for allocation.
 public final class FreeNumbers: Sendable {
     let records: Records
     let blockHolders: BlockHolders
     let policy: NumberingPolicy
-    /// Where postal codes and towns are, to search near them.
+    /// The locations of postal codes and towns, used for proximity searches.
     public let places: any PlaceDirectory
 
     init(records: Records, blockHolders: BlockHolders, policy: NumberingPolicy, places: any PlaceDirectory) {
@@ -15,7 +15,7 @@ public final class FreeNumbers: Sendable {
         self.places = places
     }
 
-    /// Whether there is an open geographic area code with this place, as `NY`, in letters of either case.
+    /// Whether a region, such as `NY`, has an open geographic area code. The comparison is case-insensitive.
     public func hasAreaCode(in place: String) -> Bool {
         records.tables.areaCodes.contains { $0.record.isSearched && $0.record.isIn(place) }
     }
@@ -37,7 +37,7 @@ public final class FreeNumbers: Sendable {
 }
 
 extension AreaCodeRecord {
-    /// Whether searches that name no area code look here.
+    /// Whether searches that do not specify an area code include this one.
     var isSearched: Bool {
         status == .open && kind == .geographic && (areaCode.nanp ?? 0) >= 200
     }

@@ -3,7 +3,7 @@ import Wire
 
 /// Decodes only whether a number is taken, because a search examines thousands of records.
 package struct NumberStanding {
-    /// `nil` for a record that can't be read.
+    /// The number's state and when it ends, or `nil` if the record is unreadable.
     private let standing: (state: NumberState, until: Timestamp?)?
 
     package init(_ content: [UInt8]) {

@@ -3,11 +3,11 @@ import Paxos
 import Replication
 import Wire
 
-/// One version of a number's record, with the one before.
+/// A version of a number's record, together with the previous version.
 public struct NumberVersion: Sendable {
     public let version: UInt64
     public let record: NumberRecord
-    /// `nil` for the first one.
+    /// The previous version, or `nil` if this is the first.
     public let former: NumberRecord?
 }
 
@@ -19,7 +19,7 @@ public struct NumberVersionPage: Sendable {
 }
 
 extension Hooks {
-    /// The most versions of one number that are looked for at once.
+    /// The maximum number of versions of one number that are fetched at once.
     private static let depth = 256
 
     /// All active webhooks.
@@ -77,7 +77,7 @@ extension Hooks {
         return low
     }
 
-    /// The next number in the feed, and when it was changed last.
+    /// Returns the feed position of the next number, and the time of that number's latest change.
     private func number(after position: UInt64, through end: UInt64) async -> (position: UInt64, time: Timestamp)? {
         var position = position
         while position < end {

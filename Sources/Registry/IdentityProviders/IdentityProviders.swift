@@ -5,7 +5,7 @@ import Wire
 public struct IdentityProviderDraft: Hashable, Sendable {
     public var issuer: String?
     public var clientID: String?
-    /// `.some(nil)` for a client that has none.
+    /// The client secret. Use `.some(nil)` for a client that has no secret.
     public var clientSecret: String??
     public var mailDomains: [String]?
     public var isRequired: Bool?

@@ -7,12 +7,12 @@ import Numbering
 /// The state, nonce and verifier are derived from the time and a secret in the browser's cookie, so any node can handle
 /// the response without storing anything.
 public struct ProviderVisit: Sendable {
-    /// Random, and known to the visitor's browser alone.
+    /// A random value that only the visitor's browser holds.
     let secret: String
-    /// The page of ours that the provider sends the browser back to.
+    /// The URL on this registry that the provider redirects the browser to.
     let returnAddress: String
 
-    /// Where providers send browsers back to, on every node.
+    /// The path that providers redirect browsers to. It is the same on every node.
     public static let returnPath = "/login/company/return"
 
     /// The slot length in milliseconds. A response is valid for one to two slots, and the cookie lasts for one.
@@ -23,7 +23,7 @@ public struct ProviderVisit: Sendable {
         self.returnAddress = returnAddress
     }
 
-    /// The present one first.
+    /// Returns the time slots that are still valid, starting with the current one.
     func slots(at now: Timestamp) -> [UInt64] {
         let slot = now.millisecondsSinceEpoch / Self.lifetime
         return slot == 0 ? [slot] : [slot, slot - 1]
@@ -35,7 +35,7 @@ public struct ProviderVisit: Sendable {
     /// Returns the carrier that a state identifies, or `nil` if the state is malformed.
     static func ocn(ofState state: String) -> OCN? { OCN(state.prefix { $0 != "." }) }
 
-    /// 43 characters, as RFC 7636 wants them for a verifier.
+    /// Derives a 43-character value, which is the length that RFC 7636 recommends for a code verifier.
     func value(_ purpose: String, _ ocn: OCN, _ slot: UInt64) -> String {
         URLSafeBase64.encode(SHA256.hash(data: Array("e164 provider \(purpose) \(ocn) \(slot) \(secret)".utf8)))
     }

@@ -1,10 +1,10 @@
 import Numbering
 
-/// The rows of requests for blocks. Times are as in `RegistryIndex+Ports.swift`, the last first but for open ones.
+/// Index rows for block requests. Times are encoded as in `RegistryIndex+Ports.swift`.
 ///
-///     "eo" time id         one that is open, the one that waits longest first
-///     "ew" OCN time id     one of a carrier, open or not
-///     "ea" time id         any
+///     "eo" time id         open requests, oldest first
+///     "ew" OCN time id     all of a carrier's requests, newest first
+///     "ea" time id         all requests, newest first
 extension RegistryIndex {
     static func blockRequestRows(_ record: BlockRequestRecord) -> [[UInt8]] {
         let time = record.createdAt.millisecondsSinceEpoch
@@ -19,7 +19,7 @@ extension RegistryIndex {
     /// Returns the row prefix for one carrier's block requests, or for all.
     static func blockRequests(of ocn: OCN?) -> [UInt8] { Array((ocn.map { "ew\($0)" } ?? "ea").utf8) }
 
-    /// The request of a row of any of these kinds.
+    /// Returns the request ID in any of these rows.
     static func blockRequest(_ row: [UInt8]) -> BlockRequestID? {
         row.count > 2 + timeLength ? BlockRequestID(String(decoding: row.suffix(10), as: UTF8.self)) : nil
     }

@@ -1,12 +1,12 @@
 import Numbering
 
-/// The rows of numbers' certificates, by which those are found that a port, a release or a removal has ended:
+/// Index rows for numbers' certificates, used to find those that a port, a release or a removal has ended.
 ///
-///     "x" time fingerprint digits     a certificate that a number has, and when it ends by itself
-///     "y" time fingerprint digits     one that a number had in an earlier version, whichever node wrote the next
+///     "x" time fingerprint digits     a number's current certificate, by expiration time
+///     "y" time fingerprint digits     a certificate from an earlier version, whichever node wrote the next one
 ///
-/// The number may have the latter still, or again: its record says so. They are forgotten when their time is over
-/// (`EndedCertificates.forget`).
+/// A number may still have a "y" certificate, or have it again, so check its record. `EndedCertificates.forget` deletes
+/// these rows after they expire.
 extension RegistryIndex {
     private static let certificate = UInt8(ascii: "x")
     private static let pastCertificate = UInt8(ascii: "y")
@@ -20,7 +20,7 @@ extension RegistryIndex {
         [pastCertificate] + text(of: time.millisecondsSinceEpoch)
     }
 
-    /// The row of a certificate that a number has; `nil` for one without a fingerprint.
+    /// Returns the row for a number's current certificate, or `nil` if the certificate has no valid fingerprint.
     static func row(of certificate: NumberCertificate, _ number: TelephoneNumber) -> [UInt8]? {
         guard certificate.fingerprint.count == fingerprintLength else { return nil }
         let time = text(of: certificate.notAfter.millisecondsSinceEpoch)
@@ -32,7 +32,7 @@ extension RegistryIndex {
         row.first == certificate ? pastCertificates + row.dropFirst() : nil
     }
 
-    /// The number and the fingerprint of the row of a certificate that a number had.
+    /// Parses the number and fingerprint from a past certificate's row.
     static func readPastCertificate(_ row: [UInt8]) -> (number: TelephoneNumber, fingerprint: [UInt8])? {
         let head = 1 + timeLength
         let end = head + fingerprintLength

@@ -1,18 +1,18 @@
 import Numbering
 
-/// The rows of notices that are to be sent: the queue of messages about numbers, written in the batch of the change that
-/// causes them, and derived from it.
+/// Index rows that form the queue of notices to send. Each row is derived from the change that causes the notice, and
+/// is written in the same batch.
 ///
-///     "m" time digits "." version     a version that requires notifications
-///     "em" time id "." version        the same for a port order
+///     "m" time digits "." version     a version of a number that requires notifications
+///     "em" time id "." version        a version of a port order that requires notifications
 ///
-/// They stay, so that nothing that happens to the number later takes a message back; who sends looks at the last three
-/// days, and those of more than four days ago are forgotten (`Registry.forgetNotices`).
+/// The rows outlive their versions, so that a later change never withdraws a message. Senders scan the last three days,
+/// and `Registry.forgetNotices` deletes rows that are more than four days old.
 extension RegistryIndex {
     private static let notice = UInt8(ascii: "m")
     private static let dot = UInt8(ascii: ".")
 
-    /// The row of a version that causes notices; `nil` for another one.
+    /// Returns the row for a version that causes notices, or `nil` for any other version.
     static func noticeRow(of record: NumberRecord, version: UInt64) -> [UInt8]? {
         guard record.causesNotices else { return nil }
         return notices(since: record.provenance.time) + Array("\(record.number.digits).\(version)".utf8)
@@ -24,7 +24,7 @@ extension RegistryIndex {
     /// Returns the lower bound for notice rows at or after a time.
     static func notices(since time: Timestamp) -> [UInt8] { [notice] + text(of: time.millisecondsSinceEpoch) }
 
-    /// Whether a row is a notice's.
+    /// Whether a row belongs to a notice.
     static func isNotice(_ row: [UInt8]) -> Bool { row.first == notice || row.starts(with: orderNotices) }
 
     // MARK: - Port orders
@@ -40,7 +40,7 @@ extension RegistryIndex {
         orderNotices(since: order.provenance.time) + Array("\(order.id.base32).\(version)".utf8)
     }
 
-    /// The port order and the version of a notice's row.
+    /// Parses the port order ID and the version from a notice's row.
     static func orderNoticeCause(_ row: [UInt8]) -> (order: Identifier, version: UInt64)? {
         let head = orderNotices.count + timeLength
         guard row.starts(with: orderNotices), let end = row.lastIndex(of: dot), end > head,
@@ -52,7 +52,7 @@ extension RegistryIndex {
 
     // MARK: - Numbers
 
-    /// The number and the version of a notice's row.
+    /// Parses the number and the version from a notice's row.
     static func noticeCause(_ row: [UInt8]) -> (number: TelephoneNumber, version: UInt64)? {
         let head = 1 + timeLength
         guard row.count > head, row[0] == notice, let end = row.lastIndex(of: dot), end > head,

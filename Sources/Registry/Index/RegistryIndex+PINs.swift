@@ -1,10 +1,10 @@
 import Numbering
 
-/// The rows by which a PIN for many numbers finds them.
+/// Index rows for finding the numbers that a shared PIN covers.
 ///
-///     "ep" hash digits     a number with that PIN, by the last part of its hash
+///     "ep" hash digits     a number with that PIN, keyed by the last part of the PIN's hash
 extension RegistryIndex {
-    /// `nil` for a number without PIN, or with one of its own.
+    /// Returns the row for a number with a shared PIN, or `nil` if the number has no PIN or an individual one.
     static func pinRow(of record: NumberRecord) -> [UInt8]? {
         guard let pin = record.pin, let start = numbers(byPIN: pin.hash) else { return nil }
         return start + record.number.digits.utf8
@@ -15,7 +15,7 @@ extension RegistryIndex {
         PasswordHash.lookUpKey(of: hash).map { Array("ep".utf8) + $0 }
     }
 
-    /// The number of such a row. `start`: as of `numbers(byPIN:)`.
+    /// Parses the number from a PIN row. `start` is the prefix that `numbers(byPIN:)` returned.
     static func number(ofPINRow row: [UInt8], _ start: [UInt8]) -> TelephoneNumber? {
         row.starts(with: start) ? TelephoneNumber(utf8: row[start.count...]) : nil
     }

@@ -1,11 +1,11 @@
 import Numbering
 
-/// The rows of port orders.
+/// Index rows for port orders.
 ///
-///     "o" side phase OCN time id    an order and the carrier that gets its numbers ("g") or loses them ("l")
-///     "q" time id                   an order for which nodes have something to do at that time
+///     "o" side phase OCN time id    an order, by its gaining ("g") or losing ("l") carrier
+///     "q" time id                   an order that nodes must process at that time
 ///
-/// Phases and times are those of ports, an order under way being in the place of its due time; ids are in base 32.
+/// Phases and times are encoded as for ports, and open orders are sorted by due date. IDs are in base 32.
 extension RegistryIndex {
     private static let order = UInt8(ascii: "o")
     private static let due = UInt8(ascii: "q")
@@ -42,7 +42,7 @@ extension RegistryIndex {
         [due] + text(of: time.millisecondsSinceEpoch) + [UInt8(ascii: "~")]
     }
 
-    /// The order that a row is about.
+    /// Returns the ID of the port order in a row.
     static func portOrder(of row: [UInt8]) -> Identifier? {
         guard row.first == order || row.first == due, row.count > idLength else { return nil }
         return Identifier(base32: String(decoding: row.suffix(idLength), as: UTF8.self))

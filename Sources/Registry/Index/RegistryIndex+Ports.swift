@@ -1,22 +1,22 @@
 import Numbering
 
-/// The rows of ports.
+/// Index rows for ports.
 ///
-///     "g" phase OCN time digits     a number and the carrier that is to get it, or got it
-///     "l" phase OCN time digits     a number and the carrier that is to lose it, or lost it
-///     "t" time digits               a number whose port time alone changes next at that time
+///     "g" phase OCN time digits     a number, by its gaining carrier
+///     "l" phase OCN time digits     a number, by its losing carrier
+///     "t" time digits               a number whose port has its next timed transition at that time
 ///
-/// Ports that are part of an order have no rows: the order has.
+/// Ports that belong to an order have no rows, because the order is indexed instead.
 ///
-/// The phase is "o" for ports under way, which are in the order of their deadlines, and "e" for ended ones, the last
-/// first. Times are 15 digits, milliseconds since 1970; of ended ports what is missing to fifteen nines.
+/// The phase is "o" for open ports, which are sorted by deadline, and "e" for ended ports, which are sorted newest
+/// first. A time is 15 digits of milliseconds since 1970. For ended ports, it is subtracted from 999,999,999,999,999.
 extension RegistryIndex {
     private static let timed = UInt8(ascii: "t")
     private static let open = UInt8(ascii: "o")
     private static let ended = UInt8(ascii: "e")
     static let timeLength = 15
 
-    /// The rows of a number's port.
+    /// Returns the index rows for a number's port.
     static func portRows(of port: NumberPort, _ number: TelephoneNumber) -> [[UInt8]] {
         guard port.order == nil else { return [] }
         let digits = Array(number.digits.utf8)
@@ -42,7 +42,7 @@ extension RegistryIndex {
         [timed] + text(of: time.millisecondsSinceEpoch) + [UInt8(ascii: "~")]
     }
 
-    /// The number of a row of ports.
+    /// Parses the number from a port's row.
     static func portNumber(of row: [UInt8]) -> TelephoneNumber? {
         let head: Int
         switch row.first {

@@ -1,13 +1,13 @@
 import Wire
 
-/// The words by which a number is found beside its digits: those of the caller name, the location and the tags.
+/// Extracts the words that a number can be searched by, from its caller name, location and tags.
 enum SearchWords {
-    /// The greatest number of bytes of a word that is kept; longer ones are found by their beginning.
+    /// The maximum length of an indexed word, in bytes. Longer words are found by their prefix.
     static let maximumLength = 16
-    /// The greatest number of words of one record.
+    /// The maximum number of words indexed for one record.
     static let maximumCount = 24
 
-    /// Each word once, ascending, in capital letters.
+    /// Returns a record's distinct words, uppercased and sorted.
     static func words(of record: NumberListing) -> [[UInt8]] {
         guard record.cnam != nil || record.location != nil || !record.tags.isEmpty else { return [] }
         var words: [[UInt8]] = []
@@ -19,7 +19,7 @@ enum SearchWords {
         return words.sorted { $0.lexicographicallyPrecedes($1) }
     }
 
-    /// The words of a text, in their order. Letters and digits of any script; everything else is between words.
+    /// Splits text into uppercased words, keeping their order. A word consists of letters and digits in any script.
     static func words(in text: String) -> [[UInt8]] {
         // This runs for every allocation with a caller name, and nearly all names are ASCII.
         if text.utf8.allSatisfy({ $0 < 0x80 }) { return asciiWords(in: text) }

@@ -40,11 +40,11 @@ public struct AuditReport: Sendable {
     }
 
     public var isRunning = true
-    /// Registers looked at, on this node.
+    /// The number of records checked on this node.
     public var checked: UInt64 = 0
     /// The peers that answered every query.
     public var compared: [NodeID] = []
-    /// Members that could not be asked, or stopped answering.
+    /// The members that were unreachable or stopped responding.
     public var missing: [NodeID] = []
     /// Differences that persisted for several seconds.
     public var findings: [Finding] = []

@@ -2,12 +2,12 @@ import Numbering
 import Paxos
 import Replication
 
-/// Writes what the cluster has decided into a file on this node. The node implements it; tests have none.
+/// Writes the cluster's committed data to a file on this node. The node implements this protocol.
 public protocol ClusterBackup: Sendable {
     /// Starts a backup, unless one is in progress.
     func start()
 
-    /// The backup that was asked for last; `nil` before the first one.
+    /// The report of the most recently requested backup, or `nil` if none has been requested.
     var report: BackupReport? { get }
 }
 
@@ -33,14 +33,14 @@ public struct BackupReport: Sendable {
     public let file: String
     /// Registers written.
     public var registers: UInt64 = 0
-    /// Their versions, the present ones included.
+    /// The number of versions in the backup, including the current ones.
     public var versions: UInt64 = 0
     /// Earlier versions that no reachable node has.
     public var missingVersions: UInt64 = 0
     public var bytes: UInt64 = 0
-    /// SHA-256 over everything in the file, in hexadecimal digits, once it is done.
+    /// The hexadecimal SHA-256 digest of the file's contents, available once the backup is complete.
     public var digest: String?
-    /// Why it failed, in a sentence for the operator.
+    /// A sentence that tells the operator why the backup failed.
     public var problem: String?
 
     public init(file: String) {

@@ -5,7 +5,7 @@ public protocol HookDeliveries: Sendable {
     /// Returns the reason this node would never send to an address, as far as it can tell without network access.
     func problem(of address: WebAddress) -> String?
 
-    /// The last deliveries of a hook, the latest first.
+    /// Returns a webhook's recent deliveries, newest first.
     func deliveries(of hook: String) async -> [HookDelivery]
 
     /// Sends a test event and waits a few seconds for the result. Retrying the same `request` sends nothing more.
@@ -15,7 +15,7 @@ public protocol HookDeliveries: Sendable {
     func resend(_ delivery: String, of hook: HookRecord, request: RequestID) async -> HookDelivery?
 }
 
-/// An event on its way to a webhook's address.
+/// The delivery of one event to a webhook's URL.
 public struct HookDelivery: Sendable {
     public let id: String
     /// The event ID (`webhook-id`), which is the same for every attempt.
@@ -30,7 +30,7 @@ public struct HookDelivery: Sendable {
     public let queuedAt: Timestamp
     /// When the delivery entered its state, or when it will be retried.
     public let time: Timestamp
-    /// The beginning of what the receiver answered last, or why there was no answer.
+    /// The start of the receiver's latest response, or the reason that there was no response.
     public let answer: String?
 
     public init(

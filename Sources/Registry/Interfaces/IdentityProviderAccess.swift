@@ -1,11 +1,11 @@
 import Numbering
 
-/// Speaks OpenID Connect with the identity providers of carriers.
+/// An OpenID Connect client for carriers' identity providers.
 public protocol IdentityProviderAccess: Sendable {
     /// Returns the rule that prevents this node from contacting an issuer, or `nil` if none is known.
     func problem(of issuer: WebAddress) -> String?
 
-    /// Where a browser goes to log in.
+    /// Returns the provider's URL that the browser is redirected to for login.
     func address(for logIn: ProviderLogIn) async -> Result<String, ProviderProblem>
 
     /// Validates the provider's response and returns the user. `code` is the authorization code from the browser.

@@ -1,8 +1,8 @@
-/// What a search in the index found.
+/// The result of an index search.
 public struct IndexPage: Sendable {
-    /// The rows with the text, in order.
+    /// The rows that contain the search text, in order.
     public var rows: [[UInt8]]
-    /// How many rows were looked at.
+    /// The number of rows examined.
     public var examined: Int
     /// The last row examined, or `nil` if the rows ran out before the limit.
     public var last: [UInt8]?

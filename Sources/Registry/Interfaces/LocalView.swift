@@ -5,13 +5,14 @@ import Replication
 ///
 /// Its reads can hit the disk, so `Registers.reading` provides it on a thread where blocking is harmless.
 public protocol LocalView {
-    /// The latest versions that this node knows to be chosen, in the order of the keys.
+    /// Returns, for each key in order, the latest version that this node knows to be chosen.
     func registers(_ keys: [RegisterKey]) -> [Accepted?]
 
-    /// As `Registers.scan`.
+    /// Behaves like `Registers.scan`.
     func scan(prefix: String, after: RegisterKey?, limit: Int) -> [ScannedRegister]
 
-    /// The index rows that begin with `prefix`, from the first one that is not before `first`. Hints, as everywhere.
+    /// Returns the index rows that begin with `prefix`, starting at the first one that is not less than `first`. Like
+    /// all index rows, they are hints and may be stale.
     func index(prefix: [UInt8], from first: [UInt8]) -> any IndexRows
 }
 
@@ -20,7 +21,7 @@ public protocol IndexRows: AnyObject {
     /// The current row, or `nil` after the last one.
     var row: [UInt8]? { get }
 
-    /// Goes on to the next row.
+    /// Advances to the next row.
     func next()
 
     /// Advances to the first row at or after `row`. It never moves backward.

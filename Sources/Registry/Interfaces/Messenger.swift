@@ -9,7 +9,7 @@ public protocol Messenger: Sendable {
     /// The event can contain a secret, which must go only to the recipient and never into a log.
     func send(_ event: NotificationEvent, to recipient: MessageRecipient)
 
-    /// Whether there is a way to send anything there.
+    /// Whether a channel is configured that can reach the recipient.
     func reaches(_ recipient: MessageRecipient) -> Bool
 
     /// Whether codes are delivered to their recipients. If not, the inviter is shown the code to pass on.
@@ -18,7 +18,7 @@ public protocol Messenger: Sendable {
 
 /// Reports the delivery status of the messages that this node knows of.
 public protocol MessageDeliveries: Sendable {
-    /// The messages of the last days, the latest first.
+    /// The messages of the last few days, newest first.
     var messages: [MessageState] { get async }
 
     /// The status of the providers.
@@ -35,7 +35,7 @@ public enum MessageRecipient: Hashable, Sendable {
     case telephone(TelephoneNumber)
     /// A contact's phone number, reached by SMS.
     case sms(TelephoneNumber)
-    /// A contact's number, by a call.
+    /// A voice call to a contact's number.
     case voice(TelephoneNumber)
 }
 

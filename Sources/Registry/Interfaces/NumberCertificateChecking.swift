@@ -2,9 +2,10 @@ public import Numbering
 
 /// Checks whether a certificate proves authority over a number. The node provides the implementation.
 public protocol NumberCertificateChecking: Sendable {
-    /// Checks a chain of certificates in PEM, the leaf first.
+    /// Validates a PEM certificate chain that starts with the leaf.
     ///
-    /// - Throws: a `FieldError` of the field `certificate`, whose rule names its source. The text is not in it.
+    /// - Throws: A `FieldError` for the field `certificate`. Its rule cites the standard that was violated, and it does
+    ///   not include the submitted text.
     func check(_ text: String, for number: TelephoneNumber, at now: Timestamp) throws(FieldError) -> CheckedCertificate
 
     /// Checks a certificate that covers all of a carrier's numbers.

@@ -5,17 +5,17 @@ import Replication
 ///
 /// The node implements it. Tests use an in-memory implementation.
 public protocol Registers: Sendable {
-    /// This node, as it appears in every change's provenance.
+    /// This node's ID, which appears in the provenance of every change.
     var node: NodeID { get }
 
-    /// Runs a change by consensus. Never throws and never hangs: ends by the deadline with what is known.
+    /// Proposes a change by consensus. Always returns by the deadline, with whatever is known about the outcome.
     func propose(_ key: RegisterKey, _ change: Change, timeout: Duration) async -> Outcome
 
-    /// Runs many changes side by side; outcomes are in the order of the changes. Different registers do not wait for
-    /// each other.
+    /// Proposes many changes concurrently and returns their outcomes in the same order. Changes to different registers
+    /// do not wait for each other.
     func propose(_ changes: [(key: RegisterKey, change: Change)], timeout: Duration) async -> [Outcome]
 
-    /// A linearizable read: `.unchanged`, `.refused` or `.unknown`.
+    /// Performs a linearizable read. The outcome is `.unchanged`, `.refused` or `.unknown`.
     func read(_ key: RegisterKey, timeout: Duration) async -> Outcome
 
     /// Stops this node from voting for proposals up to `round`. Pass 0 to wait only for pending writes.
@@ -28,14 +28,15 @@ public protocol Registers: Sendable {
     /// microseconds.
     func local(_ key: RegisterKey) -> Accepted?
 
-    /// Chosen registers in key order, keys above `after` that begin with `prefix`. May be behind.
+    /// Returns the chosen registers whose keys begin with `prefix` and follow `after`, in key order. The result may be
+    /// stale.
     func scan(prefix: String, after: RegisterKey?, limit: Int) async -> [ScannedRegister]
 
-    /// Index rows (made by the registry's index rules) in order, above `after`, that begin with `prefix`. Rows are
-    /// hints: one may be out of date, so check it against `local`.
+    /// Returns the index rows that begin with `prefix` and follow `after`, in order. The registry's index rules produce
+    /// the rows. They are hints and may be stale, so check each one against `local`.
     func scanIndex(prefix: [UInt8], after: [UInt8]?, limit: Int) async -> [[UInt8]]
 
-    /// Looks at `limit` index rows as `scanIndex` does, and returns those that contain `text`, which may be empty.
+    /// Examines `limit` index rows as `scanIndex` does, and returns those that contain `text`, which may be empty.
     func searchIndex(prefix: [UInt8], after: [UInt8]?, limit: Int, containing text: [UInt8]) async -> IndexPage
 
     /// Runs a large search against this node's records and index in one step, off the threads that serve requests.
@@ -54,22 +55,23 @@ public protocol Registers: Sendable {
     /// Returns the registers with a version on this node whose bytes pass a test. Reads the whole store.
     func keys(withContent isWanted: @escaping @Sendable (UnsafeRawBufferPointer) -> Bool) async -> [RegisterKey]
 
-    /// A page of this node's feed: each register once, at the position of its latest acceptance, chosen versions only.
-    /// It ends before what is not known to be chosen, so that no change is passed over.
+    /// Returns a page of this node's feed, which lists each register once, at the position of its latest acceptance.
+    /// The page contains only chosen versions. It ends before any version that is not yet known to be chosen, so that
+    /// no change is skipped.
     func changes(after position: UInt64, limit: Int) async -> FeedPage
 
-    /// What is known of the cluster now.
+    /// This node's current view of the cluster.
     var status: ReplicaStatus { get }
 
     /// Whether a majority of clocks agree with this node's. If not, it leaves expirations to other nodes.
     var isTimeCertain: Bool { get }
 
-    /// Calls back for each version of a register of these kinds (first letters of keys) that becomes known to be chosen
-    /// here, in no particular thread, soon after.
+    /// Calls `handler` on an arbitrary thread, shortly after this node learns that a version was chosen. `kinds`
+    /// selects the registers to observe by the first letter of their keys.
     func observe(kinds: Set<Character>, _ handler: @escaping @Sendable (RegisterKey, Accepted) -> Void)
 }
 
-/// A chosen register as a scan found it.
+/// A chosen register returned by a scan.
 public struct ScannedRegister: Sendable {
     public let key: RegisterKey
     public let accepted: Accepted
@@ -80,16 +82,16 @@ public struct ScannedRegister: Sendable {
     }
 }
 
-/// A part of a node's feed.
+/// A page of a node's feed.
 public struct FeedPage: Sendable {
     public var entries: [Entry]
-    /// Up to here nothing is missing; the next page begins after it.
+    /// The feed is complete up to this position. The next page begins after it.
     public var next: UInt64
     /// The last position of the feed.
     public var head: UInt64
     /// Whether the page ends because it is full.
     public var hasMore: Bool
-    /// How far other stores' feeds are contained in this one up to `next`.
+    /// For each other store, the position through which its feed is included in this feed, as of `next`.
     public var contained: [StoreID: UInt64]
 
     public struct Entry: Sendable {

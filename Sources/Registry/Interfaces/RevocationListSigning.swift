@@ -2,7 +2,8 @@ public import Numbering
 
 /// Signs revocation lists. The node provides the implementation and the key.
 public protocol RevocationListSigning: Sendable {
-    /// The list in DER (RFC 5280, section 5); `nil` when it can't be signed, which the node's log explains.
+    /// Returns the signed list in DER (RFC 5280, section 5). Returns `nil` if signing fails, and the node logs the
+    /// reason.
     func sign(_ list: RevocationList) async -> [UInt8]?
 }
 

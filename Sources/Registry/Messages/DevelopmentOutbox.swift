@@ -21,17 +21,17 @@ public final class DevelopmentOutbox: Messenger {
     public enum Content: Sendable {
         /// An event that the registry sends directly.
         case event(NotificationEvent)
-        /// A notice about a number, written already. `name`: as `port-completed`.
+        /// A rendered notice about a number, with a name such as `port-completed`.
         case notice(name: String, text: String)
     }
 
-    /// The newest so many messages are kept.
+    /// The number of recent messages to keep.
     public static let capacity = 1_000
 
     private let clock: @Sendable () -> Timestamp
     private let messages = Mutex<[Entry]>([])
 
-    /// `clock`: the node's wall clock.
+    /// Creates an outbox that timestamps messages with `clock`, the node's wall clock.
     public init(clock: @escaping @Sendable () -> Timestamp) {
         self.clock = clock
     }
@@ -60,7 +60,8 @@ public final class DevelopmentOutbox: Messenger {
 }
 
 extension Messages {
-    /// The messages that this node would have sent, newest first; `.notFound` when it really sends them.
+    /// Returns the messages that this node would have sent, newest first, or `.notFound` if the node sends real
+    /// messages.
     public func outbox(for caller: Caller) -> Answer<[DevelopmentOutbox.Entry]> {
         if let denial = records.denial(of: .readOutbox, caller: caller, resource: .common) { return .rejected(denial) }
         guard let outbox = messenger as? DevelopmentOutbox else { return .rejected(.notFound) }

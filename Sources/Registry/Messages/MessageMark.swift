@@ -4,14 +4,14 @@ import Numbering
 ///
 /// The mark holds neither content nor address. Each node derives those from the record version that caused the message.
 public struct MessageMark: Hashable, Sendable {
-    /// The message's id, 32 hexadecimal digits.
+    /// The message ID, as 32 hexadecimal digits.
     public var id: String
     /// The node that sends it.
     public var owner: UInt16
     /// When the event occurred, or when the node queued the message.
     public var queuedAt: Timestamp
     public var state: State
-    /// How often sending was tried.
+    /// The number of delivery attempts.
     public var attempts: Int
     /// The reason the last attempt failed, in the program's own words. For a webhook event, the receiver's response.
     public var problem: String?
@@ -32,7 +32,7 @@ public struct MessageMark: Hashable, Sendable {
         self.problem = problem
     }
 
-    /// Whether nothing will happen to it any more.
+    /// Whether the message has reached a final state.
     public var isDone: Bool {
         switch state {
         case .waiting, .sending: false
@@ -40,7 +40,7 @@ public struct MessageMark: Hashable, Sendable {
         }
     }
 
-    /// When something was last known of it.
+    /// The time of the latest known update.
     var time: Timestamp {
         switch state {
         case .waiting(let time), .sending(let time), .sent(let time), .failed(let time): max(time, queuedAt)
@@ -86,7 +86,7 @@ public struct MessageMark: Hashable, Sendable {
     }
 }
 
-/// A message as administrators see it: no content, no code, no address.
+/// A message as shown to administrators, without its content, code or address.
 public struct MessageState: Sendable {
     public let id: String
     /// The event name, such as `port-completed`.

@@ -7,7 +7,7 @@ import Replication
 /// once no node could still send its message (`Sources/Adapters/Notification/DESIGN.md`, "Connected").
 struct MessageMarks {
     private static let prefix = "m"
-    /// The digits of an id that name its register.
+    /// The number of leading digits of a message ID that select its record.
     private static let digits = 4
     /// The minimum time a mark is kept, in milliseconds: three times `NumberRecord.noticePeriod`, plus a day for clock
     /// skew. After the first period, later versions of the number no longer trigger the message. After the second, no
@@ -16,21 +16,21 @@ struct MessageMarks {
     /// The number of latest marks that are kept regardless of age. Other marks are aged against the earliest of these,
     /// so a node with a wrong clock needs this many messages in the same record to evict a mark too early.
     static let spared = 4
-    /// The most marks of one register; beyond that the oldest go.
+    /// The maximum number of marks in one record. Beyond that, the oldest are dropped.
     static let limit = 1_000
 
-    /// By time, the latest first.
+    /// The marks, newest first.
     private(set) var marks: [MessageMark] = []
 
     init() {}
 
-    /// The register of a message's mark; `nil` where that is no message's id.
+    /// Returns the key of the record that holds a message's mark, or `nil` if the message ID is invalid.
     static func key(of message: String) -> RegisterKey? {
         guard message.utf8.count > digits else { return nil }
         return RegisterKey(checking: prefix + message.prefix(digits))
     }
 
-    /// Whether a register holds marks. What it held before is of no interest then.
+    /// Whether a key belongs to a record of marks. Earlier versions of such a record are not needed.
     static func isKey(_ key: RegisterKey) -> Bool { key.text.hasPrefix(prefix) && key.count == digits + 1 }
 
     subscript(id: String) -> MessageMark? { marks.first { $0.id == id } }

@@ -3,10 +3,10 @@ import Wire
 
 /// A version of a port order that may require notifications.
 public struct PortOrderCause: Sendable {
-    /// Names it among those that were seen before.
+    /// The index row, which identifies this change among those already seen.
     public let row: [UInt8]
     public let order: PortOrderRecord
-    /// The version before.
+    /// The previous version of the order.
     public let former: PortOrderRecord
 }
 

@@ -6,7 +6,7 @@ import Wire
 
 /// A version of a number's record that requires notifications.
 public struct NoticeCause: Sendable {
-    /// Names it among those that were seen before.
+    /// The index row, which identifies this change among those already seen.
     public let row: [UInt8]
     public let record: NumberRecord
     /// The version before, which names the owner after a port or a release; `nil` if no reachable node has it.
@@ -82,7 +82,7 @@ public final class Messages: Sendable {
     ) async -> Record? {
         let present = records.registers.local(key)?.version
         if let present, present.number == version { return Record(content: present.content) }
-        // What is not chosen here yet will be, or never.
+        // A version that is not chosen locally yet may be chosen later, or never.
         guard isPatient || present.map({ $0.number > version }) ?? false else { return nil }
         let found = await records.registers.history(key, version...version).first { $0.number == version }
         return found.flatMap { Record(content: $0.content) }
@@ -117,7 +117,8 @@ public final class Messages: Sendable {
         return MessageMarks(content: accepted.version.content)?[id]
     }
 
-    /// The messages of the last days with their states, the latest first; `.notFound` where none are sent.
+    /// Returns the messages of the last few days and their states, newest first, or `.notFound` if the node does not
+    /// send messages.
     public func list(for caller: Caller) async -> Answer<[MessageState]> {
         await answer(to: caller) { await $0.messages }
     }

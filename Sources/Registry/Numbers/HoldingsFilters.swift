@@ -2,15 +2,15 @@ import Numbering
 
 /// Uses a query's digit filters and other index rows to skip from one candidate number to the next.
 struct HoldingsFilters {
-    /// The word whose rows are walked; empty where they are not by words.
+    /// The word whose rows are being scanned. It is empty unless the scan uses the word index.
     let word: [UInt8]
-    /// What all numbers of the list start with.
+    /// The prefix that all numbers in the list share.
     private let beginning: [UInt8]
     private let text: SearchText?
     private var lists: [NumberRows]
 
-    /// `view` is asked where the list has more filters with rows of their own than the one whose rows are walked; `cost` grows by
-    /// what that took, in rows.
+    /// Creates the filters for a query. Indexed filters other than the one that drives the scan are read from `view`,
+    /// and the number of rows that this takes is added to `cost`.
     init(_ query: HoldingsQuery, _ source: HoldingsSource, word: [UInt8], in view: any LocalView, cost: inout Int) {
         self.word = word
         beginning = Array((query.digits ?? "").utf8)
@@ -19,7 +19,7 @@ struct HoldingsFilters {
         guard let ocn = query.ocn else { return }
         var words = query.text?.words ?? []
         if case .words(_, let key) = source {
-            // Those before the first word have no numbers to filter.
+            // Before the first word is reached, there are no numbers to filter.
             guard !word.isEmpty else { return }
             if let place = words.firstIndex(of: key) { words.remove(at: place) }
             if let state = query.state, state != .assigned, state != .available {
@@ -32,9 +32,8 @@ struct HoldingsFilters {
         }
     }
 
-    /// The first digits from a number's on that may belong to one of the list; `nil` when there are no more.
-    ///
-    /// `cost` grows by what it took, in rows.
+    /// Returns the first digits at or after `digits` that may belong to a matching number, or `nil` if there are no
+    /// more. Adds the number of rows read to `cost`.
     mutating func first(from digits: ArraySlice<UInt8>, _ cost: inout Int) -> ArraySlice<UInt8>? {
         guard digits.starts(with: beginning) else {
             return digits.lexicographicallyPrecedes(beginning) ? beginning[...] : nil
@@ -51,22 +50,23 @@ struct HoldingsFilters {
     }
 }
 
-/// The numbers whose rows in the index begin in one of several ways, ascending.
+/// Iterates in ascending order over the numbers whose index rows begin with any of several prefixes.
 private struct NumberRows {
     /// The maximum number of words with a common prefix that are scanned together.
     private static let mostWords = 8
-    /// What it costs to begin a walk, in rows.
+    /// The cost of starting a scan, in rows.
     private static let beginning = 20
 
     private let lists: [(prefix: [UInt8], rows: any IndexRows)]
 
-    /// `prefixes`: What stands before the digits.
+    /// Creates an iterator from the row prefixes that precede the digits.
     init(_ prefixes: [[UInt8]], in view: any LocalView, cost: inout Int) {
         cost += prefixes.count * Self.beginning
         lists = prefixes.map { ($0, view.index(prefix: $0, from: $0)) }
     }
 
-    /// An OCN's numbers with a word that begins so; `nil` when there are too many such words.
+    /// Creates an iterator over a carrier's numbers that have a word with the given prefix. Returns `nil` if too many
+    /// words match.
     init?(words beginning: [UInt8], of ocn: OCN, in view: any LocalView, cost: inout Int) {
         cost += Self.beginning
         let prefix = RegistryIndex.words(of: ocn, beginningWith: beginning)
@@ -80,7 +80,8 @@ private struct NumberRows {
         self.init(prefixes, in: view, cost: &cost)
     }
 
-    /// The first number's digits that are not before these; `nil` when there is none. Asked in ascending order.
+    /// Returns the digits of the first number at or after `digits`, or `nil` if there is none. Calls must be in
+    /// ascending order.
     func first(from digits: ArraySlice<UInt8>, _ cost: inout Int) -> ArraySlice<UInt8>? {
         var first: ArraySlice<UInt8>?
         for (prefix, rows) in lists {

@@ -12,13 +12,13 @@ public struct HoldingsQuery: Hashable, Sendable {
     public var text: SearchText?
     /// The carrier's own ID, matched exactly. Only the numbers' carrier can use this filter.
     public var reference: String?
-    /// The carrier's customer that has them. For the numbers' carrier and that customer alone.
+    /// The customer that the numbers belong to. Only the carrier and that customer can use this filter.
     public var customer: CustomerName?
-    /// As things were at this instant; `nil` for now.
+    /// The point in time to query, or `nil` for the present.
     public var asOf: Timestamp?
-    /// Whether words are looked for in tags, too, which are the carrier's.
+    /// Whether the search also matches tags, which are private to the carrier.
     var findsTags = true
-    /// Ascending by digits where words are looked for, too. That takes longer.
+    /// Whether to sort by number even in a word search, which is slower.
     var isByNumber = false
     /// The cursor from the previous page.
     public var after: HoldingsCursor?
@@ -28,7 +28,7 @@ public struct HoldingsQuery: Hashable, Sendable {
         self.limit = limit
     }
 
-    /// The digits that all numbers of the list start with; `nil` when there can't be any.
+    /// The digits that all matching numbers start with, or `nil` if no number can match.
     var digits: String? {
         let area = areaCode.map { "\($0.countryCode)\($0.digits)" } ?? ""
         guard let block else { return area }
@@ -61,7 +61,7 @@ public struct HoldingsQuery: Hashable, Sendable {
 /// A position in a list of numbers: a number and, in word searches, its word.
 public struct HoldingsCursor: Hashable, Sendable, CustomStringConvertible {
     let number: TelephoneNumber
-    /// Empty where the list is not by words.
+    /// The current word. It is empty unless the list uses the word index.
     let word: [UInt8]
 
     init(number: TelephoneNumber, word: [UInt8] = []) {
@@ -86,7 +86,7 @@ public struct HoldingsCursor: Hashable, Sendable, CustomStringConvertible {
         self.init(number: number, word: word)
     }
 
-    /// The number's digits, and the word's bytes as hexadecimal digits behind a full stop.
+    /// The number's digits, followed by a period and the word in hexadecimal if there is a word.
     public var description: String {
         word.isEmpty ? number.digits : number.digits + "." + Hexadecimal.encode(word)
     }

@@ -5,16 +5,16 @@ import Wire
 
 /// Searches this node's replica for a list's numbers, using index rows to find candidates.
 struct HoldingsSearch: Sendable {
-    /// A number that may be one of the list.
+    /// A number that may match the query.
     struct Candidate: Sendable {
         let cursor: HoldingsCursor
-        /// Its present record; `nil` for none that this node can read.
+        /// The number's current record, or `nil` if it is missing or unreadable.
         var record: Versioned<NumberRecord>?
     }
 
     struct Batch: Sendable {
         var candidates: [Candidate] = []
-        /// What finding them cost, in rows.
+        /// The cost of finding the candidates, in rows.
         var rows = 0
         /// The cursor for the next batch, or `nil` at the end of the list.
         var end: HoldingsCursor?
@@ -23,7 +23,7 @@ struct HoldingsSearch: Sendable {
     let query: HoldingsQuery
     let source: HoldingsSource
 
-    /// The candidates after a cursor, at most `limit`, with their records. Ends early when it has cost as much as `rows` rows.
+    /// Returns up to `limit` candidates after a cursor, with their records. Stops early once the cost reaches `rows`.
     func next(in view: any LocalView, after cursor: HoldingsCursor?, limit: Int, rows: Int) -> Batch {
         var batch: Batch
         switch source {
@@ -66,11 +66,11 @@ struct HoldingsSearch: Sendable {
             }
             last = here
             if !here.word.elementsEqual(filters.word) {
-                // Its numbers begin at the first one again.
+                // A new word restarts at the lowest number, so the filters must restart too.
                 filters = HoldingsFilters(query, source, word: Array(here.word), in: view, cost: &batch.rows)
             }
             guard let next = filters.first(from: here.digits, &batch.rows) else {
-                // "~" sorts behind the digits, and so before the next word.
+                // "~" sorts after all digits, so this skips to the next word.
                 batch.rows += walk.advance(to: source.row(at: "~", filters.word))
                 continue
             }
@@ -80,7 +80,7 @@ struct HoldingsSearch: Sendable {
             }
             if query.admits(here) {
                 let cursor = HoldingsCursor(here)
-                // While a change is under way a number can have two rows.
+                // A number can have two index rows while a change is pending.
                 if batch.candidates.last?.cursor != cursor { batch.candidates.append(Candidate(cursor: cursor)) }
             }
             walk.next()
@@ -111,7 +111,7 @@ struct HoldingsSearch: Sendable {
         return batch
     }
 
-    /// Merges the numbers that an OCN has with those that it once had.
+    /// Merges a carrier's current numbers with the numbers that it held in the past.
     private func everHeld(
         _ view: any LocalView,
         _ ocn: OCN,
@@ -121,7 +121,7 @@ struct HoldingsSearch: Sendable {
     ) -> Batch {
         var batch = Batch()
         var all: Set<String> = []
-        // Beyond the end of a list that is full, the other one may have numbers that are not read yet.
+        // If a list reached the limit, it may have unread numbers, so the merge is complete only up to its last number.
         var bound: String?
         for rows in [RegistryIndex.holdings, RegistryIndex.pastHoldings] {
             let prefix = rows(ocn, digits)

@@ -3,13 +3,13 @@ import Replication
 
 /// The source of candidates for a list of numbers: the narrowest set of rows that contains them all.
 enum HoldingsSource {
-    /// All registers of numbers that start with these digits.
+    /// All number records that start with these digits.
     case registers(digits: String)
     /// An OCN's numbers.
     case holdings(OCN, digits: String)
-    /// Numbers in a state that is not assigned, of an OCN or of anybody.
+    /// The numbers in a state other than assigned, for one carrier or for all carriers.
     case state(NumberState, OCN?, digits: String)
-    /// An OCN's numbers with a word that begins so; ascending by word, then by number.
+    /// A carrier's numbers that have a word with this prefix, sorted by word and then by number.
     case words(OCN, [UInt8])
     /// An OCN's numbers with this reference.
     case reference(OCN, String, digits: String)
@@ -18,7 +18,7 @@ enum HoldingsSource {
     /// An OCN's present and past numbers.
     case everHeld(OCN, digits: String)
 
-    /// `digits`: what all numbers of the list start with.
+    /// Chooses the best source for a query whose matching numbers all start with `digits`.
     init(_ query: HoldingsQuery, digits: String) {
         if query.asOf != nil {
             self = query.ocn.map { .everHeld($0, digits: digits) } ?? .registers(digits: digits)
@@ -37,7 +37,7 @@ enum HoldingsSource {
         }
     }
 
-    /// The rows' common beginning in the index; empty for registers.
+    /// The prefix that the source's index rows share. It is empty for a scan of the records themselves.
     var prefix: [UInt8] {
         switch self {
         case .registers: []
@@ -52,13 +52,13 @@ enum HoldingsSource {
         }
     }
 
-    /// A row behind all rows of the cursor's number, and before those of the next.
+    /// Returns a row that sorts after all rows of the cursor's number and before those of the next number.
     func row(behind cursor: HoldingsCursor) -> [UInt8] {
-        // "/" sorts behind the full stop and before the digits.
+        // "/" sorts after the period and before the digits.
         row(at: cursor.number.digits + "/", cursor.word)
     }
 
-    /// What the rows of a number begin with, in rows by words those with this word.
+    /// Returns the prefix of a number's rows. In the word index, the prefix covers only the rows for `word`.
     func row(at digits: String, _ word: [UInt8]) -> [UInt8] {
         switch self {
         case .registers: []

@@ -44,7 +44,8 @@ extension Records {
 
     /// Runs one command for each number, concurrently, and reports each outcome.
     ///
-    /// `exit`: takes numbers out of port orders that block their commands; `nil` reports those as rejected.
+    /// If a port order blocks a command, `exit` removes the number from that order. Without an `exit`, the command is
+    /// reported as rejected.
     func results(
         of commands: [Command<NumberRecord>],
         on numbers: [TelephoneNumber],

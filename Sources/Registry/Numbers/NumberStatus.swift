@@ -8,17 +8,17 @@ public enum NumberStatus: Sendable {
     case available(AvailableNumber)
 }
 
-/// A number that can be taken.
+/// A number that is available for allocation.
 public struct AvailableNumber: Hashable, Sendable {
     public let number: TelephoneNumber
-    /// The version of the record that earlier holders left behind; 0 when there is none.
+    /// The version of the record left by previous holders, or 0 if there is none.
     public let version: UInt64
-    /// The only carrier that can take it; `nil` for the open pool.
+    /// The only carrier that can allocate the number, or `nil` if it is in the open pool.
     public let blockHolder: OCN?
 }
 
 extension FieldError {
-    /// For callers that act for no carrier and name none.
+    /// The error for a caller that has no carrier of its own and did not specify one.
     static let missingOCN = FieldError(field: "ocn", value: "", rule: "is required for callers without an OCN")
 }
 

@@ -23,7 +23,7 @@ extension Numbers {
         records.block(RegisterKeys.key(prefix))?.record
     }
 
-    /// As `facts(about:)`, with each block looked up once.
+    /// Behaves like `facts(about:)`, but uses `known` to look up each block only once.
     func facts(about number: TelephoneNumber, knowing known: inout [BlockPrefix: CodeFacts]) -> CodeFacts {
         guard let block = BlockPrefix.thousandsBlock(of: number) else { return self.facts(about: number) }
         if let facts = known[block] { return facts }

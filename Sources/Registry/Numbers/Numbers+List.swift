@@ -98,7 +98,8 @@ extension Numbers {
         return nil
     }
 
-    /// A number with several words that fit comes with each of them; the first one counts.
+    /// Whether this is the first of the number's matching words. A number appears once for each matching word, and only
+    /// the first appearance is listed.
     private func isFirst(
         _ candidate: HoldingsSearch.Candidate,
         _ record: NumberRecord,
@@ -121,15 +122,15 @@ extension Numbers {
     }
 }
 
-/// What one page may still look at.
+/// The amount of work that one page may still do.
 private struct HoldingsBudget {
     var rows: Int
-    /// Records that its filters leave out.
+    /// The number of records that the filters may still reject.
     var records: Int
 
     init(_ limits: RegistryLimits, isPast: Bool) {
         rows = limits.examinedRows
-        // A past version is looked up in the history.
+        // Past versions cost more because they are read from the history.
         records = isPast ? limits.examinedHistories : limits.examinedRecords
     }
 

@@ -2,7 +2,7 @@ import Numbering
 import Replication
 import Wire
 
-/// What is known of one of many numbers that were looked up. All of it is public.
+/// The result for one number in a bulk lookup. It contains only public information.
 public struct NumberFinding: Sendable {
     public let number: TelephoneNumber
     /// `nil` if the number is not assignable.
@@ -59,7 +59,7 @@ extension Numbers {
     }
 
     private func isDisconnected(_ key: RegisterKey, _ record: NumberRecord?, since time: Timestamp) async -> Bool {
-        // Most answers need no look into the history: nothing happened since, or the holder is still the same.
+        // The history is usually not needed, because either nothing has changed since then or the holder is the same.
         guard let record, record.updatedAt > time else { return false }
         let isHeld = record.state != .aging && record.state != .available
         if isHeld, record.createdAt <= time { return false }

@@ -12,7 +12,7 @@ extension Numbers {
         for ocn in others { grounds.formUnion(records.grounds(against: ocn)) }
         var last: (block: BlockPrefix?, ocn: OCN?) = (nil, nil)
         for (number, ocn) in claims {
-            // The tables say the same of all numbers of a block.
+            // The reference data is the same for all numbers in a block.
             let block = BlockPrefix.thousandsBlock(of: number)
             guard block == nil || (block, ocn) != last else { continue }
             last = (block, ocn)

@@ -3,7 +3,7 @@ import Paxos
 import Replication
 import Wire
 
-/// Which of a number's versions is meant.
+/// Identifies a past version of a number.
 public enum PastVersion: Hashable, Sendable {
     case number(UInt64)
     /// The version that was current at this time, according to the versions' timestamps.

@@ -12,7 +12,7 @@ extension Numbers {
         changes.locating(changes.postalCodeToLocate.flatMap { places.place(postalCode: $0) })
     }
 
-    /// Where a number's postal code is, as far as this node knows by itself.
+    /// Returns the position of a number's postal code, using only this node's local data.
     public func position(of record: NumberRecord) -> GeographicPosition? {
         record.locationZIP.flatMap { places.place(postalCode: $0)?.position }
     }

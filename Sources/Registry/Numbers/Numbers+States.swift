@@ -22,8 +22,8 @@ extension Numbers {
         return states
     }
 
-    /// Which numbers of a block may be allocated at all, by the rules of the plan and what this node knows of area code
-    /// and block; `nil` when none may.
+    /// Returns the range of a block's numbers that can be allocated, or `nil` if none can. This follows the numbering
+    /// plan and this node's copy of the area code and the block.
     public func assignable(in prefix: BlockPrefix) -> ClosedRange<TelephoneNumber>? {
         try? policy.checkBlock(prefix, facts: facts(about: prefix))
     }

@@ -12,7 +12,7 @@ actor PoolQuota {
     }
 
     private let records: Records
-    /// Numbers a month; `nil` for any.
+    /// The quota in numbers per month, or `nil` for no limit.
     nonisolated let limit: Int?
     private var leases: [OCN: Lease] = [:]
     /// Lease requests in flight. Callers that need a lease for the same carrier wait for the existing request, which
@@ -40,7 +40,7 @@ actor PoolQuota {
             let task = asked[ocn] ?? lease(count - taken, for: ocn, limit)
             switch await task.value {
             case .done: continue
-            // Some are better than none.
+            // Return a partial grant rather than nothing.
             case .rejected where taken > 0: return .done(taken, isRepetition: false)
             case let other:
                 giveBack(taken, for: ocn)
@@ -90,7 +90,7 @@ extension Numbers {
         switch await quota.take(1, for: ocn) {
         case .done: break
         case .rejected(let refusal):
-            // A repeated request took its number before.
+            // An idempotent retry has already allocated its number, so it must not be refused.
             guard let refusal = earlyRefusal(refusal, of: command) else { return await records.run(command) }
             return .rejected(refusal)
         case let other: return other.withoutValue() ?? .unavailable(.noQuorum)

@@ -8,14 +8,14 @@ import Wire
 public struct SearchText: Hashable, Sendable {
     /// As it was typed.
     public let text: String
-    /// Digits that stand together somewhere in the number; empty where words are looked for.
+    /// A run of digits to find anywhere in the number. It is empty in a word search.
     let digits: [UInt8]
     /// The digits as a run, for skipping to the next +1 number that contains them; `nil` without digits.
     let run: DigitRun?
-    /// In capital letters.
+    /// The words to find, uppercased.
     let words: [[UInt8]]
 
-    /// `nil` for a text of more than 100 characters, or one without a letter or digit.
+    /// Parses search text. Returns `nil` if it is longer than 100 characters or contains no letter or digit.
     public init?(_ text: String) {
         guard text.utf8.count <= 400, text.count <= 100 else { return nil }
         self.text = text
@@ -34,10 +34,12 @@ public struct SearchText: Hashable, Sendable {
         return (0...(all.count - digits.count)).contains { all[$0..<($0 + digits.count)].elementsEqual(digits) }
     }
 
-    /// Where the next number can be that has the digits looked for, from the digits of a number on; the same where it has them.
+    /// Returns the next position at or after `digits` where a number could contain the searched digits. If the given
+    /// number contains them, returns `digits` unchanged.
     func next(from digits: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
         guard let number = TelephoneNumber(utf8: digits), !admits(number) else { return digits }
-        // "/" sorts behind this number and before the next. Numbers under +1 have eleven digits, and after them come those with 2.
+        // "/" sorts after this number and before the next. Numbers under +1 have 11 digits, and are followed by numbers
+        // that start with 2.
         guard digits.count == 11, digits.first == UInt8(ascii: "1") else { return digits + [UInt8(ascii: "/")] }
         return run?.first(atOrAbove: number).map { Array($0.digits.utf8)[...] } ?? [UInt8(ascii: "2")]
     }

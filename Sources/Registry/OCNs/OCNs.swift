@@ -1,7 +1,7 @@
 import Numbering
 import Wire
 
-/// Operating company numbers: the carriers, and whether they may take numbers.
+/// Manages carriers, identified by operating company number (OCN), and whether they may allocate numbers.
 public final class OCNs: Sendable {
     let records: Records
     let closings: Closings
@@ -39,7 +39,7 @@ public final class OCNs: Sendable {
         return Command(key: RegisterKeys.key(ocn)) { put.decide(current: $0, version: $1) }
     }
 
-    /// Versions of an OCN's record. For the company and for system administrators.
+    /// Returns the history of a carrier. Only that carrier and system administrators can read it.
     public func history(
         of ocn: OCN,
         _ window: HistoryWindow = .first,

@@ -5,7 +5,7 @@ struct JobLines {
 
     init() {}
 
-    /// `nil` when a value can't be read.
+    /// Parses the lines, or returns `nil` if a value cannot be decoded.
     init?(_ text: some StringProtocol) {
         let (lineEnd, space): (Character, Character) = ("\n", " ")
         for line in String(text).split(separator: lineEnd) {
@@ -25,10 +25,10 @@ struct JobLines {
         text += ([name] + values.map(Self.encode)).joined(separator: " ") + "\n"
     }
 
-    /// The values of the first line of this name; `nil` when there is none.
+    /// The values of the first line with this name, or `nil` if there is none.
     subscript(name: String) -> [String]? { lines.first { $0.name == name }?.values }
 
-    /// The values of all lines of this name.
+    /// Returns the values of every line with this name.
     func all(_ name: String) -> [[String]] { lines.filter { $0.name == name }.map(\.values) }
 
     private static func encode(_ text: String) -> String {

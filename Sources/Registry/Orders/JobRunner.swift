@@ -8,7 +8,7 @@ struct JobRunner {
     let key: RegisterKey
     private var records: Records { orders.records }
 
-    /// How often a part is tried again when too few nodes can be reached.
+    /// The number of times to try a part while too few nodes are reachable.
     private static let attempts = 30
 
     func run() async {
@@ -41,7 +41,7 @@ struct JobRunner {
             case .chosen(let accepted):
                 return OrderJob(content: accepted.version.content)
             case .unchanged(let accepted):
-                // An attempt whose outcome was unknown may have been this very change.
+                // An earlier attempt with an unknown outcome may have written this same change.
                 guard let accepted, let current = OrderJob(content: accepted.version.content), current.isAt(job)
                 else { return nil }
                 return current
@@ -59,7 +59,7 @@ struct JobRunner {
         var next = job
         next.node = records.node
         if job.isCancelled, job.step != .undoing {
-            // Nothing was done to what was listed until now.
+            // None of the numbers listed so far has been changed.
             if job.step == .listing { (next.position, next.total) = (0, 0) }
             turn(&next, to: job.isUndone && job.step == .working && job.position > 0 ? .undoing : .cancelled)
             next.updatedAt = records.now
@@ -90,7 +90,7 @@ struct JobRunner {
         return nil
     }
 
-    /// The job after one more part of its numbers was written down.
+    /// Records one more part of the job's numbers and returns the updated job.
     private func listed(_ job: OrderJob, _ query: HoldingsQuery) async -> OrderJob? {
         for _ in 0..<Self.attempts {
             guard let numbers = try? await orders.listedPart(job.position / OrderJob.partSize, of: job, query) else {
@@ -124,7 +124,7 @@ struct JobRunner {
             order.isAllOrNothing = false
             return try? await orders.orderMatching(order, query, count: count, job.request, part: part + 1).results
         case (.matching(let query), .checking):
-            // What could be picked is known only when it is; the look is at the whole.
+            // The numbers are not known until they are picked, so check the whole order at once.
             let query = AvailableQuery(place: query.place, pattern: query.pattern, ocn: holder(job), limit: job.total)
             let found = await orders.pick(query, count: job.total, besides: [])
             return found.map { .init(number: $0, outcome: .done(version: 0)) }
@@ -187,7 +187,7 @@ struct JobRunner {
         case (.matching, .working):
             job.position += wanted
             let hits = results.count { !$0.outcome.isRejected }
-            // There are no more numbers like that.
+            // No more numbers match the query.
             if hits < wanted { job.total = job.position - wanted + hits }
         default:
             job.position += wanted
@@ -210,7 +210,7 @@ struct JobRunner {
         }
     }
 
-    /// A step that goes over the numbers begins at the first one.
+    /// Moves a job to another step. A step that iterates over the numbers starts at the first one.
     private func turn(_ job: inout OrderJob, to step: OrderJob.Step) {
         if step == .undoing { job.total = job.position }
         job.step = step

@@ -3,7 +3,7 @@ import Numbering
 /// How many numbers of each carrier are in each state.
 public struct NumberCounts: Sendable {
     public struct Group: Hashable, Sendable {
-        /// `nil` for the registry's own.
+        /// The carrier, or `nil` for numbers that the registry itself holds.
         public var ocn: OCN?
         public var state: NumberState
 
@@ -17,7 +17,7 @@ public struct NumberCounts: Sendable {
 
     public init() {}
 
-    /// By carrier, then in the order of the states.
+    /// The groups, sorted by carrier and then by state.
     public var groups: [Group] {
         let places = Dictionary(uniqueKeysWithValues: zip(NumberState.allCases, 0...))
         let keys = counts.keys.map { (carrier: $0.ocn?.description ?? "", place: places[$0.state] ?? 0, group: $0) }

@@ -27,12 +27,12 @@ extension Orders {
             guard let next = page.next else { break }
             query.after = next
         }
-        // The job itself says what was asked for.
+        // The job already records the request, so the plan needs no digest.
         let content = OrderPlan(digest: 0, numbers: found).content
         let change = Change(remembered: nil) { base in base == nil ? content : nil }
         let key = OrderPlan.key(job.request, part: part + 1)
         switch await records.registers.propose(key, change, timeout: records.limits.commandTimeout) {
-        // Another node may have been faster: then its numbers count.
+        // If another node wrote the plan first, use its numbers.
         case .chosen(let accepted), .unchanged(.some(let accepted)): return try Self.numbers(accepted)
         case .unchanged(nil), .unknown, .refused: throw .unavailable
         }

@@ -71,7 +71,7 @@ extension Orders {
         var command: Command<NumberRecord>
     }
 
-    /// The rows that need a round; why the others do not goes into the report.
+    /// Returns the rows that need a consensus round, and notes in the report why the others do not.
     private func takeOverItems(
         _ rows: [InventoryRow],
         from source: String?,
@@ -121,7 +121,7 @@ extension Orders {
         return items
     }
 
-    /// Counts a number that stays as it is, as this node knows it.
+    /// Counts a number that is left unchanged, using its state in the local replica.
     private func countPresent(_ key: RegisterKey, in report: inout TakeOverReport) {
         guard let present = records.local(key, as: NumberRecord.self) else { return }
         report.standing.add(present.record, at: records.now)

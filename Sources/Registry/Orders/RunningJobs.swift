@@ -8,11 +8,11 @@ final class RunningJobs: Sendable {
     /// The maximum number of concurrent jobs. Others wait until they are checked again.
     private static let limit = 4
 
-    /// Begins to work on a job, unless this node does already or has enough to do.
+    /// Starts work on a job, unless this node is already running it or has reached its limit of jobs.
     func begin(_ key: RegisterKey, _ work: @escaping @Sendable () async -> Void) {
         let isNew = keys.withLock { keys in keys.count < Self.limit && keys.insert(key).inserted }
         guard isNew else { return }
-        // Ends when the job does, or when the node takes no more changes.
+        // The task ends when the job does, or when the node stops accepting changes.
         Task {
             await work()
             keys.withLock { _ = $0.remove(key) }

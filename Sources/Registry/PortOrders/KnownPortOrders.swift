@@ -16,7 +16,7 @@ final class KnownPortOrders: Sendable {
 
     private let entries = Mutex<[Identifier: Entry]>([:])
 
-    /// `read`: looks into the store; `nil` when this node does not know the order.
+    /// Returns a cached order, or loads it with `read`, which returns `nil` if the order is not in the local store.
     func order(_ id: Identifier, _ read: () -> PortOrderRecord?) -> PortOrderRecord? {
         let now = ContinuousClock.now
         if let known = entries.withLock({ $0[id] }),

@@ -1,12 +1,12 @@
 import Numbering
 
-/// What a carrier asks for with a port order.
+/// A carrier's request for a new port order.
 public struct PortOrderDraft: Sendable {
-    /// The gaining carrier; `nil` for the caller's own.
+    /// The gaining carrier, or `nil` for the caller's carrier.
     public var ocn: OCN?
-    /// In any order; `nil` for all that the PIN stands for.
+    /// The numbers to port, in any order, or `nil` for all numbers that the PIN covers.
     public var numbers: [TelephoneNumber]?
-    /// One for all numbers; `nil` to ask the losing carrier.
+    /// A PIN that covers all of the numbers, or `nil` to request the losing carrier's approval.
     public var pin: PINText?
     public var dueAt: Timestamp
     public var reference: String?
@@ -38,15 +38,15 @@ public struct PortOrderDraft: Sendable {
 
 /// The result of checking or placing a draft.
 public struct PortOrderReport: Sendable {
-    /// The order; `nil` when none was placed.
+    /// The order, or `nil` if none was placed.
     public var order: Versioned<PortOrderRecord>?
-    /// All numbers that were asked for, or that the PIN stands for, ascending.
+    /// All numbers that were requested or that the PIN covers, in ascending order.
     public var numbers: [TelephoneNumber]
     /// The reasons that numbers are not portable. Portable numbers have no entry.
     public var obstacles: [TelephoneNumber: [Refusal]]
-    /// The carrier that the order goes to; `nil` when no number has one.
+    /// The losing carrier, or `nil` if none of the numbers has a carrier.
     public var losing: OCN?
-    /// The right PIN that was shown.
+    /// The PIN, if a correct one was provided.
     var pin: PortOrderPIN?
 }
 
@@ -56,6 +56,6 @@ struct WantedNumbers {
     var numbers: [TelephoneNumber]
     /// The numbers' records, with `nil` for a number that was never allocated.
     var records: [NumberRecord?]
-    /// The hash of the PIN that was shown and is right; `nil` when none was shown.
+    /// The hash of the verified PIN, or `nil` if no PIN was provided.
     var pinHash: [UInt8]?
 }

@@ -70,7 +70,8 @@ final class PortOrderExit: Sendable {
 
     /// Replaces the results that port orders blocked, one order at a time.
     ///
-    /// `finish`: gets the command that removes the numbers from one order, and their indices. It returns their outcomes.
+    /// `finish` receives the command that removes the numbers from one order, and their indices. It returns their
+    /// outcomes.
     private func resolve(
         _ results: [OrderReport.Result],
         _ finish: (Command<PortOrderRecord>, [Int]) async -> Answer<[OrderReport.Outcome]>

@@ -6,7 +6,7 @@ public struct PortOrdersQuery: Hashable, Sendable {
     public var side: PortsQuery.Side
     /// The carrier. `nil` means the caller's own, or all carriers for a system administrator.
     public var ocn: OCN?
-    /// Whether to list orders that ended, the last ones first, instead of those under way, the next due one first.
+    /// Whether to list ended orders, newest first. Otherwise, open orders are listed by due date.
     public var isEnded = false
     /// The cursor from the previous page.
     public var after: PortOrdersCursor?
@@ -38,10 +38,10 @@ public struct PortOrdersCursor: Hashable, Sendable, CustomStringConvertible {
 }
 
 extension PortOrders {
-    /// The most orders of one page.
+    /// The maximum number of orders on a page.
     public static let pageSize = 1_000
 
-    /// Lists orders of a carrier. A local read.
+    /// Lists a carrier's port orders from the local replica.
     public func list(
         _ query: PortOrdersQuery,
         caller: Caller

@@ -13,9 +13,9 @@ extension PortOrders {
         }
     }
 
-    /// Does what is due now and this node's to do.
+    /// Processes the orders that are due and that this node is responsible for.
     ///
-    /// - Returns: how many orders it worked on.
+    /// - Returns: The number of orders processed.
     @discardableResult
     public func workOnce() async -> Int {
         guard records.isTimeCertain else { return 0 }
@@ -46,7 +46,7 @@ extension PortOrders {
         return row.lexicographicallyPrecedes(end)
     }
 
-    /// Takes an order as far as it goes now.
+    /// Advances an order as far as is currently possible.
     func advance(_ id: Identifier) async {
         // Reading the order also records its time-based transitions.
         guard case .done(let entry, _) = await records.portOrder(id) else { return }

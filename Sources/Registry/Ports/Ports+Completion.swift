@@ -14,9 +14,9 @@ extension Ports {
         }
     }
 
-    /// Completes what is due now and this node's to do.
+    /// Completes the ports that are due and that this node is responsible for.
     ///
-    /// - Returns: how many ports were looked at.
+    /// - Returns: The number of ports examined.
     @discardableResult
     public func completeDue() async -> Int {
         guard records.isTimeCertain else { return 0 }
@@ -40,7 +40,7 @@ extension Ports {
         }
     }
 
-    /// How long this node leaves a port that is due to the nodes before it, in milliseconds.
+    /// Returns how many milliseconds this node waits for the nodes ahead of it to complete a port that is due.
     private func patience(_ number: TelephoneNumber) -> Int64 {
         let voters = records.voters
         guard let place = voters.firstIndex(of: records.node) else { return 0 }

@@ -41,11 +41,11 @@ extension Ports {
 
     /// Cancels pending ports of the customer's numbers. Other customers' numbers stay in their orders.
     ///
-    /// Every number is checked against a majority, so a port that this node has not heard of yet is stopped too.
+    /// Every number is checked against a majority, so a port that this node has not heard of yet is stopped too. Pass
+    /// the `id` of a `PendingPort` as `portID` to stop one port, or `nil` to stop all of them.
     ///
-    /// `portID`: the `id` of a `PendingPort`; `nil` stops all of them.
-    /// - Returns: a result for each number that had a pending port. It is empty if the port has ended already, and the
-    ///   answer is `notFound` if none of the customer's numbers has that port, as after it completed.
+    /// Returns a result for each number that had a pending port, or an empty list if the port has already ended. The
+    /// answer is `notFound` if none of the customer's numbers has that port, for example because it has completed.
     public func stopPorts(
         of id: CustomerID,
         portID: String?,

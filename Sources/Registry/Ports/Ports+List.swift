@@ -3,20 +3,20 @@ import Wire
 
 /// Which ports to list.
 public struct PortsQuery: Hashable, Sendable {
-    /// On which side of a port a carrier is.
+    /// A carrier's role in a port.
     public enum Side: String, CaseIterable, Sendable {
-        /// Numbers that the carrier is to get, or got.
+        /// Port-ins: the carrier is the gaining carrier.
         case gaining
-        /// Numbers that the carrier is to lose, or lost.
+        /// Port-outs: the carrier is the losing carrier.
         case losing
     }
 
     public var side: Side
     /// The carrier. `nil` means the caller's own, or all carriers for a system administrator.
     public var ocn: OCN?
-    /// Whether to list ports that ended, the last ones first, instead of those under way, the next deadline first.
+    /// Whether to list ended ports, newest first. Otherwise, open ports are listed by their next deadline.
     public var isEnded: Bool
-    /// In this state only.
+    /// Limits the list to ports in this state.
     public var state: PortState?
     /// The cursor from the previous page.
     public var after: PortsCursor?
@@ -50,7 +50,7 @@ public struct PortsCursor: Hashable, Sendable, CustomStringConvertible {
 }
 
 extension Ports {
-    /// Lists ports of a carrier. A local read.
+    /// Lists a carrier's ports from the local replica.
     public func list(
         _ query: PortsQuery,
         caller: Caller
@@ -62,7 +62,7 @@ extension Ports {
         let prefix = RegistryIndex.ports(query.side, isEnded: query.isEnded, of: ocn)
         var page = Page<Versioned<NumberRecord>, PortsCursor>(items: [], next: nil, asOf: records.now)
         let limit = max(1, min(query.limit, records.limits.pageSize))
-        // A cursor from another list begins this one.
+        // A cursor from a different list is ignored, so this list starts at the beginning.
         var last = query.after.flatMap { $0.row.starts(with: prefix) ? $0.row : nil }
         var passed = 0
         while true {

@@ -7,13 +7,14 @@ public enum Answer<Value: Sendable>: Sendable {
     ///
     /// The case is indirect because records are large and results are copied often.
     indirect case done(Value, isRepetition: Bool)
-    /// A rule or a record forbids it. Nothing was written; for a record, a quorum said so.
+    /// A rule or a record's state forbids the command, and nothing was written. A quorum has confirmed the record's
+    /// state.
     case rejected(Refusal)
     /// The outcome is unknown: the request may take effect now or later. Retry with the same request ID on any node.
     case unknown
     /// This node could not attempt the request. Nothing was written, and another node may succeed.
     case unavailable(Outcome.Refusal)
-    /// The register holds something that this node can't read, as after an update of other nodes. Nothing was written.
+    /// This node cannot decode the record, for example because other nodes run a newer release. Nothing was written.
     case unreadable
 
     /// Transforms the result's value.

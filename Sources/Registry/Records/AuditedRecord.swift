@@ -1,10 +1,10 @@
 import Numbering
 
-/// A record of a table whose history can be read: its fields as text, without secrets.
+/// A reference data record whose history can be read. It exposes its fields as text, without secrets.
 protocol AuditedRecord: StoredRecord, ClassifiedRecord {
-    /// Every field, by its name in the API, in a fixed order; `nil` where it has no value.
+    /// Every field under its API name, in a fixed order. A field without a value is `nil`.
     var auditedFields: [(name: String, value: String?)] { get }
-    /// Hashes of secrets, of which the history says only that they changed; by name, in a fixed order.
+    /// The hashes of the record's secrets by name, in a fixed order. The history shows only that they changed.
     var auditedSecrets: [(name: String, hash: [UInt8]?)] { get }
 }
 

@@ -1,8 +1,8 @@
 import Numbering
 
-/// How one of many commands ended.
+/// The outcome of one command in a batch.
 enum BulkAnswer<Record: StoredRecord>: Sendable {
-    /// It made this version.
+    /// The command wrote this version.
     case written(version: UInt64)
     /// The command wrote no version now, or its outcome is unknown.
     indirect case other(Answer<Versioned<Record>>)

@@ -7,7 +7,7 @@ final class CommandsUnderWay: Sendable {
     private struct State {
         /// The generation that newly entering commands belong to.
         var generation: UInt64 = 0
-        /// How many of each generation are under way; generations that are gone are not here.
+        /// The number of running commands in each generation. Finished generations are removed.
         var counts: [UInt64: Int] = [:]
         var waiting: [(generation: UInt64, continuation: CheckedContinuation<Void, Never>)] = []
     }
@@ -22,7 +22,7 @@ final class CommandsUnderWay: Sendable {
         }
     }
 
-    /// The command of that generation has ended.
+    /// Records that a command of the given generation has finished.
     func leave(_ generation: UInt64) {
         let ready = state.withLock { state -> [CheckedContinuation<Void, Never>] in
             let left = (state.counts[generation] ?? 0) - 1

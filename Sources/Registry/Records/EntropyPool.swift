@@ -1,12 +1,12 @@
 import Glibc
 import Synchronization
 
-/// The operating system's random bits, fetched 256 bytes at a time.
+/// Buffers random bits from the operating system, fetching 256 bytes at a time.
 ///
-/// Swift's own generator asks the kernel for each 8 bytes; an allocation needs six of those. Used bits are overwritten,
-/// so that what was handed out can't be found here.
+/// Swift's own generator makes a system call for every 8 bytes, and one allocation needs six of those. Used bits are
+/// overwritten, so that values already handed out cannot be recovered from the pool.
 final class EntropyPool: Sendable {
-    /// The most that `getentropy` gives at once (getentropy(3)).
+    /// The maximum that getentropy(3) returns in one call.
     private static let words = 256 / MemoryLayout<UInt64>.size
 
     private struct State {
@@ -20,7 +20,8 @@ final class EntropyPool: Sendable {
         state.withLock { state in
             if state.used == state.words.count {
                 let result = state.words.withUnsafeMutableBytes { getentropy($0.baseAddress, $0.count) }
-                // It fails only for a bad pointer, a longer request, or a kernel without the call.
+                // The call fails only if the pointer is bad, the request is too long, or the kernel does not support
+                // it.
                 precondition(result == 0, "the system's random number generator failed")
                 state.used = 0
             }

@@ -8,19 +8,20 @@ public struct HistoryEntry<Change: Sendable>: Sendable {
     /// What changed, as far as the reader may see it. Secrets appear as "changed".
     public let changes: [Change]
     public let hash: ValueHash
-    /// The hash of the version before; `.none` for the first.
+    /// The hash of the previous version, or `.none` for the first version.
     public let base: ValueHash
     public let erasure: HistoryErasure
 }
 
-/// A part of the versions of a record, oldest first.
+/// A page of a record's versions, oldest first.
 public struct RecordHistory<Change: Sendable>: Sendable {
-    /// Those that the reader may see.
+    /// The versions that the reader may see.
     public let entries: [HistoryEntry<Change>]
-    /// What is wrong with the chain of hashes in this part; `nil` when every version follows from the one before, the
-    /// first of them from the last of the part before.
+    /// The flaw in this page's hash chain, or `nil` if every version follows from the previous one. The first version
+    /// is checked against the last version of the previous page.
     public let flaw: HistoryFlaw?
-    /// The version after which the next part begins; `nil` at the end. A part can be empty and still have one.
+    /// The version after which the next page begins, or `nil` on the last page. An empty page can still have a next
+    /// page.
     public let next: UInt64?
     /// When it was read.
     public let asOf: Timestamp
@@ -29,27 +30,27 @@ public struct RecordHistory<Change: Sendable>: Sendable {
 /// The versions of a number's record.
 public typealias NumberHistory = RecordHistory<FieldChange>
 
-/// The versions of a record of a table: a block, an area code, an OCN or an API key.
+/// The versions of a reference data record, such as a block, an area code, an OCN or an API key.
 public typealias TableHistory = RecordHistory<TableChange>
 
-/// What one version changed in one field of a table's record.
+/// A change that one version made to one field of a reference data record.
 public struct TableChange: Hashable, Sendable {
     /// The field's name in the API.
     public let field: String
-    /// `nil` when there was no value.
+    /// The previous value, or `nil` if there was none.
     public let old: String?
-    /// `nil` when there is none.
+    /// The new value, or `nil` if there is none.
     public let new: String?
 }
 
 /// The reason a history fails verification.
 public enum HistoryFlaw: Hashable, Sendable {
-    /// No node that could be asked has this version.
+    /// No reachable node has this version.
     case missing(version: UInt64)
-    /// The version's content does not have the version's hash.
+    /// The version's content does not match its hash.
     case wrongHash(version: UInt64)
-    /// The version does not name the hash of the one before.
+    /// The version does not refer to the hash of the previous version.
     case brokenChain(version: UInt64)
-    /// The version holds something that this node can't read.
+    /// This node cannot decode the version's content.
     case unreadable(version: UInt64)
 }

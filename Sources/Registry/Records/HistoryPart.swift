@@ -3,16 +3,16 @@ import Paxos
 import Replication
 import Wire
 
-/// A part of a register's versions, with what is needed to prove it.
+/// A range of a record's versions, with the data needed to verify it.
 struct HistoryPart<Record: StoredRecord> {
-    /// A version and what it holds; `nil` when this node can't read it.
+    /// A version and its decoded record, which is `nil` if this node cannot decode it.
     typealias Entry = (version: Version, record: Record?)
 
     /// The entries in ascending order, omitting versions that no node has.
     let entries: [Entry]
     /// The version before the part; `nil` at the start of the history or if no node has it.
     let base: Entry?
-    /// The numbers that were asked for and exist.
+    /// The requested version numbers that exist.
     let numbers: ClosedRange<UInt64>
     /// The latest version's number.
     let last: UInt64
@@ -22,7 +22,7 @@ struct HistoryPart<Record: StoredRecord> {
     /// The version after which the next part begins.
     var next: UInt64? { numbers.upperBound < last ? numbers.upperBound : nil }
 
-    /// The lowest version at which the chain fails.
+    /// The first flaw in the hash chain, if any.
     var flaw: HistoryFlaw? {
         var previous = base?.version
         var expected = numbers.lowerBound
@@ -40,7 +40,7 @@ struct HistoryPart<Record: StoredRecord> {
 }
 
 extension Records {
-    /// A part of a register's versions; `nil` when it has none, or none after the one that was named.
+    /// Returns a range of a record's versions, or `nil` if there are no versions after `window.after`.
     func part<Record: StoredRecord>(
         of key: RegisterKey,
         _ window: HistoryWindow,
@@ -49,7 +49,7 @@ extension Records {
         guard let last = registers.local(key)?.version.number, window.after < last else { return nil }
         let limit = UInt64(max(1, min(window.limit, limits.pageSize)))
         let numbers = window.after + 1...min(last, window.after + limit)
-        // The version before proves the first one, and tells what that changed.
+        // The preceding version is needed to verify the first one and to work out what it changed.
         let found = await registers.history(key, max(1, window.after)...numbers.upperBound)
         let entries = found.map { (version: $0, record: Record(content: $0.content)) }
         return HistoryPart(

@@ -1,11 +1,11 @@
-/// Which part of a record's history is wanted.
+/// The part of a record's history to read.
 public struct HistoryWindow: Hashable, Sendable {
-    /// The versions after this one; 0 for the oldest.
+    /// The window starts after this version. Use 0 to start at the oldest.
     public var after: UInt64
     /// The most versions.
     public var limit: Int
 
-    /// The oldest versions, as many as a page may have.
+    /// A full page of the oldest versions.
     public static let first = HistoryWindow(after: 0, limit: .max)
 
     public init(after: UInt64, limit: Int) {

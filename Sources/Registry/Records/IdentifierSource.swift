@@ -1,8 +1,8 @@
 import Numbering
 
-/// Makes identifiers, salts and secrets from random bits that come in from outside.
+/// Generates identifiers, salts and secrets from an injected source of random bits.
 public struct IdentifierSource: Sendable {
-    /// 64 unpredictable bits.
+    /// Returns 64 unpredictable bits.
     private let random: @Sendable () -> UInt64
 
     /// - Parameter random: Returns 64 unpredictable bits. Tests pass a seeded generator.
@@ -16,7 +16,7 @@ public struct IdentifierSource: Sendable {
         return IdentifierSource { pool.next() }
     }()
 
-    /// A record's id: a UUID of version 7, which sorts by time.
+    /// Generates a record ID, which is a version 7 UUID and therefore sorts by time.
     ///
     /// Source: RFC 9562, section 5.7.
     public func recordID(at time: Timestamp) -> Identifier {
@@ -31,7 +31,7 @@ public struct IdentifierSource: Sendable {
         Identifier(high: random(), low: random())
     }
 
-    /// A request id for a client that brought none.
+    /// Generates a request ID for a client that did not provide one.
     public func requestID() -> RequestID {
         guard let id = RequestID(gusi().uuid) else {
             preconditionFailure("a UUID has 36 printable characters")
@@ -39,7 +39,7 @@ public struct IdentifierSource: Sendable {
         return id
     }
 
-    /// Random bytes, as for a salt.
+    /// Generates random bytes, for example for a salt.
     public func bytes(_ count: Int) -> [UInt8] {
         var bytes: [UInt8] = []
         bytes.reserveCapacity(count + 8)

@@ -18,7 +18,7 @@ final class MajorityReads: Sendable {
 
     private let readings = Mutex<[RegisterKey: Reading]>([:])
 
-    /// The last version that was heard of here; this node may know a newer one by now.
+    /// Returns the version from the latest quorum read. The local replica may have a newer one by now.
     func version(of key: RegisterKey) -> Version? {
         readings.withLock { $0[key]?.version }
     }

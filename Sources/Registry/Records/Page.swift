@@ -1,9 +1,9 @@
 import Numbering
 
-/// A part of a list, as this node knew it.
+/// A page of a list, read from the local replica.
 public struct Page<Item: Sendable, Cursor: Sendable>: Sendable {
     public var items: [Item]
-    /// Where the next page begins; `nil` at the end. A page can be empty and still have one.
+    /// Where the next page begins, or `nil` on the last page. An empty page can still have a next page.
     public var next: Cursor?
     /// When the page was read.
     public var asOf: Timestamp

@@ -2,11 +2,11 @@ import Replication
 
 /// What a node can do for clients now.
 public struct Readiness: Hashable, Sendable {
-    /// Whether it answers all reads: those of a single number come from a majority.
+    /// Whether the node can serve all reads. Reading a single number requires a majority.
     public let reads: Bool
-    /// Whether it can have changes decided.
+    /// Whether the node can commit changes.
     public let changes: Bool
-    /// Why not, in words for an operator; `nil` when it can do both.
+    /// An explanation for the operator, or `nil` if the node can serve both reads and changes.
     public let problem: String?
 
     init(_ status: ReplicaStatus, isLoaded: Bool) {

@@ -4,7 +4,7 @@ import Replication
 import Wire
 
 extension Records {
-    /// Versions of a record that is kept in a table, or of a block's.
+    /// Returns the history of a reference data record or a block.
     func history<Record: AuditedRecord>(
         _ reading: TableReading<Record>,
         _ window: HistoryWindow,
@@ -62,11 +62,11 @@ extension Records {
     }
 }
 
-/// Whose history is read, and who may.
+/// Describes which record's history to read, and the permission that this requires.
 struct TableReading<Record: AuditedRecord> {
     let key: RegisterKey
     let operation: Numbering.Operation
-    /// What the caller needs rights to, by the present record.
+    /// Returns the resource that the caller needs access to, given the current record.
     let resource: (Record?) -> AuthorisationTable.Resource
 
     init(

@@ -7,20 +7,20 @@ import Wire
 extension Records {
     /// The result of a quorum read.
     enum Inquiry {
-        /// It had something newer, which the tables have now.
+        /// The majority had newer data, which the local tables now contain.
         case news
         case nothingNew
         case impossible(Outcome.Refusal)
     }
 
-    /// An answer can show one outdated record after the other: carrier, area code, block.
+    /// Successive attempts can each reveal another stale record: the carrier, the area code, and the block.
     private static let attempts = 4
-    /// Records that are asked for at the same time.
+    /// The maximum number of records to read concurrently.
     private static let questions = 256
 
-    /// Makes an attempt again when it was refused by an outdated record of the tables.
+    /// Runs `attempt`, and retries it if it was rejected because of stale reference data.
     ///
-    /// `number`: What it is about, for area code and block.
+    /// `number` determines which area code and block to refresh.
     func retryingOnStaleData<Value>(
         about number: TelephoneNumber,
         _ attempt: () async -> Answer<Value>
@@ -49,7 +49,7 @@ extension Records {
         return tables.areaCode(areaCode)
     }
 
-    /// The record by which this node would refuse a carrier; none when it would not.
+    /// Returns the key of the record that would make this node reject a carrier, or an empty set if it would not.
     func grounds(against ocn: OCN) -> Set<RegisterKey> {
         tables.ocn(ocn)?.record.isActive ?? false || !ocn.isAllocatable ? [] : [RegisterKeys.key(ocn)]
     }
@@ -85,10 +85,10 @@ extension Records {
         return inquiry
     }
 
-    /// Whether this node has a record at all.
+    /// Whether this node has any version of a record.
     func knows(_ key: RegisterKey) -> Bool { knownVersion(of: key) > 0 }
 
-    /// The version of a record by which this node decides.
+    /// Returns the version of a record that this node bases its decisions on.
     private func knownVersion(of key: RegisterKey) -> UInt64 {
         switch RegisterKeys.kind(of: key) {
         case .ocn: RegisterKeys.ocn(key).flatMap(tables.ocn)?.version ?? 0
@@ -98,7 +98,7 @@ extension Records {
         }
     }
 
-    /// A block's record, as this node or lately a majority knew it.
+    /// Returns a block's record from the local replica or from a recent quorum read, whichever is newer.
     func block(_ key: RegisterKey) -> Versioned<BlockRecord>? {
         let own = local(key, as: BlockRecord.self)
         guard let heard = majority.version(of: key), own?.version ?? 0 < heard.number,
@@ -109,7 +109,8 @@ extension Records {
 }
 
 extension Refusal {
-    /// The records of tables and blocks that this was read from; none when it was read from the number itself, or from the plan.
+    /// Returns the keys of the reference data and block records that this refusal is based on. The set is empty if it
+    /// is based on the number's own record or on the numbering plan.
     fileprivate func grounds(_ number: TelephoneNumber) -> Set<RegisterKey> {
         switch self {
         case .ocnUnknown(let ocn), .ocnInactive(let ocn): ocn.isAllocatable ? [RegisterKeys.key(ocn)] : []

@@ -13,7 +13,7 @@ public final class Records: Sendable {
     public let identifiers: IdentifierSource
 
     let registers: any Registers
-    /// Port orders that numbers of late depend on.
+    /// A cache of the port orders that recently accessed numbers depend on.
     let portOrders = KnownPortOrders()
     /// The commands in progress, which deactivations wait for.
     let underWay = CommandsUnderWay()
@@ -22,7 +22,7 @@ public final class Records: Sendable {
     /// Whether this is a dry run, which must not update `tables`.
     let isRehearsal: Bool
 
-    /// `clock`: The time by which the node decides.
+    /// Creates the record layer. `clock` supplies the time that the node uses for decisions.
     init(
         registers: any Registers,
         tables: ReferenceData,
@@ -51,7 +51,7 @@ public final class Records: Sendable {
         self.limits = limits
     }
 
-    /// The time by which the node decides.
+    /// The current time, as used for decisions.
     public var now: Timestamp { clock() }
 
     /// Whether this node's clock can be trusted to process expirations.
@@ -63,10 +63,10 @@ public final class Records: Sendable {
     /// Whether the tables are loaded and writes can be decided.
     public var isReady: Bool { tables.isLoaded && registers.status.isQuorumReachable }
 
-    /// This node, as it stands in every record's provenance.
+    /// This node's ID, which appears in the provenance of every record that it writes.
     public var node: UInt16 { registers.node.rawValue }
 
-    /// The nodes that vote, ascending.
+    /// The IDs of the voting nodes, in ascending order.
     public var voters: [UInt16] { registers.status.membership.quorum.voters.map(\.rawValue) }
 
     // MARK: - Requests
@@ -86,7 +86,7 @@ public final class Records: Sendable {
         RegistryRequest(id: identifiers.requestID(), caller: caller)
     }
 
-    /// What the node does by itself, as for a port that is due.
+    /// A request for work that the node does on its own, such as completing a port that is due.
     var ownRequest: RegistryRequest {
         ownRequest(of: Caller(role: .systemAdministrator, actor: "node:\(node)"))
     }
@@ -116,12 +116,13 @@ public final class Records: Sendable {
         return denial == .denied(.otherNumber) || denial == .denied(.otherOCN) ? .notHolder : denial
     }
 
-    /// Whether a caller manages an account. Nobody manages an erased one, which keeps it out of lists and the change feed.
+    /// Whether a caller manages an account. No caller manages an erased account, which keeps it out of lists and the
+    /// change feed.
     func administers(_ account: AccountRecord, _ caller: Caller) -> Bool {
         !account.isErased && denial(of: account.administration, caller: caller, resource: account.resource) == nil
     }
 
-    /// Whether a caller is responsible for what is here, so that all of its history is open.
+    /// Whether a caller is responsible for a resource, and may therefore read its full history.
     public func mayReadHistory(of resource: AuthorisationTable.Resource, _ caller: Caller) -> Bool {
         denial(of: .readHistory, caller: caller, resource: resource) == nil
     }

@@ -1,10 +1,11 @@
 import Numbering
 
-/// What comes with every command: who asks, and under which request id.
+/// The context that accompanies every command: the caller and the request ID.
 public struct RegistryRequest: Hashable, Sendable {
     public var id: RequestID
     public var caller: Caller
-    /// The version the caller saw (`If-Match`); 0 for "no record", `nil` when any will do.
+    /// The version that the caller expects (`If-Match`). Use 0 to require that no record exists, or `nil` to accept any
+    /// version.
     public var expectedVersion: UInt64?
 
     public init(id: RequestID, caller: Caller, expectedVersion: UInt64? = nil) {

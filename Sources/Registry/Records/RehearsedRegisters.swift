@@ -17,7 +17,7 @@ struct RehearsedRegisters: Registers {
         case .chosen(let accepted): base = accepted.version
         case .unchanged(let accepted): base = accepted?.version
         case .refused(let reason): return .refused(reason)
-        // A read has no outcome that could still come.
+        // A dry run only reads, so nothing can still take effect later.
         case .unknown: return .refused(.noQuorum)
         }
         guard let content = change.next(base) else {
@@ -40,7 +40,7 @@ struct RehearsedRegisters: Registers {
         return outcomes
     }
 
-    /// Nothing is ever fenced off.
+    /// A dry run never fences.
     func fence(through round: UInt64, timeout: Duration) async -> Bool { false }
 
     /// A dry run writes nothing, so there is nothing to observe.

@@ -1,23 +1,25 @@
 import Numbering
 import Wire
 
-/// A record as the content of a version.
+/// A record that can be stored as the content of a version.
 protocol StoredRecord: RegistryRecord {
-    /// `nil` when this node can't read it, as after an update of other nodes.
+    /// Decodes a record. Returns `nil` if this node cannot read it, for example because other nodes run a newer
+    /// release.
     init?(content: [UInt8])
 
-    /// `base`: The content that the change started from: what newer nodes put into it is kept.
+    /// Encodes the record, preserving any fields that newer nodes wrote to `base`, the content that the change started
+    /// from.
     func content(over base: [UInt8]?) -> [UInt8]
 
-    /// Puts the record into the tables, if it is of a kind that is kept there.
+    /// Adds the record to the reference data tables, if they hold records of its kind.
     func enter(_ tables: ReferenceData, version: UInt64)
 
     /// Whether a time-based transition has occurred by `time`.
     func isOvertaken(by time: Timestamp) -> Bool
 
-    /// What a command decides about it, where a port order may have a say in what becomes of it.
+    /// Applies a command to a record that a port order may govern.
     ///
-    /// `order`: that order; `nil` when nobody looked yet.
+    /// `order` is that port order, or `nil` if it has not been read yet.
     static func decide(
         _ current: Self?,
         _ version: UInt64,

@@ -8,7 +8,7 @@ final class WrittenRecord<Record: StoredRecord>: Sendable {
         last.withLock { $0 = (record, content) }
     }
 
-    /// `nil` when something else was chosen.
+    /// Returns the record that was written, or `nil` if different content was chosen.
     func record(of content: [UInt8]) -> Record? {
         last.withLock { $0?.content == content ? $0?.record : nil }
     }

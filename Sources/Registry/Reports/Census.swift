@@ -3,16 +3,16 @@ import Paxos
 import Replication
 import Wire
 
-/// Counts numbers by category, with one look at each.
+/// Counts numbers by category, reading each number once.
 struct Census {
     let records: Records
     let blockHolders: BlockHolders
     let now: Timestamp
     private let growthSince: Timestamp
-    /// Blocks of the area codes that were met.
+    /// The blocks of the area codes encountered so far.
     private var areas: [UInt16: BlockHolders.Area] = [:]
 
-    /// Numbers taken in so many days before count as growth: six months.
+    /// Numbers allocated within this many days (six months) count as growth.
     private static let growthDays = 182
     private static let pageSize = 2_000
 
@@ -23,7 +23,7 @@ struct Census {
         growthSince = now.adding(days: -Self.growthDays)
     }
 
-    /// What was counted: categories, and numbers that were taken in the last six months.
+    /// The counts by category, and the count of numbers allocated in the last six months.
     struct Count {
         var utilisation = Utilisation()
         var added = 0
@@ -40,7 +40,8 @@ struct Census {
 
     /// Counts all numbers that start with these digits.
     ///
-    /// `includes`: Whether a number is in question at all, by its thousands-block; with the block's holder.
+    /// `includes` receives a number's thousands-block and the block's holder, and decides whether to count the number
+    /// at all.
     mutating func numbers(
         digits: String,
         isInBlock: (BlockPrefix, OCN?) -> Bool,
@@ -99,14 +100,14 @@ struct Census {
     /// Returns the capacity of an area code's thousands-blocks that are held by one carrier, or by any.
     mutating func capacity(areaCode: UInt16, ocn: OCN?) async -> Int {
         if let ocn {
-            // Most carriers are in few area codes: the others' blocks need not be loaded.
+            // Most carriers operate in only a few area codes, so avoid loading the blocks of the others.
             let prefix = RegistryIndex.blocks(of: ocn, prefix: "1\(areaCode)")
             guard !(await records.registers.scanIndex(prefix: prefix, after: nil, limit: 1)).isEmpty else { return 0 }
         }
         return await area(areaCode).thousandsHeld(by: ocn) * 1_000
     }
 
-    /// Area codes in which a carrier has blocks, ascending.
+    /// Returns the area codes in which a carrier holds blocks, in ascending order.
     func areaCodes(of ocn: OCN) async -> [UInt16] {
         var codes: Set<UInt16> = []
         var last: [UInt8]?
@@ -115,7 +116,7 @@ struct Census {
             let rows = await records.registers.scanIndex(prefix: prefix, after: last, limit: 1)
             guard let row = rows.first, let block = RegistryIndex.prefix(of: row) else { return codes.sorted() }
             codes.insert(block.areaCode)
-            // On to the next area code.
+            // Skip to the next area code.
             last = RegistryIndex.blocks(of: ocn, prefix: "1\(block.areaCode)~")
         }
     }

@@ -8,7 +8,7 @@ import Wire
 /// Source: 47 CFR 52.15(f)(8), the Reassigned Numbers Database.
 public struct Disconnection: Hashable, Sendable {
     public let number: TelephoneNumber
-    /// The carrier that had it.
+    /// The carrier that released the number.
     public let ocn: OCN?
     public let time: Timestamp
     /// Whether the number has been reassigned.
@@ -19,9 +19,9 @@ public struct Disconnection: Hashable, Sendable {
 public struct DisconnectionQuery: Hashable, Sendable {
     /// The carrier. `nil` means the caller's own, or all carriers for a system administrator.
     public var ocn: OCN?
-    /// From this instant on; `nil` for ever.
+    /// The inclusive start of the period, or `nil` for no lower bound.
     public var since: Timestamp?
-    /// Before this instant.
+    /// The exclusive end of the period.
     public var before: Timestamp?
     /// The cursor from the previous page.
     public var after: DisconnectionCursor?
@@ -36,7 +36,7 @@ public struct DisconnectionQuery: Hashable, Sendable {
 /// formerly held.
 public struct DisconnectionCursor: Hashable, Sendable, CustomStringConvertible {
     fileprivate var isPast: Bool
-    /// The row of the index.
+    /// The index row.
     fileprivate var row: [UInt8]
 
     fileprivate init(isPast: Bool, row: [UInt8]) {
@@ -100,7 +100,7 @@ extension Reports {
             ?? RegistryIndex.numbers(in: .aging, digits: "")
     }
 
-    /// The number's last disconnection, where it is one that the query wants.
+    /// Returns the number's latest disconnection, if it matches the query.
     private func disconnection(
         of number: TelephoneNumber,
         isPast: Bool,

@@ -84,7 +84,7 @@ public final class Reports: Sendable {
             guard let holder = entry.record.holder else { continue }
             let prefix = entry.record.prefix
             let area = await census.area(prefix.areaCode)
-            // A thousands-block with a record of its own is not part of the code around it.
+            // A thousands-block with its own record does not count as part of its CO code.
             var parts: [UInt8] = []
             if let digit = prefix.thousandsDigit {
                 parts = [digit]

@@ -1,20 +1,21 @@
 import Numbering
 
-/// How numbers are used, in the six categories of the FCC.
+/// Number utilization in the FCC's six categories.
 ///
-/// Source: 47 CFR 52.15(f)(1): administrative, aging, assigned, available, intermediate, reserved; available is what is
-/// left.
+/// Source: 47 CFR 52.15(f)(1), which defines administrative, aging, assigned, available, intermediate and reserved
+/// numbers. Available numbers are those that fall in no other category.
 public struct Utilisation: Hashable, Sendable {
     public internal(set) var assigned = 0
     public internal(set) var intermediate = 0
     public internal(set) var reserved = 0
     public internal(set) var aging = 0
     public internal(set) var administrative = 0
-    /// Numbers of the blocks that are in none of the other categories.
+    /// The count of numbers in the blocks that fall in no other category.
     public internal(set) var available = 0
-    /// Numbers of the blocks in question.
+    /// The total count of numbers in the reported blocks.
     public internal(set) var capacity = 0
-    /// Numbers counted above that are in no block in question: ported in, or taken from the open pool.
+    /// How many of the counted numbers are outside the reported blocks, because they were ported in or allocated from
+    /// the open pool.
     public internal(set) var outsideBlocks = 0
 
     /// Assigned numbers as a percentage of the blocks' numbers, or 0 without blocks.
@@ -24,11 +25,11 @@ public struct Utilisation: Hashable, Sendable {
         capacity == 0 ? 0 : Double(max(assigned - outsideBlocks, 0)) * 100 / Double(capacity)
     }
 
-    /// Numbers in a category other than available.
+    /// The count of numbers in any category other than available.
     var used: Int { assigned + intermediate + reserved + aging + administrative }
 
-    /// Counts a number by its state as of now. A suspended one is still its holder's; a quarantined one is held back by
-    /// the registry, like an administrative one.
+    /// Counts a number by its current state. A suspended number counts as assigned because its holder still has it. A
+    /// quarantined number counts as administrative because the registry withholds it.
     mutating func count(_ state: NumberState) {
         switch state {
         case .assigned, .suspended: assigned += 1
@@ -40,14 +41,14 @@ public struct Utilisation: Hashable, Sendable {
         }
     }
 
-    /// Works out what is left.
+    /// Sets the capacity and computes how many numbers are available.
     mutating func close(capacity: Int) {
         self.capacity = capacity
         available = max(0, capacity - (used - outsideBlocks))
     }
 }
 
-/// What the rows of a report stand for.
+/// How the rows of a report are grouped.
 public enum ReportGrouping: String, CaseIterable, Sendable {
     case ocn
     case areaCode
@@ -58,20 +59,21 @@ public enum ReportGrouping: String, CaseIterable, Sendable {
 public struct UtilisationRow: Sendable {
     /// The OCN, area code or block.
     public let key: String
-    /// The carrier that the row is about; `nil` where it is about all.
+    /// The carrier that the row covers, or `nil` if it covers all carriers.
     public let ocn: OCN?
     public let utilisation: Utilisation
-    /// Numbers taken a month, on the average of the last six.
+    /// The average count of numbers allocated per month over the last six months.
     public let monthlyGrowth: Double
 
-    /// Months until what is available is taken at the present rate; `nil` while nothing is taken.
+    /// The months until the available numbers run out at the current rate, or `nil` if there is no growth.
     ///
-    /// Source: 47 CFR 52.15(g)(3)(iii), with the growth of the past in the place of a forecast.
+    /// Source: 47 CFR 52.15(g)(3)(iii), using past growth instead of a forecast.
     public var monthsToExhaust: Double? {
         monthlyGrowth > 0 ? Double(utilisation.available) / monthlyGrowth : nil
     }
 
-    /// Whether the carrier could ask for more: 75 % used, and six months or less to go.
+    /// Whether the carrier qualifies for more numbers: utilization is at least 75%, and the available numbers will run
+    /// out within six months.
     ///
     /// Source: 47 CFR 52.15(h).
     public var justifiesGrowth: Bool {
@@ -86,7 +88,7 @@ public struct ReportQuery: Hashable, Sendable {
     public var ocn: OCN?
     /// Under +1.
     public var areaCode: UInt16?
-    /// The last key of the page before.
+    /// The last key of the previous page.
     public var after: String?
     public var limit: Int
 

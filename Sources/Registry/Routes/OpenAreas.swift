@@ -4,7 +4,7 @@ import Numbering
 struct OpenAreas: Sendable {
     /// Open area codes, with their country codes.
     private var codes: Set<UInt64> = []
-    /// What they begin with.
+    /// The prefixes of those codes.
     private var beginnings: Set<UInt64> = []
 
     init(_ records: some Sequence<AreaCodeRecord>) {
@@ -18,7 +18,7 @@ struct OpenAreas: Sendable {
         }
     }
 
-    /// Whether digits are the beginning of an open area code, or begin with one.
+    /// Whether the digits are a prefix of an open area code, or start with one.
     func contains(_ digits: TelephoneNumber) -> Bool {
         guard !beginnings.contains(digits.value) else { return true }
         var value = digits.value

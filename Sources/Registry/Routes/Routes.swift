@@ -5,7 +5,7 @@ import Wire
 
 /// Answers routing queries from this node's local replica, without a quorum read. Switches query before each call.
 public final class Routes: Sendable {
-    /// A number as a switch wants to know it.
+    /// The routing information that a switch needs for a number.
     public struct Entry: Hashable, Sendable {
         public let route: NumberRoute
         /// The number's other reachability entries; empty if it is unassigned.
@@ -49,9 +49,9 @@ public final class Routes: Sendable {
     /// Returns a number's route and reachability entries.
     public func entry(of number: TelephoneNumber) -> Entry {
         let now = records.now
-        // A port that is due counts, whether or not a node has written it down.
+        // A port that is due takes effect here even if no node has recorded its completion yet.
         let record = records.localNumber(RegisterKeys.key(number), at: now)
-        // Most numbers that are asked for are in use; of the others no block needs to be known.
+        // Most queries are for numbers in use. A number without a record needs no block lookup.
         let blocks = record == nil ? [] : BlockPrefix.enclosing(number).compactMap(block)
         let route = NumberRoute(of: number, record: record, blocks: blocks, at: now) {
             records.tables.ocn($0)?.record
@@ -64,8 +64,8 @@ public final class Routes: Sendable {
         records.local(RegisterKeys.key(prefix), as: BlockRecord.self)?.record
     }
 
-    /// Whether numbers that begin with these digits can be in use: an area code that is open begins so, or they begin with
-    /// one.
+    /// Whether numbers that start with these digits can be in use, which is the case if the digits are a prefix of an
+    /// open area code or start with one.
     public func hasNumbers(beginningWith digits: TelephoneNumber) -> Bool {
         records.tables.hasOpenAreaCode(around: digits)
     }

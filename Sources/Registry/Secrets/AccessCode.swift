@@ -1,6 +1,6 @@
 import Numbering
 
-/// A one-time code as people read and type it: `7Q4M-K2XD`, 40 random bits in Crockford's base 32.
+/// A one-time code that people read and type, such as `7Q4M-K2XD`. It has 40 random bits in Crockford's base 32.
 public struct AccessCode: Hashable, Sendable {
     /// Eight digits without the hyphen.
     private let digits: String
@@ -27,7 +27,7 @@ public struct AccessCode: Hashable, Sendable {
 }
 
 extension AccessCode: CustomStringConvertible, CustomReflectable {
-    /// Not the code, which must not get into a log by accident.
+    /// A placeholder, so that the code is never logged by accident.
     public var description: String { "one-time code" }
 
     public var customMirror: Mirror { Mirror(self, children: []) }

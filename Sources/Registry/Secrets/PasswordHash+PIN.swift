@@ -1,12 +1,12 @@
 import Numbering
 import Replication
 
-/// PINs that stand for many numbers, and are looked up by their hash.
+/// Supports PINs that cover many numbers and are looked up by their hash.
 extension PasswordHash {
-    /// What the salts of such PINs begin with; six bytes are eight letters of base 64.
+    /// The prefix of a shared PIN's salt. Its six bytes encode to exactly eight base 64 characters.
     static let pinMark = Array("e164PN".utf8)
 
-    /// What a hash is looked up by; `nil` for that of anything else.
+    /// Returns the index key for a shared PIN's hash, or `nil` for any other hash.
     static func lookUpKey(of stored: [UInt8]) -> ArraySlice<UInt8>? {
         let parts = stored.split(separator: UInt8(ascii: "$"))
         guard parts.count == 4, parts[2].starts(with: encodedMark) else { return nil }

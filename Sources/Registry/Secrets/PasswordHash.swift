@@ -4,7 +4,7 @@ import Foundation
 
 /// What one scrypt computation costs. Source: RFC 7914.
 public struct ScryptCost: Hashable, Sendable {
-    /// N is 2 to this power.
+    /// The base 2 logarithm of scrypt's parameter N.
     public var logRounds: Int
     /// r.
     public var blockSize: Int
@@ -30,11 +30,11 @@ public struct ScryptCost: Hashable, Sendable {
     }
 }
 
-/// A password's, or a one-time code's, hash with everything that is needed to check it:
-/// `$scrypt$ln=15,r=8,p=1$<salt>$<hash>`, the latter two in base 64 without padding.
+/// The hash of a password or one-time code, with everything needed to verify it. The format is
+/// `$scrypt$ln=15,r=8,p=1$<salt>$<hash>`, with the salt and hash in unpadded base 64.
 ///
-/// The cost stands in the hash, so that it can be raised without making old passwords wrong.
-/// Source: the PHC string format; passlib's name and parameters for scrypt.
+/// The hash includes its cost, so the cost can be raised without invalidating existing passwords.
+/// Source: the PHC string format, with passlib's name and parameters for scrypt.
 struct PasswordHash: Equatable {
     let cost: ScryptCost
     let salt: [UInt8]
@@ -43,14 +43,15 @@ struct PasswordHash: Equatable {
     static let saltLength = 16
     static let keyLength = 32
 
-    /// Computes the hash. Slow on purpose, so never on an event loop or in a task: see `PasswordHasher`.
+    /// Computes the hash. This is deliberately slow, so never call it on an event loop or in a task. Use
+    /// `PasswordHasher`.
     init(_ password: String, salt: [UInt8], cost: ScryptCost) {
         self.cost = cost
         self.salt = salt
         key = Self.derive(password, salt: salt, cost: cost)
     }
 
-    /// Reads a stored hash; `nil` when it is none, or one that a node must not compute.
+    /// Parses a stored hash. Returns `nil` if it is malformed or its cost is outside the range that a node accepts.
     init?(stored: [UInt8]) {
         let parts = String(decoding: stored, as: UTF8.self).split(separator: "$", omittingEmptySubsequences: false)
         guard stored.count <= 300, parts.count == 5, parts[0].isEmpty, parts[1] == "scrypt",
@@ -68,7 +69,7 @@ struct PasswordHash: Equatable {
         return Array("$scrypt$\(parameters)$\(Self.encode(salt))$\(Self.encode(key))".utf8)
     }
 
-    /// Whether a password has this hash. As slow as making it; takes the same time whatever the difference.
+    /// Checks a password against this hash. This is as slow as computing the hash, and compares in constant time.
     func matches(_ password: String) -> Bool {
         var difference: UInt8 = 0
         for (mine, theirs) in zip(key, Self.derive(password, salt: salt, cost: cost)) { difference |= mine ^ theirs }
@@ -78,7 +79,8 @@ struct PasswordHash: Equatable {
     // MARK: - Details
 
     private static func derive(_ password: String, salt: [UInt8], cost: ScryptCost) -> [UInt8] {
-        // The same letters typed on another keyboard may come as other code points. Source: NIST SP 800-63B, 5.1.1.2.
+        // Normalize the text, because different keyboards can produce different code points for the same letters.
+        // Source: NIST SP 800-63B, 5.1.1.2.
         var bytes = Array(password.precomposedStringWithCanonicalMapping.utf8)
         // The library rejects empty input. Passwords cannot contain a zero byte, so one represents the empty password.
         if bytes.isEmpty { bytes = [0] }

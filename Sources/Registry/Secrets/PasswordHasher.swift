@@ -23,11 +23,12 @@ public final class PasswordHasher: Sendable {
         var begun = 0
     }
 
+    /// Creates a hasher.
     /// - Parameters:
-    ///   - cost: Of new hashes; old ones keep theirs.
-    ///   - width: Computations at a time; `nil` for half of the machine's cores.
-    ///   - waitingLimit: How many may wait for their turn.
-    ///   - identifiers: Where salts come from.
+    ///   - cost: The cost of new hashes. Existing hashes keep their own cost.
+    ///   - width: The number of concurrent computations, or `nil` for half of the machine's cores.
+    ///   - waitingLimit: The maximum number of computations that may be queued.
+    ///   - identifiers: The source of salts.
     public init(
         cost: ScryptCost = .standard,
         width: Int? = nil,
@@ -41,7 +42,7 @@ public final class PasswordHasher: Sendable {
         lanes = (0..<width).map { DispatchQueue(label: "e164.password.\($0)", qos: .utility) }
     }
 
-    /// How many computations were begun.
+    /// The number of computations started so far.
     public var computationCount: Int { state.withLock { $0.begun } }
 
     /// Hashes a password. If `salt` is `nil`, a random salt is generated.

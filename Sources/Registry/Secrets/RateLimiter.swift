@@ -1,7 +1,7 @@
 import Numbering
 import Synchronization
 
-/// How often something may be asked for: a few times at once, and then so many a minute.
+/// A rate limit that allows an initial burst and then a steady rate per minute.
 public struct RateLimit: Hashable, Sendable {
     public var burst: Int
     public var perMinute: Int
@@ -12,30 +12,30 @@ public struct RateLimit: Hashable, Sendable {
     }
 }
 
-/// Counts requests by whom they come from and whom they are about, in this node's memory.
+/// Counts requests by their origin and their subject, in this node's memory.
 ///
-/// It spares the node work. What must hold across nodes (wrong passwords, codes) is counted in the records.
+/// This only protects the node from load. Limits that must hold across nodes, such as those on wrong passwords and
+/// codes, are counted in the records.
 final class RateLimiter: Sendable {
     private struct Bucket {
-        /// Requests that are still let pass.
+        /// The number of requests that are still allowed.
         var tokens: Double
         var time: Timestamp
     }
 
-    /// How many buckets are remembered.
+    /// The maximum number of buckets.
     static let capacity = 10_000
 
     private let buckets = Mutex<[String: Bucket]>([:])
 
-    /// Counts a request.
+    /// Counts a request against the bucket for `key`, which must include the name of the limit.
     ///
-    /// `key`: what is counted together, with the limit's name in it.
-    /// - Returns: `nil` when it may pass, otherwise when the next one may.
+    /// Returns `nil` if the request is allowed. Otherwise, returns the time at which the next one will be.
     func refuse(_ key: String, _ limit: RateLimit, at now: Timestamp) -> Timestamp? {
         let perMillisecond = Double(limit.perMinute) / 60_000
         return buckets.withLock { buckets in
             var bucket = buckets[key] ?? Bucket(tokens: Double(limit.burst), time: now)
-            // A clock that went back fills nothing.
+            // Add no tokens if the clock moved backward.
             if now > bucket.time {
                 let elapsed = Double(now.millisecondsSinceEpoch - bucket.time.millisecondsSinceEpoch)
                 bucket.tokens = min(Double(limit.burst), bucket.tokens + elapsed * perMillisecond)
@@ -63,9 +63,9 @@ final class RateLimiter: Sendable {
 
 /// Where a request comes from.
 public struct RequestOrigin: Hashable, Sendable {
-    /// The client's IP address, for counting; `nil` when it has none.
+    /// The client's IP address, used for rate limiting, or `nil` if it has none.
     public var address: String?
-    /// What the client calls itself.
+    /// The name that the client reports for itself.
     public var client: String
 
     public init(address: String? = nil, client: String = "") {
@@ -73,7 +73,8 @@ public struct RequestOrigin: Hashable, Sendable {
         self.client = client
     }
 
-    /// The address without its end, as `203.0.113.*`: enough to know one's own sessions by. Empty when there is none.
+    /// The masked address, such as `203.0.113.*`, which is enough for users to recognize their own sessions. It is
+    /// empty if there is no address.
     var network: String {
         guard let address else { return "" }
         let isIPv6 = address.contains(":")

@@ -15,7 +15,7 @@ struct SecretSeal: Sendable {
     /// Encrypts a secret for storage. The result can be decrypted only for the same `owner`.
     func seal(_ secret: [UInt8], of owner: String) async -> Answer<[UInt8]> {
         await madeKey().flatMap { key in
-            // Fails only for a key of another length.
+            // Encryption fails only if the key has the wrong length.
             guard let box = try? ChaChaPoly.seal(secret, using: key, authenticating: Array(owner.utf8)) else {
                 return .unreadable
             }

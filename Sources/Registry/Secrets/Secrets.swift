@@ -1,8 +1,8 @@
 import Numbering
 
-/// Passwords, PINs and codes: compares them, and keeps guessing slow.
+/// Verifies passwords, PINs and codes, and limits the rate of guessing.
 final class Secrets: Sendable {
-    /// What is limited, with the limits.
+    /// The kinds of requests that are rate limited.
     enum LimitedKind: String {
         case logIn
         case code

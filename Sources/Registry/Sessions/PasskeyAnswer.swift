@@ -3,15 +3,15 @@ import CryptoExtras
 import Formats
 import Numbering
 
-/// What a browser sends when a device has signed with a passkey, or made one.
+/// The response that a browser sends after a device has created a passkey or signed with one.
 ///
 /// Source: W3C, Web Authentication Level 2, sections 5.8.1, 6.1 and 7.
 public struct PasskeyAnswer: Sendable {
     /// The passkey's id.
     public var id: [UInt8]
-    /// What the browser says that it was asked: JSON.
+    /// The client data, which is JSON in which the browser describes the request that it received.
     public var clientData: [UInt8]
-    /// What the device says of itself.
+    /// The authenticator data that the device produced.
     public var deviceData: [UInt8]
     /// The signature over both. Empty for a registration, which has no attestation.
     public var signature: [UInt8]
@@ -30,7 +30,7 @@ public struct PasskeyAnswer: Sendable {
 
     private enum Flag {
         static let personIsPresent: UInt8 = 1 << 0
-        /// By a fingerprint, a face or a PIN.
+        /// The device verified the user by fingerprint, face or PIN.
         static let personIsVerified: UInt8 = 1 << 2
         static let hasNewKey: UInt8 = 1 << 6
     }
@@ -47,14 +47,15 @@ public struct PasskeyAnswer: Sendable {
         return deviceData[32] & wanted == wanted
     }
 
-    /// Whether the device made a passkey of this id: it stands behind flags, counter and the device's model.
+    /// Whether the device created a passkey with this ID. In the authenticator data, the ID follows the flags, the
+    /// counter and the device model.
     var hasOwnID: Bool {
         guard deviceData.count >= 55, deviceData[32] & Flag.hasNewKey != 0 else { return false }
         let count = Int(deviceData[53]) << 8 | Int(deviceData[54])
         return (1...1_023).contains(count) && deviceData.dropFirst(55).prefix(count).elementsEqual(id)
     }
 
-    /// Whether the signature is the passkey's.
+    /// Whether the passkey produced the signature.
     func isSigned(by passkey: Passkey) -> Bool {
         let signed = deviceData + SHA256.hash(data: clientData)
         if let key = try? P256.Signing.PublicKey(derRepresentation: passkey.publicKey) {
@@ -66,13 +67,13 @@ public struct PasskeyAnswer: Sendable {
         return key.isValidSignature(signature, for: SHA256.hash(data: signed), padding: .insecurePKCS1v1_5)
     }
 
-    /// Whether a public key is of a kind that is understood here.
+    /// Whether a public key is of a supported type, which is P-256 or RSA.
     static func isKnown(publicKey: [UInt8]) -> Bool {
         (try? P256.Signing.PublicKey(derRepresentation: publicKey)) != nil
             || (try? _RSA.Signing.PublicKey(derRepresentation: publicKey)) != nil
     }
 
-    /// The host of a page that browsers let use passkeys: over HTTPS, or on this very machine.
+    /// Returns the host of an origin on which browsers allow passkeys, which requires HTTPS or `localhost`.
     private static func host(_ origin: String) -> String? {
         let isSecure = origin.hasPrefix("https://")
         guard isSecure || origin.hasPrefix("http://") else { return nil }
@@ -86,7 +87,7 @@ public struct PasskeyAnswer: Sendable {
 public enum PasskeyChallenge {
     private static let lifetime: UInt64 = 300_000
 
-    /// In URL-safe base 64 without padding, as browsers repeat it.
+    /// Creates a challenge in unpadded URL-safe base 64, the form in which browsers echo it.
     public static func make(_ secret: String, at now: Timestamp) -> String {
         make(secret, slot: now.millisecondsSinceEpoch / lifetime)
     }

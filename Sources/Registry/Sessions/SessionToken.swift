@@ -17,7 +17,7 @@ public struct SessionToken: Sendable {
         text = Self.prefix + id.base32.lowercased() + "_" + Base32.encode(identifiers.bytes(32))
     }
 
-    /// Takes a token apart; `nil` when it does not look like one.
+    /// Parses a token, or returns `nil` if the text is malformed.
     init?(_ text: Substring) {
         let parts = text.split(separator: "_", omittingEmptySubsequences: false)
         guard Self.isToken(text), text.utf8.count <= APIKeyToken.maximumLength, parts.count == 3,
@@ -27,7 +27,7 @@ public struct SessionToken: Sendable {
         self.text = String(text)
     }
 
-    /// Whether a text claims to be a session's token, and not an API key's.
+    /// Whether the text has the prefix of a session token rather than that of an API key.
     public static func isToken(_ text: Substring) -> Bool {
         text.utf8.starts(with: prefix.utf8)
     }
@@ -36,9 +36,9 @@ public struct SessionToken: Sendable {
     /// node accepts it for anything else.
     enum Purpose {
         case session
-        /// The password was right, and a passkey has to follow.
+        /// The password was correct, and a passkey is required next.
         case passkey
-        /// A program may have a session, if it knows what this was made from.
+        /// A program can obtain a session by presenting the verifier that this challenge was derived from.
         case program(challenge: String)
 
         fileprivate var prefix: String {
@@ -52,7 +52,7 @@ public struct SessionToken: Sendable {
 
     func hash(for purpose: Purpose) -> [UInt8] { Array(SHA256.hash(data: Array((purpose.prefix + text).utf8))) }
 
-    /// Whether the record was made from this token. Takes the same time whatever the difference.
+    /// Checks in constant time whether the record was created from this token.
     func matches(_ record: SessionRecord, for purpose: Purpose = .session) -> Bool {
         var difference: UInt8 = record.tokenHash.count == SHA256.byteCount ? 0 : 1
         for (mine, stored) in zip(hash(for: purpose), record.tokenHash) { difference |= mine ^ stored }
@@ -61,7 +61,7 @@ public struct SessionToken: Sendable {
 }
 
 extension SessionToken: CustomStringConvertible, CustomReflectable {
-    /// Without the secret.
+    /// The token with its secret omitted.
     public var description: String { Self.prefix + id.base32.lowercased() + "_..." }
 
     public var customMirror: Mirror { Mirror(self, children: []) }

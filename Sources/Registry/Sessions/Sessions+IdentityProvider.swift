@@ -2,14 +2,14 @@ import Numbering
 import Replication
 import Wire
 
-/// What a browser brings back from an identity provider.
+/// The parameters that an identity provider sends back through the browser.
 public struct ProviderReturn: Sendable {
     /// `nil` if the provider did not authenticate the user.
     public var code: String?
     public var state: String
-    /// The provider's word for what went wrong.
+    /// The provider's error code.
     public var error: String?
-    /// Who answers, where the provider says it (RFC 9207).
+    /// The issuer of the response, if the provider includes it (RFC 9207).
     public var issuer: String?
 
     public init(code: String?, state: String, error: String?, issuer: String?) {
@@ -31,9 +31,9 @@ public enum ProviderRefusal: Error, Hashable, Sendable {
     case otherPerson(MailAddress)
 }
 
-/// Logging in by a carrier's identity provider.
+/// Single sign-on through a carrier's identity provider.
 extension Sessions {
-    /// Whether there is any provider to log in by.
+    /// Whether any carrier has an identity provider.
     public var hasProviders: Bool { records.tables.hasIdentityProviders }
 
     /// Returns the provider's login URL for an email address, or `nil` if the address has no provider.
@@ -130,14 +130,15 @@ extension Sessions {
         }
     }
 
-    /// Whether a session that a provider opened is still good: until the carrier has another one, or none, or loses the domain.
+    /// Whether a session opened through an identity provider is still valid. It becomes invalid when the carrier
+    /// replaces or removes the provider, or loses the email domain.
     func isBacked(_ session: SessionRecord, _ account: AccountRecord) async -> Bool {
         guard case .identityProvider(let generation) = session.method else { return true }
         guard let ocn = account.ocn else { return false }
         if let known = records.tables.identityProvider(of: ocn)?.record, known.generation >= generation {
             return known.generation == generation && known.serves(account.mail)
         }
-        // This node has not heard yet of the provider that opened it.
+        // The local replica does not yet have the provider that opened the session.
         let key = RegisterKeys.key(identityProviderOf: ocn)
         guard case .done(let found?, _) = await records.latest(key, as: IdentityProviderRecord.self) else {
             return false

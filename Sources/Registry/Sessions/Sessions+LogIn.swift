@@ -11,10 +11,10 @@ public struct NewSession: Sendable {
     public let caller: Caller
 }
 
-/// What a right password opens.
+/// The result of entering the correct password.
 public enum LogInStep: Sendable {
     case opened(NewSession)
-    /// Nothing yet: the token is for `Sessions.finishLogIn`.
+    /// No session is open yet. Pass the token to `Sessions.finishLogIn`.
     case passkeyNeeded(SessionToken)
 }
 

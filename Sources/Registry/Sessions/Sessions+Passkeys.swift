@@ -2,7 +2,7 @@ import Numbering
 import Replication
 import Wire
 
-/// Logging in with a passkey: alone, or after the password.
+/// Login with a passkey, either alone or after a password.
 extension Sessions {
     /// Opens a session from a passkey signature with user verification. No login name is needed.
     ///
@@ -13,7 +13,7 @@ extension Sessions {
         from origin: RequestOrigin
     ) async -> Answer<NewSession> {
         if let until = secrets.refuseOften(.logIn, from: origin) { return .rejected(.rateLimited(until: until)) }
-        // By the tables, which may be behind by a moment: a passkey is not used in the second in which it was made.
+        // The local tables may lag briefly. That is acceptable because a passkey is not used the moment it is created.
         guard let known = records.tables.accounts.first(where: { $0.record.passkey(answer.id) != nil }) else {
             return .rejected(.wrongCredentials)
         }
@@ -116,7 +116,7 @@ extension Sessions {
         ) && answer.isSigned(by: passkey)
     }
 
-    /// Opens a session of an account, by its record as a quorum has it.
+    /// Opens a session for an account, based on a quorum read of its record.
     func open(
         _ mail: MailAddress,
         _ origin: RequestOrigin,
@@ -136,7 +136,7 @@ extension Sessions {
         }
     }
 
-    /// A step towards a session that is still good, with the account that took it.
+    /// Returns an intermediate login step and its account, if the step is still valid.
     func step(_ text: String, _ purpose: SessionToken.Purpose) async -> (SessionRecord, MailAddress)? {
         guard let token = SessionToken(text[...]),
             case .done(let found?, _) = await records.latest(
@@ -149,7 +149,7 @@ extension Sessions {
         return (found.record, mail)
     }
 
-    /// A step is taken once.
+    /// Ends a login step, so that it cannot be used again.
     func end(_ step: SessionRecord) async {
         guard case .account(let mail) = step.holder else { return }
         let caller = Caller(role: .carrier, actor: mail.text, account: mail)
@@ -162,9 +162,9 @@ public struct NewPasskey: Sendable {
     public var answer: PasskeyAnswer
     /// A SubjectPublicKeyInfo in DER.
     public var publicKey: [UInt8]
-    /// What the device was told that it is for.
+    /// The domain that the device created the passkey for.
     public var domain: String
-    /// The person's name for it.
+    /// The name that the user gave the passkey.
     public var name: String
 
     public init(answer: PasskeyAnswer, publicKey: [UInt8], domain: String, name: String) {

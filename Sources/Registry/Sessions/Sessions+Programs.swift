@@ -4,10 +4,10 @@ import Numbering
 import Replication
 import Wire
 
-/// Logging in programs through the browser, where passkeys are.
+/// Lets programs log in through the browser, where passkeys are available.
 ///
-/// Sources: RFC 8252 for programs that listen on loopback; RFC 7636 for the challenge, so that a code is good for that
-/// program alone.
+/// Sources: RFC 8252 for programs that listen on loopback, and RFC 7636 for the challenge that binds a code to one
+/// program.
 extension Sessions {
     /// Issues a code that a program can exchange for a session of the caller's. The program must present the value
     /// whose SHA-256 hash is `challenge`.
@@ -40,7 +40,7 @@ extension Sessions {
         }
     }
 
-    /// The session that such a code stands for.
+    /// Exchanges an authorization code and its verifier for a session.
     public func logIn(code: String, verifier: String, from origin: RequestOrigin) async -> Answer<NewSession> {
         if let until = secrets.refuseOften(.logIn, from: origin) { return .rejected(.rateLimited(until: until)) }
         let challenge = URLSafeBase64.encode(SHA256.hash(data: Array(verifier.utf8)))

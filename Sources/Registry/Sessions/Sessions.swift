@@ -5,7 +5,7 @@ import Wire
 /// The result of authenticating a token.
 public struct Authentication: Sendable {
     public let caller: Caller
-    /// The session; `nil` for an API key.
+    /// The session ID, or `nil` for an API key.
     public let session: Identifier?
 }
 
@@ -107,7 +107,7 @@ public final class Sessions: Sendable {
 
     // MARK: - Managing the caller's sessions
 
-    /// The caller's open sessions, oldest first, as far as this node knows.
+    /// Returns the caller's open sessions from the local replica, oldest first.
     public func list(of caller: Caller) -> Answer<[Versioned<SessionRecord>]> {
         let resource = AuthorisationTable.Resource(ocn: caller.ocn, number: caller.number, account: caller.account)
         if let denial = records.denial(of: .manageSessions, caller: caller, resource: resource) {
@@ -136,7 +136,7 @@ public final class Sessions: Sendable {
         return await records.run(key, end.decide)
     }
 
-    /// Logs out everywhere: one change of the holder's record ends all sessions. Other nodes follow a moment later.
+    /// Logs out of all sessions with a single change to the holder's record. Other nodes apply it shortly afterward.
     public func endAll(_ request: RegistryRequest) async -> Answer<Void> {
         let end = EndAllSessions(context: records.context(request))
         switch request.caller.logInName {
@@ -153,7 +153,7 @@ public final class Sessions: Sendable {
 }
 
 extension LogInRecord {
-    /// Whether a session that was opened for this record still holds.
+    /// Whether a session that was opened for this record is still valid.
     fileprivate func holds(_ session: SessionRecord, at now: Timestamp) -> Bool {
         session.generation == sessionGeneration && admitsLogIn(at: now)
     }

@@ -5,7 +5,7 @@ import Wire
 
 /// Tracks which key and session uses are being recorded, so that many concurrent requests cause only one write.
 final class UseRecorder: Sendable {
-    /// After a try that failed, the next one is not before so many milliseconds.
+    /// The number of milliseconds to wait before retrying a failed write.
     static let pause: Int64 = 60_000
     static let capacity = 10_000
 
@@ -43,7 +43,7 @@ final class UseRecorder: Sendable {
             && begins(key, at: now)
     }
 
-    /// Whether it is this request's turn to write.
+    /// Whether this request should attempt the write.
     private func begins(_ key: RegisterKey, at now: Timestamp) -> Bool {
         tries.withLock { tries in
             if let last = tries[key], now < last.adding(milliseconds: Self.pause) { return false }
