@@ -1,6 +1,6 @@
 import NIOCore
 
-/// Keeps a repeated reason out of the log: a new one is logged at once, an unchanged one after a while.
+/// Suppresses repeated log messages. A new reason is logged immediately, and an unchanged one only after an interval.
 package struct LogLimiter: Sendable {
     private let interval: TimeAmount
     private var reason: String?

@@ -1,10 +1,10 @@
 public import NIOCore
 
-/// Where a node's peer port is.
+/// The address of a node's peer port.
 public struct PeerAddress: Hashable, Sendable, CustomStringConvertible {
     /// A DNS name, or an IPv4 or IPv6 address without brackets.
     public let host: String
-    /// 0 lets the system choose, where this is an address to listen at.
+    /// The port. In a listening address, 0 lets the system choose one.
     public let port: Int
 
     public init(host: String, port: Int) {
@@ -13,7 +13,7 @@ public struct PeerAddress: Hashable, Sendable, CustomStringConvertible {
         self.port = port
     }
 
-    /// `nil` where there is no IP address.
+    /// Converts a socket address, or returns `nil` if it is not an IP address.
     public init?(_ address: SocketAddress?) {
         guard let host = address?.ipAddress, let port = address?.port else { return nil }
         self.init(host: host, port: port)

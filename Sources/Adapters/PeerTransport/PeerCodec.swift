@@ -1,9 +1,9 @@
 public import Replication
 
-/// How a batch of messages becomes the bytes of a frame, and back. Called on event loops, so neither may block.
+/// Converts between a batch of messages and the bytes of a frame. Both functions run on event loops and must not block.
 public struct PeerCodec: Sendable {
     public let encode: @Sendable (_ messages: [PeerMessage]) -> [UInt8]
-    /// Throws for bytes that `encode` of this or a compatible version can't have made: they end the session.
+    /// Decodes a frame. Throws if no compatible version of `encode` could have produced it, which ends the session.
     public let decode: @Sendable (_ frame: [UInt8]) throws -> [PeerMessage]
 
     public init(

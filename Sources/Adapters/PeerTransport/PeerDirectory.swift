@@ -18,7 +18,7 @@ final class PeerDirectory: Sendable {
     /// The latest epoch whose membership is known here.
     var epoch: UInt32 { content.withLock { $0.epoch } }
 
-    /// `nil` for a node that is no peer.
+    /// The gauges for a peer, or `nil` if the node is not a peer.
     subscript(node: NodeID) -> PeerGauges? { content.withLock { $0.gauges[node] } }
 
     var all: [NodeID: PeerGauges] { content.withLock { $0.gauges } }

@@ -44,7 +44,7 @@ final class PeerGauges: Sendable {
         }
     }
 
-    /// A refusal is given when it was the peer that said no.
+    /// Records that the link is down. `refusal` is set if the peer refused the connection.
     func linkDown(reason: String, refusal: String?) {
         values.withLock { values in
             if values.isLinkUp { values.linkChangedAt = .now() }

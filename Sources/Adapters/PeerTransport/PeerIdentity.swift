@@ -9,14 +9,14 @@ public struct PeerIdentity: Hashable, Sendable, CustomStringConvertible {
     public let clusterID: String
     public let node: NodeID
 
-    /// For a trusted cluster id: `isValidClusterID` holds.
+    /// Creates an identity from a trusted cluster ID, which must satisfy `isValidClusterID`.
     public init(clusterID: String, node: NodeID) {
         precondition(PeerIdentity.isValidClusterID(clusterID), "a cluster ID is 1 to 64 letters, digits and hyphens")
         self.clusterID = clusterID
         self.node = node
     }
 
-    /// Reads exactly what `uri` writes; `nil` for anything else.
+    /// Parses the exact format that `uri` produces, and returns `nil` for anything else.
     public init?(uri: String) {
         let parts = uri.split(separator: "/", omittingEmptySubsequences: false)
         guard parts.count == 5, parts[0] == "e164:", parts[1].isEmpty, parts[3] == "node" else { return nil }

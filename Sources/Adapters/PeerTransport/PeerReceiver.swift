@@ -1,11 +1,12 @@
 public import Paxos
 public import Replication
 
-/// What the node does with the transport's messages and events.
+/// Receives the transport's messages and events on behalf of the node.
 ///
-/// A link carries this node's messages to a peer, a session carries the peer's to this node; each comes and goes by
-/// itself. Everything is called on event loops, several at once for different peers: return at once and never block.
-/// For one peer `sessionUp` comes before its messages; link events come in order, and so do session events.
+/// A link carries this node's messages to a peer, and a session carries the peer's messages to this node. They connect
+/// and disconnect independently. All methods are called on event loops, concurrently for different peers, and must
+/// never block. For each peer, `sessionUp` precedes its messages, link events arrive in order, and session events
+/// arrive in order.
 public protocol PeerReceiver: Sendable {
     /// One frame's messages, in the order in which the peer sent them. Frames of a session that has just been
     /// replaced may still follow the new `sessionUp`.
@@ -13,14 +14,15 @@ public protocol PeerReceiver: Sendable {
 
     /// The peer accepted this node's hello.
     func linkUp(to node: NodeID)
-    /// Follows a `linkUp`. What was on its way may be lost.
+    /// The link went down after a `linkUp`. Messages in flight may have been lost.
     func linkDown(to node: NodeID, reason: String)
 
-    /// The peer's hello is accepted. Comes again without a `sessionDown` when the peer's newer session replaces one.
+    /// This node accepted the peer's hello. If a newer session replaces the current one, this is called again without a
+    /// `sessionDown` in between.
     func sessionUp(from node: NodeID, store: StoreID)
     func sessionDown(from node: NodeID)
 
-    /// So many messages to this peer were dropped since the last report.
+    /// Reports how many messages to this peer were dropped since the last report.
     func messagesDropped(_ count: Int, to node: NodeID)
 }
 

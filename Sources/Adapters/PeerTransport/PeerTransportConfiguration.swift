@@ -1,9 +1,9 @@
 public import Paxos
 public import Replication
 
-/// Who this node is, who its peers are, and where they listen.
+/// This node's identity, and the addresses of its peers.
 public struct PeerTransportConfiguration: Sendable {
-    /// 1 to 64 letters, digits and hyphens; the same on every node.
+    /// The cluster ID, which has 1 to 64 letters, digits and hyphens and is the same on every node.
     public var clusterID: String
     /// The epoch of the membership that `peers` belong to. An unknown node from an earlier epoch is refused.
     public var epoch: UInt32
@@ -43,7 +43,7 @@ public struct PeerTransportConfiguration: Sendable {
 public struct PeerCredentialFiles: Hashable, Sendable {
     /// The cluster's CA. Contains several certificates while the CA is being replaced.
     public var authority: String
-    /// The node's certificate, then intermediate ones if there are any.
+    /// The node's certificate, followed by any intermediate certificates.
     public var certificate: String
     public var privateKey: String
 
@@ -53,7 +53,7 @@ public struct PeerCredentialFiles: Hashable, Sendable {
         self.privateKey = privateKey
     }
 
-    /// Reads them, and throws when that node could not use them.
+    /// Reads the files, and throws if the given node could not use them.
     public func check(clusterID: String, node: NodeID) throws {
         _ = try PeerCredentials(self, identity: PeerIdentity(clusterID: clusterID, node: node))
     }

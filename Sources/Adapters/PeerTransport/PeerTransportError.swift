@@ -1,7 +1,7 @@
 /// Why the transport can't start, or why new certificates were rejected.
 public struct PeerTransportError: Error, Hashable, Sendable, CustomStringConvertible {
     public enum Code: String, Hashable, Sendable {
-        /// A PEM file can't be read or understood, or key and certificate don't belong together.
+        /// A PEM file is unreadable or malformed, or the key does not match the certificate.
         case unusableCredentials
         /// The certificate belongs to another node or another cluster.
         case wrongIdentity
@@ -14,7 +14,7 @@ public struct PeerTransportError: Error, Hashable, Sendable, CustomStringConvert
     }
 
     public let code: Code
-    /// What exactly, for the operator.
+    /// The details, for the operator.
     public let cause: String
 
     public init(_ code: Code, _ cause: String) {

@@ -6,15 +6,16 @@ public import Replication
 /// An index row is a hint. It appears with the acceptance, before the version is chosen, and is removed when its
 /// successor is chosen. A row for a version that was never chosen may remain. Readers must check the record itself.
 public struct IndexRules: Sendable {
-    /// Depends on its arguments only: it must give the same rows when they are to be removed.
+    /// Returns the index rows of a version. This must be a pure function, because it is called again to remove the
+    /// rows.
     public let rows: @Sendable (RegisterKey, Version) -> [[UInt8]]
 
     /// Rows that remain until `Store.forgetIndex`. They are derived from a version's rows when its successor lacks
     /// them, or when a missed version is added to the history.
     public let lasting: @Sendable ([[UInt8]]) -> [[UInt8]]
 
-    /// Whether the history keeps all versions of a register. Of others it keeps the last one that was chosen before an
-    /// acceptance, which is what is shown until that acceptance is known to be chosen.
+    /// Whether the history keeps all versions of a register. If not, it keeps only the last version chosen before the
+    /// current acceptance, which readers see until that acceptance is known to be chosen.
     public let keepsHistory: @Sendable (RegisterKey) -> Bool
 
     public init(

@@ -1,7 +1,7 @@
 import Paxos
 import Replication
 
-/// A database that passed all checks, with what it says about itself.
+/// A database that passed all checks, together with its metadata.
 struct OpenedStore {
     let layout: StoreLayout
     let identity: StoreIdentity
@@ -77,7 +77,7 @@ struct OpenedStore {
         }
     }
 
-    /// What RocksDB's error means for an operator.
+    /// Translates a RocksDB error into one that an operator can act on.
     static func refusal(_ error: any Error, _ layout: StoreLayout) -> StoreError {
         switch error {
         case let error as DatabaseError where error.isLockConflict: .inUse(layout.path)
@@ -102,7 +102,7 @@ extension OpenDatabase {
         try write(batch, synced: true)
     }
 
-    /// A number in `meta`, 0 if it was never written.
+    /// Returns a number from `meta`, or 0 if it was never written.
     func number(_ key: [UInt8]) throws -> UInt64 {
         try get(.meta, key) { row in try row.map(MetaKey.number) ?? 0 }
     }

@@ -1,13 +1,13 @@
-/// What a node tells its operator once when it starts (safety rule 26).
+/// Warnings for the operator that a node logs once at startup (safety rule 26).
 public enum StartupWarnings {
-    /// About this machine.
+    /// Returns the warnings that apply to this machine.
     public static func current() -> [String] {
-        // A machine without this file has no swap that we could know of.
+        // If this file does not exist, assume that there is no swap.
         let swaps = (try? DurableFile.read("/proc/swaps")) ?? nil
         return warnings(swaps: swaps ?? "")
     }
 
-    /// `swaps` is the text of `/proc/swaps`: a heading, then a line for each swap area in use.
+    /// Returns the warnings for the text of `/proc/swaps`, which has a heading and then one line per active swap area.
     package static func warnings(swaps: String) -> [String] {
         guard swaps.split(separator: "\n").count > 1 else { return [] }
         return [

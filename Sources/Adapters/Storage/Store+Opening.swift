@@ -21,16 +21,16 @@ extension Store {
         try DurableFile.write(identity.text, to: layout.identityFile)
     }
 
-    /// Opens this node's store, or says why not and what to do.
+    /// Opens this node's store.
     ///
     /// - Parameters:
-    ///   - path: The directory that was formatted.
-    ///   - expecting: Who this node is configured to be.
-    ///   - options: How much it may use.
-    ///   - indexRules: Which index rows versions have. To change them means to rebuild the index.
-    ///   - onFatal: Told when the store can't go on; stops the process.
-    /// - Returns: The store, not yet started.
-    /// - Throws: Why it stays closed, and what to do.
+    ///   - path: The formatted directory.
+    ///   - expecting: The cluster and node that the store must belong to.
+    ///   - options: The store's resource limits.
+    ///   - indexRules: The rules that derive index rows from versions. Changing them requires rebuilding the index.
+    ///   - onFatal: Called when the store cannot continue. It must stop the process.
+    /// - Returns: The store, which has not been started yet.
+    /// - Throws: A `StoreError` that explains why the store cannot be opened and what to do.
     public static func open(
         at path: String,
         expecting: (clusterID: String, node: NodeID),

@@ -1,11 +1,11 @@
 /// Why a store can't be used. The message says what an operator should do.
 public struct StoreError: Error, Hashable, Sendable, CustomStringConvertible {
     public enum Code: Hashable, Sendable {
-        /// There is no directory, or nothing in it.
+        /// The directory is missing or empty.
         case missing
         /// The directory has contents but is not a complete store.
         case notAStore
-        /// `format` found something in the directory.
+        /// `format` was given a directory that is not empty.
         case notEmpty
         /// The store belongs to another cluster or another node.
         case wrongIdentity
@@ -13,15 +13,15 @@ public struct StoreError: Error, Hashable, Sendable, CustomStringConvertible {
         case newerFormat
         /// Another process, or another part of this one, has the store open.
         case inUse
-        /// What is on the disk is not what was written.
+        /// The data on disk differs from what was written.
         case corrupted
-        /// An earlier write failed, so that the disk may not hold what was acknowledged.
+        /// An earlier write failed, so the disk may not hold everything that was acknowledged.
         case failedBefore
         /// The disk is too full to open the store.
         case noRoom
         /// A system call failed.
         case system
-        /// More writes wait than the queue may hold.
+        /// The write queue has exceeded its limit.
         case overflow
     }
 

@@ -1,12 +1,12 @@
 public import Paxos
 public import Replication
 
-/// Whose store a directory holds. Written when the directory is formatted, never changed.
+/// Identifies the store in a directory. It is written when the directory is formatted and never changes.
 public struct StoreIdentity: Hashable, Sendable, CustomStringConvertible {
     /// The layout of directory and rows that this program reads and writes.
     public static let currentFormat: UInt32 = 1
 
-    /// The text that names the cluster, such as a UUID: 1 to 64 letters, digits and hyphens.
+    /// The cluster ID, such as a UUID. It has 1 to 64 letters, digits and hyphens.
     public let clusterID: String
     public let node: NodeID
     /// Generated randomly for this directory. Votes and cursors belong to it.
@@ -58,10 +58,10 @@ extension StoreIdentity {
         """
     }
 
-    /// What a text says about its own format.
+    /// The result of parsing an identity file.
     enum Parsed {
         case identity(StoreIdentity)
-        /// Written by a later program.
+        /// The file was written by a later version of this program.
         case newer(UInt32)
         case unreadable
     }

@@ -1,7 +1,7 @@
 import Numbering
 import Replication
 
-/// What kind of record a register holds; the raw value is the first letter of its key.
+/// The kind of record that a register holds. The raw value is the first letter of its key.
 public enum RegisterKind: Character, CaseIterable, Sendable {
     case number = "n"
     case block = "b"
@@ -11,31 +11,30 @@ public enum RegisterKind: Character, CaseIterable, Sendable {
     case account = "u"
     case session = "s"
     case hook = "w"
-    /// Of a carrier; a number's is in the number's record.
+    /// A carrier's certificate. A number's certificate is part of the number's record.
     case certificate = "c"
     case customer = "f"
     case blockRequest = "r"
     case identityProvider = "i"
 }
 
-/// The keys of registers: the one place that knows how a record's own key becomes a register's, and back.
+/// Converts between a record's own key and its register key. No other code knows this format.
 ///
 ///     n12125550123        number: its digits
 ///     b1212555-1          block: a thousands-block, or b1212555, an entire CO code
 ///     a1-212              area code: country code, a hyphen (codes differ in length), area code
 ///     o9104               OCN
-///     kab12cdef           API key: its public id
+///     kab12cdef           API key: its public ID
 ///     ujane@a.example     account: its email address
-///     s01j9z6k3tq8w...    session: its id in base 32, 26 small letters and digits, so that they sort by time
-///     wab12cdef           webhook: its id
-///     w-seal              what seals the secrets of webhooks and identity providers; in no backup
-///     c9104-7f0c...       certificate of a carrier: its OCN, and the SHA-256 fingerprint in 64 small hexadecimal digits
-///     qp01j9z6k3tq8...    port order: its id likewise; other keys with "q" are plans of orders, in hexadecimal digits
-///     f9104-7K4M2XQD      customer of a carrier: its id
-///     r7K4M2XQD1A         request for a block: its id
-///     i9104               identity provider of a carrier: its OCN
+///     s01j9z6k3tq8w...    session: its ID as 26 lowercase base 32 digits, which sort by time
+///     wab12cdef           webhook: its ID
+///     w-seal              the key that encrypts webhook and identity provider secrets; never backed up
+///     c9104-7f0c...       certificate of a carrier: its OCN, and the SHA-256 fingerprint in 64 lowercase hexadecimal
+///     digits qp01j9z6k3tq8...    port order: its ID in base 32; other "q" keys are bulk order plans, in hexadecimal
+///     f9104-7K4M2XQD      customer of a carrier: its ID r7K4M2XQD1A         request for a block: its ID i9104 identity
+///     provider of a carrier: its OCN
 ///
-/// Each record has one key: a key that `key(_:)` would not make is nobody's.
+/// Each record has exactly one key. A key that `key(_:)` would not produce belongs to no record.
 public enum RegisterKeys {
     // MARK: - To keys
 

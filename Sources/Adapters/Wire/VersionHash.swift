@@ -1,26 +1,26 @@
 import Crypto
 import Paxos
 
-/// The hash that names a version: SHA-256, cut to its first 128 bits.
+/// The hash that identifies a version: SHA-256, truncated to its first 128 bits.
 ///
-///     SHA-256( "e164.v1\0"         8 bytes, says what is hashed
+///     SHA-256( "e164.v1\0"         8 bytes, the domain separation tag
 ///            | number              8 bytes, big-endian
 ///            | base                16 bytes, high half first, big-endian
 ///            | content )           the rest
 ///
-/// All parts but the last have a fixed length, so no two versions have one encoding. Nodes compare these hashes in
-/// place of contents, and each history is chained by them: the layout can't change without a new tag.
+/// All parts but the last have a fixed length, so no two versions have the same encoding. Nodes compare these hashes
+/// instead of contents, and they chain each history together, so the layout can't change without a new tag.
 public enum VersionHash {
     /// The tag, read as one big-endian number.
     private static let tag: UInt64 = 0x6531_3634_2e76_3100
 
-    /// The hash of one version.
+    /// Computes the hash of a version.
     ///
     /// - Parameters:
-    ///   - number: 1 or more.
-    ///   - base: The hash of version `number - 1`, `.none` for the first.
-    ///   - content: Opaque.
-    /// - Returns: What every node computes for these three.
+    ///   - number: The version number, starting at 1.
+    ///   - base: The hash of version `number - 1`, or `.none` for the first version.
+    ///   - content: The version's content, treated as opaque bytes.
+    /// - Returns: The hash, which is the same on every node.
     public static func hash(number: UInt64, base: ValueHash, content: [UInt8]) -> ValueHash {
         content.withUnsafeBytes { hash(number: number, base: base, content: $0) }
     }

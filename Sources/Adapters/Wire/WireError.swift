@@ -1,15 +1,16 @@
-/// Why bytes were refused. Whatever the bytes, decoding ends in values or in one of these.
+/// The reason that decoding failed. For any input, decoding either succeeds or throws one of these errors.
 public enum WireError: Error, Hashable, Sendable, CustomStringConvertible {
-    /// Not protobuf, or cut short.
+    /// The input is not valid protobuf, or is truncated.
     case malformed
-    /// A field that must be there is not.
+    /// A required field is missing.
     case missing(String)
-    /// A field holds what it can't hold, or a value of an enumeration that only newer nodes know.
+    /// A field has an invalid value, or an enumeration value that only newer nodes know.
     case invalid(String)
-    /// More bytes or elements than permitted.
+    /// The input has more bytes or elements than allowed.
     case tooLarge(String, count: Int, limit: Int)
 
-    /// Names what encloses the field, so that the error tells the whole path: `accept.ballot.node`.
+    /// Prefixes the field name with its enclosing field, so that the error shows a full path such as
+    /// `accept.ballot.node`.
     func inside(_ outer: String) -> WireError {
         switch self {
         case .malformed: .malformed

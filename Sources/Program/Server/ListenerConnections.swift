@@ -21,7 +21,7 @@ struct ListenerConnections: Sendable {
         self.peers = peers
     }
 
-    /// In Prometheus text format.
+    /// The connection metrics in Prometheus text format.
     var metrics: String {
         var (open, limits, closed) = ("", "", "")
         func addClosed(_ listener: String, _ reason: ConnectionTable.CloseReason, _ count: Int) {

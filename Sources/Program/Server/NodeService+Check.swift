@@ -6,10 +6,10 @@ import PeerTransport
 import Places
 
 extension NodeService {
-    /// Reads a configuration and the files it refers to, as startup does. Opens no store or port, so the node may be
-    /// running.
+    /// Reads a configuration and the files it refers to, as startup does. It opens no store or port, so it is safe
+    /// while the node is running.
     ///
-    /// - Throws: `ConfigurationError`, or `PeerTransportError` about the certificates for other nodes.
+    /// - Throws: `ConfigurationError`, or `PeerTransportError` if the peer certificates are unusable.
     public static func check(configuration path: String) throws {
         let configuration = try NodeConfiguration.loadForServer(path)
         let logger = Logger(label: "check") { _ in SwiftLogNoOpLogHandler() }

@@ -39,7 +39,7 @@ extension NumberCertificateChecker: NumberCertificateChecking {
         RevokedCertificate(certificate, since: time, reason)
     }
 
-    /// The checker with the trust anchors of a configuration.
+    /// Creates a checker with the configured trust anchors.
     init(_ configuration: NodeConfiguration, beside path: String) throws {
         guard let file = configuration.certificates?.anchors else {
             self.init()

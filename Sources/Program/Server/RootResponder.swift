@@ -48,7 +48,7 @@ private final class HeaderClock: Sendable {
         var second = second
         var parts = tm()
         gmtime_r(&second, &parts)
-        // Day and month are English: a program that never calls setlocale has the C locale.
+        // The day and month names are English, because a program that never calls setlocale uses the C locale.
         return String(unsafeUninitializedCapacity: 64) { text in
             text.withMemoryRebound(to: CChar.self) {
                 strftime($0.baseAddress, $0.count, "%a, %d %b %Y %H:%M:%S GMT", &parts)

@@ -51,7 +51,7 @@ public final class Routes: Sendable {
         let now = records.now
         // A port that is due takes effect here even if no node has recorded its completion yet.
         let record = records.localNumber(RegisterKeys.key(number), at: now)
-        // Most queries are for numbers in use. A number without a record needs no block lookup.
+        // A number without a record is not in use, so its blocks need not be looked up.
         let blocks = record == nil ? [] : BlockPrefix.enclosing(number).compactMap(block)
         let route = NumberRoute(of: number, record: record, blocks: blocks, at: now) {
             records.tables.ocn($0)?.record

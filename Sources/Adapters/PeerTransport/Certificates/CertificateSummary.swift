@@ -32,14 +32,14 @@ public struct CertificateSummary: Hashable, Sendable {
         }
     }
 
-    /// Whole days that it stays valid, rounded down; negative when it has expired.
+    /// Returns the number of whole days until the certificate expires, rounded down. It is negative after expiration.
     public func daysLeft(now: Date) -> Int {
         Int((notAfter.timeIntervalSince(now) / (24 * 3600)).rounded(.down))
     }
 }
 
 extension PeerIdentity {
-    /// What a certificate says; `nil` unless exactly one of its names is an identity.
+    /// Extracts the identity from a certificate. Returns `nil` unless exactly one of its names is a node identity.
     init?(_ certificate: Certificate) {
         guard let names = try? certificate.extensions.subjectAlternativeNames else { return nil }
         let identities = names.compactMap { name -> PeerIdentity? in

@@ -4,11 +4,11 @@ public import Paxos
 import SwiftASN1
 import X509
 
-/// The cluster's own certificate authority: any holder of a certificate from it can act as that node.
+/// The cluster's own certificate authority (CA). Anyone with a node's certificate and key can act as that node.
 ///
-/// Its key signs node certificates and is needed for nothing else, so it can be kept off the nodes.
+/// The CA's key is needed only to sign node certificates, so it can be kept off the nodes.
 public struct ClusterAuthority: Sendable {
-    /// Certificates start a little before now, for nodes whose clocks are behind.
+    /// Certificates are backdated by this much, to allow for nodes whose clocks are behind.
     static let clockTolerance: TimeInterval = 5 * 60
     static let validity: TimeInterval = 10 * 365 * 24 * 3600
 
@@ -153,7 +153,7 @@ public struct ClusterAuthority: Sendable {
     /// Renews a node's certificate with the same key and names, so the key never has to leave the node. The old
     /// certificate may have expired.
     ///
-    /// - Throws: `PeerTransportError` when it is of no node of this cluster.
+    /// - Throws: `PeerTransportError` if the certificate does not belong to a node of this cluster.
     public func renew(_ certificatePEM: String, now: Date, validity: Duration) throws -> String {
         guard let old = try ClusterAuthority.certificates(in: certificatePEM).first, let identity = PeerIdentity(old),
             let names = try old.extensions.subjectAlternativeNames
@@ -191,7 +191,7 @@ public struct ClusterAuthority: Sendable {
             signatureAlgorithm: .ecdsaWithSHA256,
             extensions: Certificate.Extensions {
                 Critical(BasicConstraints.notCertificateAuthority)
-                // Nodes also sign lists of revoked certificates.
+                // Nodes also sign certificate revocation lists.
                 Critical(KeyUsage(digitalSignature: true, cRLSign: true))
                 try ExtendedKeyUsage([.serverAuth, .clientAuth])
                 SubjectAlternativeNames(names)

@@ -3,7 +3,7 @@ import SwiftASN1
 import X509
 
 extension GeneralName {
-    /// A host as certificates write it: an IP address by its bytes, everything else as a DNS name.
+    /// Creates the certificate name for a host. An IP address is encoded as bytes, and anything else as a DNS name.
     init(host: String) {
         if let address = GeneralName.address(host, family: AF_INET, byteCount: 4) {
             self = .ipAddress(ASN1OctetString(contentBytes: address[...]))

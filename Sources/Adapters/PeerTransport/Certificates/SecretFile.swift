@@ -33,7 +33,7 @@ public enum SecretFile {
         }
         defer { close(file) }
         do {
-            // The creation mask may have taken bits away, never added any.
+            // The umask may have cleared permission bits, so set the mode explicitly.
             guard fchmod(file, mode) == 0 else { throw failure(path) }
             try write(Array(text.utf8), to: file, path)
             guard fsync(file) == 0 else { throw failure(path) }

@@ -14,7 +14,7 @@ struct PeerCredentials: Sendable {
     let summary: CertificateSummary
     let authorities: [Certificate]
 
-    /// Reads the files and checks that they belong to this node. Blocks for as long as the disk does.
+    /// Reads the files and checks that they belong to this node. Blocks on disk I/O.
     init(_ files: PeerCredentialFiles, identity: PeerIdentity) throws {
         do {
             let roots = try NIOSSLCertificate.fromPEMBytes(PEMFile.read(files.authority))

@@ -2,7 +2,7 @@ import NIOHTTP1
 import Paxos
 import Replication
 
-/// What a sender says about itself and its addressee before the first frame.
+/// Identifies the sender and the intended receiver of a connection, before the first frame.
 package struct Hello: Hashable, Sendable {
     package var clusterID: String
     package var epoch: UInt32
@@ -58,7 +58,7 @@ package struct Hello: Hashable, Sendable {
 }
 
 extension NodeID {
-    /// A node's number in decimal digits, from outside.
+    /// Parses an untrusted decimal node number.
     fileprivate init?(number: String) {
         guard let number = UInt64(number) else { return nil }
         self.init(checking: number)

@@ -7,9 +7,9 @@ package struct PeerProblem: Codable, Hashable, Sendable, CustomStringConvertible
     package var title: String
     package var status: UInt
     package var detail: String
-    /// Stable, for programs.
+    /// A stable, machine-readable code.
     package var code: String
-    /// The receiver's epoch, where that is what differs (rule 13).
+    /// The receiver's epoch, if the epochs differ (rule 13).
     package var epoch: UInt32?
 
     package init(_ refusal: PeerRefusal) {
@@ -17,7 +17,7 @@ package struct PeerProblem: Codable, Hashable, Sendable, CustomStringConvertible
         if case .wrongEpoch(let current) = refusal { epoch = current }
     }
 
-    /// Why a session ends that was accepted before.
+    /// Creates the problem that explains why an accepted session is ending.
     package init(ending reason: String) {
         self.init(code: "session-ended", title: "Session ended", status: 200, reason)
     }
@@ -30,7 +30,7 @@ package struct PeerProblem: Codable, Hashable, Sendable, CustomStringConvertible
         self.code = code
     }
 
-    /// Reads what a peer answered; `nil` if that is something else.
+    /// Parses a peer's response, or returns `nil` if it is not a problem document.
     package init?(json: [UInt8]) {
         guard let problem = try? JSONDecoder().decode(PeerProblem.self, from: Data(json)) else { return nil }
         self = problem
@@ -39,7 +39,7 @@ package struct PeerProblem: Codable, Hashable, Sendable, CustomStringConvertible
     package var json: [UInt8] {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
-        // Strings and numbers alone: this can't fail, and without its body a refusal still has its status.
+        // Encoding only strings and numbers cannot fail. Even without a body, a refusal would still have its status.
         return (try? encoder.encode(self)).map { [UInt8]($0) } ?? []
     }
 

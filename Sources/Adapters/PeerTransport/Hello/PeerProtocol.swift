@@ -1,9 +1,9 @@
-/// The words of the peer protocol: one long POST per direction, whose body is a sequence of frames.
+/// Constants of the peer protocol, which uses one long POST per direction with a sequence of frames as its body.
 ///
 /// ```
 /// POST /peer/v1/stream        the sender's hello is in the headers
-/// 200                         the receiver accepts, and says no more until the end
-/// length | batch of messages  4 bytes, big-endian; then as many bytes; again and again
+/// 200                         the receiver accepts, and sends nothing more until the end
+/// length | batch of messages  a 4-byte big-endian length and that many bytes, repeated
 /// ```
 package enum PeerProtocol {
     package static let version = "1"
@@ -18,6 +18,6 @@ package enum PeerProtocol {
 
     package static let frameType = "application/vnd.e164.peer-frames"
     package static let problemType = "application/problem+json"
-    /// Longest problem that the sender reads, in bytes.
+    /// The maximum size of a problem document that the sender reads, in bytes.
     package static let longestProblem = 8192
 }

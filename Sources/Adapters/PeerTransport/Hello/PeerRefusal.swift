@@ -3,23 +3,23 @@ import Replication
 
 /// Why a hello was refused. Every case maps to one HTTP status and one stable code.
 package enum PeerRefusal: Error, Hashable, Sendable {
-    /// Not a POST to the stream's path. HTTP 404.
+    /// The request is not a POST to the stream's path. HTTP 404.
     case notFound
-    /// The header is missing, doubled or unreadable. HTTP 400.
+    /// The header is missing, duplicated or malformed. HTTP 400.
     case malformedHello(header: String)
-    /// The sender speaks another version of the protocol. HTTP 400.
+    /// The sender uses a different protocol version. HTTP 400.
     case wrongProtocol
     /// The sender belongs to another cluster. HTTP 403.
     case wrongCluster
-    /// The sender has another membership configuration than `current` (rule 13). HTTP 409.
+    /// The sender's membership epoch differs from `current` (rule 13). HTTP 409.
     case wrongEpoch(current: UInt32)
-    /// The sender is no member of this configuration, or claims to be the receiver itself. HTTP 403.
+    /// The sender is not a member of this epoch, or claims to be the receiver itself. HTTP 403.
     case notAPeer
-    /// The hello is meant for another node: an address is wrong. HTTP 421.
+    /// The hello is meant for another node, which means that an address is misconfigured. HTTP 421.
     case wrongAddressee
     /// The certificate belongs to another node, or to no node at all. HTTP 403.
     case wrongCertificate(identity: PeerIdentity?)
-    /// Another store speaks for the node than before (rule 12): a lost or copied disk. HTTP 409.
+    /// The node presented a different store than before (rule 12), so its disk was lost or copied. HTTP 409.
     case foreignStore
     /// The receiver is shutting down. HTTP 503.
     case stopping

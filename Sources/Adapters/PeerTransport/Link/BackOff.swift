@@ -13,7 +13,7 @@ package struct BackOff: Sendable {
         self.ceiling = shortest
     }
 
-    /// Between a half of the present ceiling and all of it.
+    /// Returns a random delay between half of the current ceiling and the full ceiling, then raises the ceiling.
     package mutating func next(using random: inout some RandomNumberGenerator) -> TimeAmount {
         let wait = TimeAmount.nanoseconds(.random(in: ceiling.nanoseconds / 2...ceiling.nanoseconds, using: &random))
         ceiling = min(ceiling * 2, longest)

@@ -1,12 +1,13 @@
 import NIOCore
 import Replication
 
-/// Turns messages into frames, each one chunk of the request's body.
+/// Encodes messages as frames. Each frame is one chunk of the request body.
 ///
-/// A frame with its chunk's size and end is one buffer. So it is one write into TLS, where each write becomes records
-/// of its own: chunks from the HTTP encoder would cost three.
+/// A frame shares one buffer with its chunk header and trailer, so it takes one write. This matters because each write
+/// produces its own TLS records, and the HTTP encoder would use three writes per chunk.
 package struct FrameWriter: Sendable {
-    /// A chunk's size as eight hexadecimal digits with CRLF, which HTTP allows, and then the frame's length.
+    /// The header is the chunk size as eight hexadecimal digits (HTTP allows leading zeros), CRLF, and the frame
+    /// length.
     private static let headBytes = 8 + 2 + 4
     private static let tailBytes = 2
     private static let digits = Array("0123456789abcdef".utf8)
@@ -28,7 +29,8 @@ package struct FrameWriter: Sendable {
         self.frameBytes = frameBytes
     }
 
-    /// In order, each within the limits. A message that is too long for any frame is left out.
+    /// Encodes messages in order, as frames that stay within the limits. Drops any message that is too long for a
+    /// frame.
     package func frames(of messages: [PeerMessage], allocator: ByteBufferAllocator) -> (frames: [Frame], tooLong: Int) {
         var frames: [Frame] = []
         var tooLong = 0

@@ -5,10 +5,10 @@ import NIOPosix
 import NIOSSL
 import Replication
 
-/// Keeps a connection to one peer open and writes what is in the outbox. Lives on one event loop.
+/// Keeps a connection to one peer open and writes the messages in the outbox. It is confined to one event loop.
 ///
 /// ```
-/// idle -> connecting -> up -> waiting -> connecting ...      stopped, from anywhere, for ever
+/// idle -> connecting -> up -> waiting -> connecting ...      any state -> stopped (final)
 ///             |___________________^
 /// ```
 final class LinkDriver {
@@ -125,7 +125,7 @@ final class LinkDriver {
         pump()
     }
 
-    /// Called once for each connection, also when there never was one.
+    /// Called once for each connection attempt, even if it never connected.
     func ended(_ end: LinkEnd) {
         let now = NIODeadline.now()
         isWriting = false

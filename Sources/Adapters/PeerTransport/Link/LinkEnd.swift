@@ -1,4 +1,4 @@
-/// Why a connection to a peer ended, or why there was none.
+/// The reason that a connection to a peer ended or could not be established.
 enum LinkEnd: Hashable, Sendable {
     /// No connection, or one that broke; with the reason from the layer that detected it.
     case failed(String)

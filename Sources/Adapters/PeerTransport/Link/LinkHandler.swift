@@ -12,7 +12,7 @@ import NIOTLS
 ///      +------------------ anything else: ended once --------------+
 /// ```
 ///
-/// Lives on its channel's event loop, which is also its driver's.
+/// The handler is confined to its channel's event loop, which its driver shares.
 final class LinkHandler: ChannelInboundHandler {
     typealias InboundIn = HTTPClientResponsePart
     typealias OutboundOut = HTTPClientRequestPart
@@ -35,12 +35,12 @@ final class LinkHandler: ChannelInboundHandler {
     /// A connection that never came about is reported by the caller that tried to connect.
     private var wasActive = false
     private var context: ChannelHandlerContext?
-    /// Frames go out below the HTTP encoder: they are chunks already.
+    /// The context for writing frames. They bypass the HTTP encoder because they are already chunked.
     private var rawContext: ChannelHandlerContext?
     private var deadline: Scheduled<Void>?
     private var watch: RepeatedTask?
     private var writeStartedAt: NIODeadline?
-    /// The body of a refusal or of the session's end.
+    /// The response body, which explains a refusal or the end of the session.
     private var answer: [UInt8] = []
 
     init(driver: LinkDriver, hello: Hello, authority: String, credentials: PeerCredentials, limits: PeerLimits) {
@@ -55,7 +55,8 @@ final class LinkHandler: ChannelInboundHandler {
 
     var allocator: ByteBufferAllocator { context?.channel.allocator ?? ByteBufferAllocator() }
 
-    /// Sends frames; `done` says when the kernel has them all, and isn't called when the connection ends before.
+    /// Sends frames, and calls `done` once the kernel has accepted all of them. `done` is not called if the connection
+    /// ends first.
     func write(_ frames: [FrameWriter.Frame], done: @escaping () -> Void) {
         guard case .streaming = phase, let rawContext, let last = frames.last else { return }
         precondition(writeStartedAt == nil, "one write at a time")
@@ -74,7 +75,7 @@ final class LinkHandler: ChannelInboundHandler {
         rawContext.writeAndFlush(NIOAny(last.buffer), promise: promise)
     }
 
-    /// Ends the request properly, so that the peer knows that nothing is missing, and closes.
+    /// Ends the request cleanly, so that the peer knows that nothing is missing, and closes the connection.
     func stop() {
         if case .streaming = phase, writeStartedAt == nil {
             context?.writeAndFlush(wrapOutboundOut(.end(nil)), promise: nil)
@@ -175,7 +176,7 @@ final class LinkHandler: ChannelInboundHandler {
 
     // MARK: - Waiting
 
-    /// One timer for all writes: setting one for each frame would cost more than the frame.
+    /// Starts one timer that watches all writes. A timer per frame would cost more than sending the frame.
     private func watchWrites() {
         guard let eventLoop = context?.eventLoop else { return }
         let interval = TimeAmount.nanoseconds(limits.write.nanoseconds / 4)
@@ -201,6 +202,6 @@ final class LinkHandler: ChannelInboundHandler {
 }
 
 extension TimeAmount {
-    /// Whole seconds, for messages.
+    /// The duration in whole seconds, for log and error messages.
     var seconds: Int64 { nanoseconds / 1_000_000_000 }
 }

@@ -9,7 +9,7 @@ import Synchronization
 package final class Outbox: Sendable {
     /// What the caller must do after an append.
     package struct Duties: Equatable {
-        /// The writer sleeps: wake it.
+        /// Whether the writer is idle and must be woken.
         package var wakeWriter = false
         /// Messages were dropped, and no report has been requested yet.
         package var reportDrops = false
@@ -17,7 +17,7 @@ package final class Outbox: Sendable {
 
     fileprivate struct Content {
         var messages: [PeerMessage] = []
-        /// When the first of `messages` came.
+        /// When the first message in `messages` arrived.
         var since = NIODeadline.uptimeNanoseconds(0)
         var isWriterAwake = false
         var dropped: UInt64 = 0
@@ -53,7 +53,7 @@ package final class Outbox: Sendable {
         }
     }
 
-    /// Moves everything into the empty `messages`; finding nothing, the writer sleeps.
+    /// Moves all queued messages into `messages`, which must be empty. If there are none, marks the writer as idle.
     package func take(into messages: inout [PeerMessage]) {
         precondition(messages.isEmpty, "the writer has written what it took before")
         content.withLock { content in
@@ -62,9 +62,9 @@ package final class Outbox: Sendable {
         }
     }
 
-    /// Drops everything if the first message has waited for longer than `age`.
+    /// Drops all messages if the oldest has waited longer than `age`.
     ///
-    /// - Returns: Whether the drops need a report.
+    /// - Returns: Whether the caller must report the drops.
     package func dropStale(olderThan age: TimeAmount, now: NIODeadline) -> Bool {
         content.withLock { content in
             guard !content.messages.isEmpty, now - content.since > age else { return false }
@@ -74,14 +74,14 @@ package final class Outbox: Sendable {
         }
     }
 
-    /// Counts messages that were taken but can't be sent.
+    /// Counts messages that were dequeued but cannot be sent.
     ///
-    /// - Returns: Whether the drops need a report.
+    /// - Returns: Whether the caller must report the drops.
     package func countDrops(_ count: Int) -> Bool {
         content.withLock { $0.drop(count) }
     }
 
-    /// How many messages were lost since the last report.
+    /// Returns the number of messages dropped since the last report, and resets it.
     package func takeUnreportedDrops() -> Int {
         content.withLock { content in
             defer { content.unreportedDrops = 0 }

@@ -48,7 +48,7 @@ final class PeerLink: Sendable {
         )
     }
 
-    /// From any thread. Costs an event loop's wake-up only when the writer sleeps.
+    /// Queues messages from any thread. The event loop is woken only if the writer is idle or drops must be reported.
     func send(_ messages: [PeerMessage]) {
         let duties = outbox.append(messages)
         guard duties != Outbox.Duties() else { return }
@@ -63,7 +63,7 @@ final class PeerLink: Sendable {
         eventLoop.execute { self.driver.value.connect() }
     }
 
-    /// Succeeds when nothing is open any more.
+    /// Stops the link. The future succeeds once its connection is closed.
     func stop() -> EventLoopFuture<Void> {
         eventLoop.flatSubmit { self.driver.value.stop() }
     }

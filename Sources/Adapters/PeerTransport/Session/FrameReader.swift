@@ -1,6 +1,6 @@
 import NIOCore
 
-/// Puts frames together from pieces that end anywhere.
+/// Reassembles frames from a byte stream that may be split at any point.
 package struct FrameReader: Sendable {
     package enum Failure: Error, Hashable, Sendable, CustomStringConvertible {
         case tooLong(UInt32, limit: Int)
@@ -29,7 +29,7 @@ package struct FrameReader: Sendable {
     /// Whether the stream may end here.
     package var isBetweenFrames: Bool { lengthBytes == 0 }
 
-    /// The next whole frame, or `nil` when the piece is used up. After a failure the stream can't go on.
+    /// Returns the next complete frame, or `nil` once `piece` is exhausted. The stream cannot continue after an error.
     package mutating func next(from piece: inout ByteBuffer) throws(Failure) -> [UInt8]? {
         if lengthBytes < 4, try !readLength(&piece) { return nil }
         let wanted = min(Int(length) - frame.count, piece.readableBytes)
@@ -46,7 +46,7 @@ package struct FrameReader: Sendable {
         return frame
     }
 
-    /// Whether all four bytes were there.
+    /// Reads the length prefix, and returns whether all four bytes have arrived.
     private mutating func readLength(_ piece: inout ByteBuffer) throws(Failure) -> Bool {
         while lengthBytes < 4 {
             guard let byte = piece.readInteger(as: UInt8.self) else { return false }

@@ -3,7 +3,7 @@ import NIOCore
 import Paxos
 import Synchronization
 
-/// Logs what went wrong with connections to this node, without repeating itself.
+/// Logs problems with inbound connections, suppressing repeats.
 final class SessionLog: Sendable {
     private let logger: Logger
     private let gauges: PeerDirectory
@@ -35,7 +35,7 @@ final class SessionLog: Sendable {
         )
     }
 
-    /// A connection that ended before its hello.
+    /// Logs a connection that ended before its hello.
     func failed(_ reason: String, address: SocketAddress?) {
         guard shouldLog(nil, reason) else { return }
         logger.warning("peer connection failed", metadata: metadata(nil, address, ["reason": "\(reason)"]))

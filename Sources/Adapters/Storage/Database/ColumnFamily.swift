@@ -1,14 +1,14 @@
-/// The store's tables. The numbers are positions in the list of handles, not on disk; the names are on disk.
+/// The store's tables. The raw values are indexes into the list of handles. Only the names are stored on disk.
 enum ColumnFamily: Int, CaseIterable, Sendable {
     /// Required by RocksDB, and empty.
     case `default`
-    /// A few rows about the store itself: `MetaKey`.
+    /// Metadata about the store itself. See `MetaKey`.
     case meta
-    /// Key -> what this node accepted: `RegisterRow`.
+    /// Maps a register key to the value that this node accepted. See `RegisterRow`.
     case register
-    /// Feed position -> the acceptance there: `FeedRow`.
+    /// Maps a feed position to the acceptance at that position. See `FeedRow`.
     case feed
-    /// Key and version number -> a version known to be chosen and replaced: `HistoryRow`.
+    /// Maps a key and a version number to a chosen version that has been replaced. See `HistoryRow`.
     case history
     /// The rows of `IndexRules`, without values.
     case index

@@ -13,7 +13,7 @@ final class Database: Sendable {
         current = Mutex(database)
     }
 
-    /// The open database. Using a store after closing it is a mistake in the order of shutting down.
+    /// The open database. Using a store after closing it traps, because it indicates a bug in the shutdown order.
     var open: OpenDatabase {
         guard let database = current.withLock({ $0 }) else { preconditionFailure("the store is closed") }
         return database

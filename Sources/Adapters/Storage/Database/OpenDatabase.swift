@@ -1,9 +1,9 @@
 import CRocksDB
 import Glibc
 
-/// One open RocksDB database with its column families. Closed when the last reference goes.
+/// An open RocksDB database with its column families. It closes when the last reference is released.
 ///
-/// `@unchecked`: the handles are constant, and RocksDB's are made to be used by many threads; it has its own locks.
+/// The conformance is `@unchecked` because the handles never change and RocksDB does its own locking.
 final class OpenDatabase: @unchecked Sendable {
     private let database: OpaquePointer
     private let families: [OpaquePointer]
@@ -86,7 +86,7 @@ final class OpenDatabase: @unchecked Sendable {
 
     func handle(_ family: ColumnFamily) -> OpaquePointer { families[family.rawValue] }
 
-    /// Reads one row and lends it to `body`, `nil` if there is none. One copy less than an array.
+    /// Reads one row and lends it to `body`, passing `nil` if it does not exist. This avoids copying it into an array.
     func get<Result>(
         _ family: ColumnFamily,
         _ key: [UInt8],
@@ -111,8 +111,8 @@ final class OpenDatabase: @unchecked Sendable {
         return try body(UnsafeRawBufferPointer(start: bytes, count: count))
     }
 
-    /// Reads many rows and lends them to `body` one by one, in the order of their keys. For rows that lie near each other
-    /// this takes a fraction of the time of as many single reads.
+    /// Reads many rows and lends them to `body` one at a time, in the order of `keys`. For rows that are close
+    /// together, this is several times faster than reading them individually.
     func get(
         _ family: ColumnFamily,
         _ keys: [[UInt8]],
@@ -137,7 +137,7 @@ final class OpenDatabase: @unchecked Sendable {
         _ keys: [[UInt8]],
         into slices: inout [OpaquePointer?]
     ) throws(DatabaseError) {
-        // All keys in one piece of memory that stays where it is.
+        // Copy all keys into one buffer with a stable address.
         let text = UnsafeMutableBufferPointer<CChar>.allocate(capacity: keys.reduce(0) { $0 + $1.count })
         defer { text.deallocate() }
         var errors = [UnsafeMutablePointer<CChar>?](repeating: nil, count: keys.count)
@@ -177,7 +177,7 @@ final class OpenDatabase: @unchecked Sendable {
         }
     }
 
-    /// Writes the rows that only memory and log have into table files, and waits for that.
+    /// Flushes the rows that are only in memory and in the log to table files, and waits for completion.
     func flush() throws(DatabaseError) {
         let options = rocksdb_flushoptions_create()
         defer { rocksdb_flushoptions_destroy(options) }
@@ -215,12 +215,13 @@ final class OpenDatabase: @unchecked Sendable {
         try DatabaseError.checked { rocksdb_checkpoint_create(checkpoint, path, 0, $0) }
     }
 
-    /// Table files on disk, in bytes, without logs.
+    /// The size of the table files on disk in bytes, excluding logs.
     var fileBytes: UInt64 {
         ColumnFamily.allCases.reduce(0) { $0 + property("rocksdb.total-sst-files-size", of: $1) }
     }
 
-    /// Best effort: what is asked for is tried again at the next start. Writes a small file.
+    /// Pauses or resumes compactions, which writes a small file. Failures are ignored, and the setting is applied again
+    /// at the next start.
     func pauseCompactions(_ isPaused: Bool) {
         for family in families {
             "disable_auto_compactions".withCString { name in
@@ -234,14 +235,14 @@ final class OpenDatabase: @unchecked Sendable {
         }
     }
 
-    /// A number that RocksDB keeps about a column family, 0 if it does not know the name.
+    /// Returns a numeric RocksDB property of a column family, or 0 if the name is unknown.
     func property(_ name: String, of family: ColumnFamily) -> UInt64 {
         var value: UInt64 = 0
         guard rocksdb_property_int_cf(database, handle(family), name, &value) == 0 else { return 0 }
         return value
     }
 
-    /// A text that RocksDB writes about itself, `nil` if it does not know the name.
+    /// Returns a text property of RocksDB, or `nil` if the name is unknown.
     func text(_ name: String) -> String? {
         guard let text = rocksdb_property_value(database, name) else { return nil }
         defer { rocksdb_free(text) }

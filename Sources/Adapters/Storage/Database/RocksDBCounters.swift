@@ -1,8 +1,9 @@
 import CRocksDB
 
-/// What RocksDB counts of its own work in variables of each thread: every comparison of keys, every block it reads.
+/// RocksDB's thread-local performance counters, which count every key comparison and every block read.
 enum RocksDBCounters {
-    /// Nobody reads them, and they cost a tenth of a bulk order. By thread, and threads of a queue change.
+    /// Disables the counters, which are unused and cost a tenth of a bulk order's time. The setting is per thread, and
+    /// a dispatch queue's thread can change, so it must be repeated.
     static func switchOff() {
         rocksdb_set_perf_level(CInt(rocksdb_disable))
     }

@@ -1,10 +1,10 @@
 import CRocksDB
 
-/// Walks the rows of a column family in key order, as they were when the walk began.
+/// Iterates over the rows of a column family in key order, as they were when the iterator was created.
 struct RowIterator: ~Copyable {
     private let iterator: OpaquePointer
     private let options: OpaquePointer
-    /// RocksDB keeps a pointer to it.
+    /// The upper bound, which must stay allocated because RocksDB keeps a pointer to it.
     private let bound: UnsafeMutableRawBufferPointer?
     /// Keeps the database open.
     private let database: OpenDatabase
@@ -23,13 +23,13 @@ struct RowIterator: ~Copyable {
         seek(first)
     }
 
-    /// Begins at the last row of all.
+    /// Starts at the last row of the column family.
     init(lastOf family: ColumnFamily, _ database: OpenDatabase) {
         self.init(database, family, to: nil)
         rocksdb_iter_seek_to_last(iterator)
     }
 
-    /// At the last row that is not after `key`.
+    /// Starts at the last row whose key is at or before `key`.
     init(_ database: OpenDatabase, _ family: ColumnFamily, atOrBefore key: [UInt8]) {
         self.init(database, family, to: nil)
         key.withUnsafeBytes { key in
@@ -63,17 +63,17 @@ struct RowIterator: ~Copyable {
         bound?.deallocate()
     }
 
-    /// Whether there is a row here. After the last one, `check()` tells the end from an error.
+    /// Whether the iterator is at a row. If it is not, call `check()` to distinguish the end from an error.
     var isValid: Bool { rocksdb_iter_valid(iterator) != 0 }
 
-    /// Valid until the next move.
+    /// The current key, which is valid until the iterator moves.
     var key: UnsafeRawBufferPointer {
         var count = 0
         let bytes = rocksdb_iter_key(iterator, &count)
         return UnsafeRawBufferPointer(start: bytes, count: count)
     }
 
-    /// Valid until the next move.
+    /// The current value, which is valid until the iterator moves.
     var value: UnsafeRawBufferPointer {
         var count = 0
         let bytes = rocksdb_iter_value(iterator, &count)
@@ -82,7 +82,7 @@ struct RowIterator: ~Copyable {
 
     func next() { rocksdb_iter_next(iterator) }
 
-    /// Goes to the first row that is not before `key`.
+    /// Moves to the first row whose key is at or after `key`.
     func seek(_ key: [UInt8]) {
         key.withUnsafeBytes { key in
             rocksdb_iter_seek(iterator, key.baseAddress?.assumingMemoryBound(to: CChar.self), key.count)

@@ -1,6 +1,6 @@
 import CRocksDB
 
-/// Rows that are written together or not at all.
+/// A set of rows that is written atomically.
 struct WriteBatch: ~Copyable {
     let handle: OpaquePointer
     private let database: OpenDatabase
@@ -45,7 +45,7 @@ struct WriteBatch: ~Copyable {
         }
     }
 
-    /// Deletes all rows from `first` on and before `end`.
+    /// Deletes all rows from `first` up to, but not including, `end`.
     func delete(_ family: ColumnFamily, from first: [UInt8], to end: [UInt8]) {
         first.withUnsafeBytes { first in
             end.withUnsafeBytes { end in

@@ -10,7 +10,7 @@ package enum Directory {
         guard fsync(directory) == 0 else { throw .system(path, "sync the directory", errno: errno) }
     }
 
-    /// Makes the directory and those above it, readable by the owner only, and syncs each new entry.
+    /// Creates the directory and its parents, accessible only to the owner, and syncs each new entry.
     static func create(_ path: String) throws(StoreError) {
         if exists(path) { return }
         let parent = parent(of: path)
@@ -23,7 +23,7 @@ package enum Directory {
 
     static func exists(_ path: String) -> Bool { access(path, F_OK) == 0 }
 
-    /// Any entry of the directory; `nil` if it is empty. A file system's own `lost+found` does not count.
+    /// Returns any entry of the directory, or `nil` if it is empty. Ignores `lost+found`.
     static func firstEntry(_ path: String) throws(StoreError) -> String? {
         guard let directory = opendir(path) else { throw .system(path, "list the directory", errno: errno) }
         defer { closedir(directory) }

@@ -16,9 +16,10 @@ public final class DiskSpace: Sendable {
     private let nowMilliseconds: @Sendable () -> UInt64
     private let reading = Mutex(Reading())
 
+    /// Creates a monitor for a file system.
     /// - Parameters:
-    ///   - path: Any directory of the file system.
-    ///   - reserveBytes: Free space to keep.
+    ///   - path: Any directory on the file system.
+    ///   - reserveBytes: The free space to keep in reserve.
     public convenience init(path: String, reserveBytes: UInt64) {
         self.init(
             reserveBytes: reserveBytes,
@@ -50,7 +51,7 @@ public final class DiskSpace: Sendable {
         }
     }
 
-    /// What an ordinary user may still write, in bytes.
+    /// Returns the number of bytes available to an unprivileged user.
     public static func freeBytes(at path: String) -> UInt64? {
         var status = statvfs()
         guard statvfs(path, &status) == 0 else { return nil }

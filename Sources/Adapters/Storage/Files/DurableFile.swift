@@ -2,7 +2,7 @@ import Glibc
 
 /// Small files that have either their old or their new content after a crash (safety rule 25).
 package enum DurableFile {
-    /// Writes to a temporary name, syncs, renames, syncs the directory.
+    /// Writes a file atomically: writes and syncs a temporary file, renames it, and syncs the directory.
     package static func write(_ text: String, to path: String) throws(StoreError) {
         let temporary = path + ".new"
         let file = open(temporary, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0o600)
@@ -29,10 +29,10 @@ package enum DurableFile {
         }
     }
 
-    /// The largest file that `read` takes, in bytes.
+    /// The maximum number of bytes that `read` returns.
     private static let readLimit = 4096
 
-    /// - Returns: `nil` if there is no such file. Bytes beyond the first 4096 are left out.
+    /// Returns the first 4,096 bytes of a file, or `nil` if it does not exist.
     package static func read(_ path: String) throws(StoreError) -> String? {
         let file = open(path, O_RDONLY | O_CLOEXEC)
         guard file >= 0 else {

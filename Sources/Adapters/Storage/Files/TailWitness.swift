@@ -13,7 +13,7 @@ import Replication
 /// A torn write therefore leaves the other slot intact. Used only on the storage thread.
 final class TailWitness {
     private static let slotBytes = 24
-    /// Between two syncs, in seconds.
+    /// The interval between syncs, in seconds.
     private static let syncInterval = 1
 
     private let file: Int32
@@ -21,9 +21,9 @@ final class TailWitness {
     private var turn = 0
     private var lastSync = 0
 
-    /// Opens the file, or makes it.
+    /// Opens the file, creating it if necessary.
     ///
-    /// - Throws: `StoreError` if the system refuses.
+    /// - Throws: `StoreError` if a system call fails.
     init(path: String) throws(StoreError) {
         let file = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
         self.file = file
@@ -42,12 +42,12 @@ final class TailWitness {
         _ = close(file)
     }
 
-    /// The most that was ever written here.
+    /// The highest values ever written to the file.
     var witness: StoreWitness { latest }
 
-    /// A batch is durable.
+    /// Records that a batch is durable.
     ///
-    /// - Returns: Whether the file took it. A file that can't be written is as bad as a database that can't.
+    /// - Returns: Whether the write succeeded. A failure here is as serious as a failed database write.
     func note(feedSequence: UInt64, roundBound: UInt64) -> Bool {
         let seen = latest.merged(with: StoreWitness(feedSequence: feedSequence, roundBound: roundBound))
         guard seen != latest else { return true }

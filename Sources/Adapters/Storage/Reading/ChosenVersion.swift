@@ -7,11 +7,11 @@ public import Replication
 /// taken.
 public struct ChosenVersion: Hashable, Sendable {
     public let key: RegisterKey
-    /// `nil`: the register was touched, but no chosen version of it is known here.
+    /// The latest chosen version, or `nil` if the register has a row but no version is known to be chosen.
     public let version: Version?
-    /// The ballot under which `version` is held, `nil` if it comes from the history.
+    /// The ballot under which `version` is held, or `nil` if it comes from the history.
     public let ballot: Ballot?
-    /// A later version was accepted here and is not known to be chosen; `version` is the one before it.
+    /// Whether a later version was accepted here but is not known to be chosen. If so, `version` is the one before it.
     public let isPending: Bool
 
     public init(key: RegisterKey, version: Version?, ballot: Ballot?, isPending: Bool) {

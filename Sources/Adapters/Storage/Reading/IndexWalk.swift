@@ -25,15 +25,15 @@ public final class IndexWalk {
     /// The current row, or `nil` after the last one.
     public var row: [UInt8]? { isValid ? [UInt8](rows.key) : nil }
 
-    /// Goes on to the next row.
+    /// Advances to the next row.
     public func next() {
         rows.next()
         check()
     }
 
-    /// Goes on to the first row that is not before this one, and never back.
+    /// Advances to the first row at or after `row`. Never moves backward.
     ///
-    /// - Returns: What it cost, in rows that could have been looked at meanwhile.
+    /// - Returns: The cost, as the number of rows that could have been read in the same time.
     public func advance(to row: [UInt8]) -> Int {
         // Stepping is faster than seeking for a nearby row.
         for steps in 0...patience {
@@ -51,7 +51,7 @@ public final class IndexWalk {
     private var isValid: Bool { !isOver && rows.isValid }
 
     private func find(_ row: [UInt8]) {
-        // RocksDB wants its bounds in order.
+        // RocksDB does not allow seeking past the upper bound.
         isOver = end.map { !row.lexicographicallyPrecedes($0) } ?? false
         guard !isOver else { return }
         rows.seek(row)
@@ -65,7 +65,7 @@ public final class IndexWalk {
 }
 
 extension Store {
-    /// The index rows that begin with `prefix`, from the first one that is not before `first`.
+    /// Returns the index rows that begin with `prefix`, starting at the first one at or after `first`.
     public func index(prefix: [UInt8], from first: [UInt8]) -> IndexWalk {
         IndexWalk(self, prefix: prefix, from: first)
     }

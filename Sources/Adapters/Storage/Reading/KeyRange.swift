@@ -1,19 +1,19 @@
 public import Replication
 
-/// A stretch of register keys in byte order.
+/// A range of register keys in byte order.
 public struct KeyRange: Hashable, Sendable {
     /// Inclusive.
     let first: [UInt8]
-    /// Exclusive; `nil`: to the end.
+    /// The exclusive upper bound, or `nil` for no bound.
     let end: [UInt8]?
 
-    /// All keys that begin with this text; all keys if it is empty.
+    /// Creates the range of all keys that begin with `prefix`. An empty prefix covers every key.
     public init(prefix: String) {
         first = Array(prefix.utf8)
         end = KeyRange.successor(ofPrefix: first)
     }
 
-    /// The keys from one to another, both included.
+    /// Creates a range that includes both of its bounds.
     public init(from first: RegisterKey, through last: RegisterKey) {
         self.first = first.bytes
         self.end = last.bytes + [0]
@@ -24,20 +24,20 @@ public struct KeyRange: Hashable, Sendable {
         self.end = end
     }
 
-    /// What is left of the range after this key: for the next page of a list.
+    /// Returns the part of the range after `key`, for reading the next page of a list.
     public func after(_ key: RegisterKey) -> KeyRange { starting(key.bytes + [0]) }
 
-    /// What is left of the range from this key on.
+    /// Returns the part of the range that starts at `key`.
     public func starting(at key: RegisterKey) -> KeyRange { starting(key.bytes) }
 
     private func starting(_ key: [UInt8]) -> KeyRange {
         KeyRange(first: first.lexicographicallyPrecedes(key) ? key : first, end: end)
     }
 
-    /// RocksDB wants its bounds in order.
+    /// Whether the range is empty. Check this first, because RocksDB requires its bounds to be in order.
     var isEmpty: Bool { end.map { !first.lexicographicallyPrecedes($0) } ?? false }
 
-    /// The first key after all that begin with `prefix`; `nil` if there is no key after them.
+    /// Returns the first key after all keys that begin with `prefix`, or `nil` if there is no such key.
     package static func successor(ofPrefix prefix: [UInt8]) -> [UInt8]? {
         var end = prefix
         while let last = end.popLast() {

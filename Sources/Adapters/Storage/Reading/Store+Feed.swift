@@ -2,25 +2,25 @@ import Paxos
 public import Replication
 
 extension Store {
-    /// What an entry counts besides its content, in bytes, roughly its size in a message.
+    /// The approximate overhead of an entry in a message, in bytes, excluding its content.
     private static let entryBytes = 64
     /// The number of versions per read. More than that may not fit in the page.
     private static let versionsAtOnce = 256
 
-    /// The last position on disk, 0 if there is none.
+    /// The last position on disk, or 0 if there is none.
     public var lastFeedPosition: UInt64 { applied.lastPosition }
 
-    /// A page of this store's feed, in order.
+    /// Returns a page of this store's feed, in order.
     ///
-    /// It ends before a row that is not known to be chosen on disk, and before what is not on disk yet, so that a
-    /// cursor never passes over a change: then `next` is below `range.through`, perhaps with no entries, and the rest
-    /// is there a moment later. Registers that have moved on are left out: they are further on in the feed.
+    /// The page ends before any row that is not yet on disk or not known to be chosen, so that a cursor never skips a
+    /// change. In that case `next` is below `range.through`, the page may be empty, and the rest becomes available
+    /// shortly. Registers with a newer acceptance are omitted, because they appear later in the feed.
     ///
     /// - Parameters:
-    ///   - range: The positions asked for.
-    ///   - limit: Entries in the page, at most.
-    ///   - limitBytes: Size of the page, roughly; one entry always fits.
-    /// - Returns: The entries, and the position up to which nothing is missing.
+    ///   - range: The requested positions.
+    ///   - limit: The maximum number of entries.
+    ///   - limitBytes: The approximate maximum size of the page. One entry is always allowed.
+    /// - Returns: The entries, and the position through which the page is complete.
     public func feed(
         _ range: FeedRange,
         limit: Int,
@@ -47,7 +47,7 @@ extension Store {
             if rows.count < limit, next == rows.last?.position ?? next { next = through }
             guard range.withVersions else { return (found, next) }
             let page = try versions(at: found, limitBytes: limitBytes, database) { place, register in
-                // Otherwise the register has moved on.
+                // A different position means that the register has a newer acceptance.
                 guard register.feedSequence == place.sequence else { return nil }
                 return FeedEntry(
                     sequence: place.sequence,
@@ -60,7 +60,7 @@ extension Store {
         }
     }
 
-    /// The first rows at positions that have all been written.
+    /// Returns up to `limit` rows in a range of positions, all of which must have been written.
     private func feedRows(
         at positions: ClosedRange<UInt64>,
         limit: Int,
@@ -113,10 +113,10 @@ extension Store {
         return (entries, nil)
     }
 
-    /// Everything accepted after a position, chosen or not, for a node that enters an epoch.
+    /// Returns a page of all acceptances after a position, chosen or not, for a node that is entering an epoch.
     ///
-    /// - Returns: The registers' present rows, the position up to which nothing is missing, and whether there was
-    ///   nothing after it when this was read. A register that moved on meanwhile has its newer row.
+    /// - Returns: The registers' current rows, the position through which the page is complete, and whether that was
+    ///   the end of the feed at the time of reading. A register that changed in the meantime has its newer row.
     public func mergePage(
         after position: UInt64,
         limit: Int,

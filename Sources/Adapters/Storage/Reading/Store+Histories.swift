@@ -1,22 +1,23 @@
 public import Paxos
 public import Replication
 
-/// A register with what came before, as far as this node knows it.
+/// A register and its earlier versions, as far as this node has them.
 public struct ChosenHistory: Sendable {
     public let chosen: ChosenVersion
-    /// Ascending, the chosen version last; only that one where there are more than were asked for.
+    /// The versions in ascending order, ending with the chosen one. If the history is longer than the requested depth,
+    /// this contains only the chosen version.
     public let versions: [Version]
 }
 
 extension Store {
-    /// The registers of a stretch with their histories, ascending by key, at most `limit`.
+    /// Returns the registers in a key range with their histories.
     ///
     /// - Parameters:
-    ///   - after: Registers above this key; `nil`: from the first one.
-    ///   - through: Up to this key; `nil`: to the last one.
-    ///   - limit: At most so many.
-    ///   - depth: Longer histories are left out.
-    /// - Returns: Also those that are pending, or of which no version is known to be chosen.
+    ///   - after: The exclusive lower bound, or `nil` to start at the first key.
+    ///   - through: The inclusive upper bound, or `nil` to continue to the last key.
+    ///   - limit: The maximum number of registers.
+    ///   - depth: The maximum length of a history. Longer ones are omitted.
+    /// - Returns: The registers in key order, including those that are pending or have no known chosen version.
     public func histories(
         after: RegisterKey?,
         through: RegisterKey?,

@@ -2,8 +2,8 @@ public import Paxos
 public import Replication
 
 extension Store {
-    /// Chosen versions of a register by number, both ends included, ascending, at most `limit`; the latest one is
-    /// among them. Those that this node missed are missing.
+    /// Returns up to `limit` chosen versions of a register in ascending order, from `first` through `last`. The current
+    /// version is included if it is in the range. Versions that this node missed are omitted.
     public func history(
         _ key: RegisterKey,
         from first: UInt64 = 1,

@@ -48,7 +48,7 @@ extension Store {
         return first.range == second.range && second.rank - first.rank <= widestGap
     }
 
-    /// `indices`: of keys in ascending order.
+    /// Reads the rows of several keys with one iterator. `indices` must select the keys in ascending order.
     private func walk(
         _ indices: ArraySlice<Int>,
         of keys: [RegisterKey],

@@ -14,7 +14,7 @@ extension Store {
             let keys = KeyRange(prefix: range.prefix.text)
             let rows = RowIterator(database, .register, from: keys.first, to: keys.end)
             while rows.isValid {
-                // Numbers of another length may begin with the same digits.
+                // Numbers of a different length can begin with the same digits.
                 if let key = RegisterKey(checking: rows.key), let place = key.place,
                     place.range == range
                 {
@@ -27,7 +27,7 @@ extension Store {
         return touched
     }
 
-    /// This node's view of a register; `nil` if it was never touched here. See `ChosenVersion` for what it is not.
+    /// Returns this node's view of a register, or `nil` if it has no row here. See `ChosenVersion` for its limitations.
     public func chosenVersion(_ key: RegisterKey) -> ChosenVersion? {
         reading { database in try chosenVersion(key, database) }
     }
@@ -71,14 +71,14 @@ extension Store {
         }
     }
 
-    /// What a register row, read a moment ago, stands for now.
+    /// The current meaning of a register row that was just read.
     enum LocalView {
         case version(ChosenVersion)
-        /// The register may have another row by now: look again.
+        /// The register may have a newer row by now, so it must be read again.
         case movedOn(UInt64)
     }
 
-    /// Whether an acceptance is chosen, pending or gone.
+    /// Whether an acceptance is chosen, pending or superseded.
     enum Standing {
         case chosen
         case pending
@@ -88,7 +88,7 @@ extension Store {
         case settledMeanwhile
     }
 
-    /// How the acceptance at this position stands; `settledThrough` was taken before its row was read.
+    /// Returns the state of the acceptance at a position. `settledThrough` must have been read before the row was.
     func standing(at position: UInt64, settledThrough: UInt64, _ database: OpenDatabase) throws -> Standing {
         // The common case. Only the newest acceptances need a feed lookup.
         if position <= settledThrough || overlay.contains(position) { return .chosen }
@@ -115,10 +115,10 @@ extension Store {
         }
     }
 
-    /// The latest version known to be chosen before an acceptance that is not: its base, or an earlier one when this node
-    /// missed versions in between. So the view of a register never goes back to nothing.
+    /// Returns the latest version known to be chosen before a pending acceptance. This is its base, or an earlier
+    /// version if this node missed some, so a register never appears to become empty again.
     ///
-    /// If the history has the very version that was accepted, it was chosen before, under a lower ballot.
+    /// If the history contains the accepted version itself, that version was already chosen under a lower ballot.
     private func pendingView(
         _ row: RegisterRow,
         of key: RegisterKey,
@@ -131,7 +131,7 @@ extension Store {
         return ChosenVersion(key: key, version: before, ballot: nil, isPending: true)
     }
 
-    /// The latest version in the history with this number or a lower one.
+    /// Returns the latest version in the history whose number is at most `number`.
     private func historic(_ key: RegisterKey, upTo number: UInt64, _ database: OpenDatabase) throws -> Version? {
         let rows = RowIterator(database, .history, atOrBefore: HistoryRow.key(key, number))
         guard rows.isValid else {

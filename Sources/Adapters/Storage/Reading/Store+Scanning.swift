@@ -15,8 +15,8 @@ public struct ScannedRegister: ~Copyable {
         self.store = store
     }
 
-    /// What this node shows for it, looked up when asked for. `nil` only if the register is not there any more, which
-    /// does not happen.
+    /// Looks up this node's view of the register. The result would be `nil` only if the register had been deleted,
+    /// which never happens.
     public func chosenVersion() -> ChosenVersion? {
         store.reading { database in
             switch try store.view(row, of: key, settledThrough: settledThrough, database) {
@@ -26,20 +26,20 @@ public struct ScannedRegister: ~Copyable {
         }
     }
 
-    /// The content of the latest version known to be chosen; `nil` if none is.
+    /// Returns the content of the latest version known to be chosen, or `nil` if there is none.
     public func content() -> [UInt8]? { chosenVersion()?.version?.content }
 }
 
-/// Whether a scan goes on.
+/// Whether a scan continues.
 public enum ScanStep: Hashable, Sendable {
     case next
     case stop
 }
 
 extension Store {
-    /// Visits the registers of a range in key order; for searches that look at many and keep few.
+    /// Visits the registers of a range in key order. This suits searches that examine many registers and keep few.
     ///
-    /// Pending ones are visited too. Rows that are written meanwhile are not seen.
+    /// Pending registers are included. Rows written during the scan are not visible.
     public func scanKeys(_ range: KeyRange, _ visit: (borrowing ScannedRegister) -> ScanStep) {
         guard !range.isEmpty else { return }
         reading { database in
@@ -62,9 +62,9 @@ extension Store {
         }
     }
 
-    /// The registers of a range for which a chosen version is known, in key order.
+    /// Returns the registers of a range that have a known chosen version, in key order.
     ///
-    /// - Returns: At most `limit`. For the next page ask for `range.after(last.key)`.
+    /// - Returns: At most `limit` registers. To get the next page, pass `range.after(last.key)`.
     public func scanChosen(_ range: KeyRange, limit: Int) -> [ChosenVersion] {
         var found: [ChosenVersion] = []
         guard limit > 0 else { return [] }
@@ -75,15 +75,16 @@ extension Store {
         return found
     }
 
-    /// Index rows that begin with `prefix`, in byte order, at most `limit`; with `after`, the last row of the page
-    /// before, those after it. Hints: see `IndexRules`.
+    /// Returns up to `limit` index rows that begin with `prefix`, in byte order. To get the next page, pass the last
+    /// row as `after`. Rows are only hints, as `IndexRules` explains.
     public func indexScan(prefix: [UInt8], after: [UInt8]? = nil, limit: Int) -> [[UInt8]] {
         indexSearch(prefix: prefix, after: after, limit: limit, containing: []).rows
     }
 
-    /// Looks at `limit` index rows as `indexScan` does, and returns those that contain `text`.
+    /// Examines `limit` index rows as `indexScan` does, and returns those that contain `text`.
     ///
-    /// - Returns: The rows; how many were looked at; and the last of these, `nil` when there were fewer than `limit`.
+    /// - Returns: The matching rows, the number of rows examined, and the last row examined, which is `nil` if there
+    ///   were fewer than `limit`.
     public func indexSearch(
         prefix: [UInt8],
         after: [UInt8]?,

@@ -1,12 +1,12 @@
-/// Estimates for the status page and for metrics; cheap, and never exact.
+/// Inexpensive estimates for the status page and metrics.
 extension Store {
-    /// Registers that were ever touched here.
+    /// The approximate number of registers in this store.
     public var approximateKeyCount: UInt64 { estimatedRows(.register) }
 
-    /// Versions kept, present and replaced.
+    /// The approximate number of stored versions, both current and replaced.
     public var approximateVersionCount: UInt64 { estimatedRows(.register) + estimatedRows(.history) }
 
-    /// Memory that the database holds, in bytes: newest rows, cached blocks, open files.
+    /// The database's memory use in bytes, which covers the newest rows, cached blocks and open files.
     public var memoryUse: Int {
         let database = database.open
         return ColumnFamily.allCases.reduce(database.cacheBytes) { sum, family in
@@ -15,7 +15,7 @@ extension Store {
         }
     }
 
-    /// Table files on disk, in bytes, without logs.
+    /// The size of the table files on disk in bytes, excluding logs.
     public var diskUse: UInt64 { database.open.fileBytes }
 
     /// RocksDB's statistics on writes, syncs and stalls, for diagnosing a slow disk.

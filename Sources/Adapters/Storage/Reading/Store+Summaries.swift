@@ -2,14 +2,14 @@ public import Paxos
 public import Replication
 
 extension Store {
-    /// What this store holds of a stretch of registers, chosen or not, for a comparison with a peer's.
+    /// Summarizes the registers in a key range, chosen or not, for comparison with a peer.
     ///
     /// - Parameters:
-    ///   - after: Registers above this key; `nil`: from the first one.
-    ///   - through: Up to this key; `nil`: to the last one.
-    ///   - limit: At most so many.
-    ///   - hash: Computes a version's hash from its number, base and content, as its maker did.
-    /// - Returns: Ascending by key.
+    ///   - after: The exclusive lower bound, or `nil` to start at the first key.
+    ///   - through: The inclusive upper bound, or `nil` to continue to the last key.
+    ///   - limit: The maximum number of registers.
+    ///   - hash: Computes a version's hash from its number, base and content, as its proposer did.
+    /// - Returns: The summaries in key order.
     public func summaries(
         after: RegisterKey?,
         through: RegisterKey?,
@@ -18,7 +18,7 @@ extension Store {
     ) -> [RegisterSummary] {
         let first = after.map { $0.bytes + [0] } ?? []
         let end = through.map { $0.bytes + [0] }
-        // RocksDB wants its bounds in order.
+        // RocksDB requires its bounds to be in order.
         if let end, !first.lexicographicallyPrecedes(end) { return [] }
         return reading { database in
             var found: [RegisterSummary] = []

@@ -34,7 +34,7 @@ package struct HistoryRow {
         bytes.append(contentsOf: version.content)
     }
 
-    /// The number in a row's key.
+    /// Parses the version number from a row's key.
     static func number(_ key: UnsafeRawBufferPointer) throws(MalformedRow) -> UInt64 {
         guard key.count > 9 else { throw MalformedRow(what: "history key") }
         var reader = RowReader(UnsafeRawBufferPointer(rebasing: key.suffix(8)), "history key")

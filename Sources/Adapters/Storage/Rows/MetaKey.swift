@@ -1,8 +1,8 @@
 import Replication
 
-/// The keys of `meta`. Values are numbers of 8 bytes, except for the identity's text.
+/// The keys of `meta`. Values are 8-byte numbers unless noted otherwise.
 enum MetaKey {
-    /// The text of the identity file, so that the two are known to belong together.
+    /// The text of the identity file, which proves that the file and the database belong together.
     static let identity = [UInt8]("identity".utf8)
     /// See `RoundBound`.
     static let roundBound = [UInt8]("round-bound".utf8)
@@ -11,11 +11,11 @@ enum MetaKey {
     /// How many synced batches this store has ever written, this one included.
     static let commitSequence = [UInt8]("commit-sequence".utf8)
 
-    /// 1 once the store is known to have forgotten votes or promises.
+    /// Set to 1 once the store is known to have lost votes or promises.
     static let quarantine = [UInt8]("quarantine".utf8)
 
-    /// The membership that this store has entered, and the one that it has sealed its earlier epochs for: the content of
-    /// their registers.
+    /// The membership that this store has entered, and the one that it has sealed its earlier epochs for. Each value is
+    /// the content of that membership's register.
     static let membership = [UInt8]("membership".utf8)
     static let sealed = [UInt8]("sealed".utf8)
 
@@ -24,7 +24,7 @@ enum MetaKey {
 
     private static let witnessPrefix = [UInt8]("witness/".utf8)
 
-    /// The most that is known of another node's store: two numbers.
+    /// The key for the highest feed position and round bound seen from another node's store.
     static func witness(_ store: StoreID) -> [UInt8] { witnessPrefix + [UInt8](ordered: store.rawValue) }
 
     /// The keys of all witnesses.
@@ -33,14 +33,14 @@ enum MetaKey {
 
     private static let cursorPrefix = [UInt8]("cursor/".utf8)
 
-    /// How far another store's feed is known.
+    /// The key for the position through which another store's feed has been replicated.
     static func cursor(_ store: StoreID) -> [UInt8] { cursorPrefix + [UInt8](ordered: store.rawValue) }
 
     /// The keys of all cursors.
     static let cursors = cursorPrefix
     static let cursorsEnd = [UInt8]("cursor0".utf8)
 
-    /// The store in the key of a cursor or a witness.
+    /// Parses the store ID from the key of a cursor or a witness.
     static func store(_ key: UnsafeRawBufferPointer) throws(MalformedRow) -> StoreID {
         guard let slash = key.firstIndex(of: UInt8(ascii: "/")) else { throw MalformedRow(what: "meta") }
         var reader = RowReader(UnsafeRawBufferPointer(rebasing: key[(slash + 1)...]), "meta")

@@ -1,14 +1,14 @@
 import Paxos
 import Replication
 
-/// A row of `register`, decoded except for the content, which stays where it lies.
+/// A row of `register`, decoded except for the content, which is not copied.
 ///
 /// Key: the register key's text. Value, format 1:
 ///
 ///     1                            one byte, the format
 ///     flags                        one byte; bit 0: a base follows
 ///     epoch, round, node           the ballot, variable-length integers
-///     number                       the version's, variable-length integer
+///     number                       the version number, a variable-length integer
 ///     base                         16 bytes, only with bit 0
 ///     hash                         16 bytes
 ///     feed position                variable-length integer
@@ -22,7 +22,7 @@ package struct RegisterRow {
     let base: ValueHash
     let hash: ValueHash
     let feedSequence: UInt64
-    /// Valid as long as the row's bytes are.
+    /// The content, which is valid only as long as the row's bytes are.
     let content: UnsafeRawBufferPointer
 
     package init(_ bytes: UnsafeRawBufferPointer) throws(MalformedRow) {

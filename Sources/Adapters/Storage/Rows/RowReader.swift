@@ -11,7 +11,7 @@ package struct RowReader {
     private var rest: UnsafeRawBufferPointer
     private let what: String
 
-    /// `what` names the kind of row, for the error.
+    /// Creates a reader. `what` names the kind of row in error messages.
     package init(_ bytes: UnsafeRawBufferPointer, _ what: String) {
         self.rest = bytes
         self.what = what
@@ -29,7 +29,7 @@ package struct RowReader {
         var value: UInt64 = 0
         for shift in stride(from: UInt64(0), to: 64, by: 7) {
             let byte = try byte()
-            // The tenth byte has one bit.
+            // The tenth byte can hold only one bit.
             guard shift < 63 || byte <= 1 else { throw malformed }
             value |= UInt64(byte & 0x7f) << shift
             if byte < 0x80 { return value }
@@ -61,7 +61,7 @@ package struct RowReader {
         )
     }
 
-    /// Everything that is left.
+    /// Returns the unread bytes.
     func remainder() -> UnsafeRawBufferPointer { rest }
 
     func end() throws(MalformedRow) {

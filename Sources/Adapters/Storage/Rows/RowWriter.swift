@@ -11,7 +11,7 @@ extension [UInt8] {
         append(UInt8(rest))
     }
 
-    /// Eight bytes whose order is the numbers' order.
+    /// Appends eight big-endian bytes, so that byte order matches numeric order.
     mutating func appendOrdered(_ value: UInt64) {
         Swift.withUnsafeBytes(of: value.bigEndian) { append(contentsOf: $0) }
     }
@@ -27,7 +27,7 @@ extension [UInt8] {
         appendVariable(UInt64(ballot.step) << 16 | UInt64(ballot.node))
     }
 
-    /// A number as a key or a value of its own.
+    /// Encodes a number as a standalone key or value.
     init(ordered value: UInt64) {
         self = []
         reserveCapacity(8)

@@ -15,7 +15,7 @@ final class AppliedPositions: Sendable {
     /// Every acceptance on disk up to this position is chosen or superseded.
     var settledThrough: UInt64 { settled.load(ordering: .acquiring) }
 
-    /// The last position on disk; no row will appear at or below it any more.
+    /// The last position on disk. No new row will appear at or below it.
     var lastPosition: UInt64 { last.load(ordering: .acquiring) }
 
     func raise(settledThrough: UInt64, last position: UInt64) {

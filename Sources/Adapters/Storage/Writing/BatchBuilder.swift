@@ -9,17 +9,17 @@ struct BatchBuilder {
     private let rules: IndexRules
     private var registers: [(key: RegisterKey, write: Int)] = []
     private var index = IndexChanges()
-    // Reused from row to row.
+    // Buffers that are reused for each row.
     private var key: [UInt8] = []
     private var value: [UInt8] = []
 
     /// Whether the batch has to be synced.
     private(set) var mustSync = false
-    /// The last feed position in the batch, 0 if there is none.
+    /// The last feed position in the batch, or 0 if there is none.
     private(set) var lastPosition: UInt64 = 0
-    /// The last round bound in the batch, 0 if there is none.
+    /// The last round bound in the batch, or 0 if there is none.
     private(set) var roundBound: UInt64 = 0
-    /// The last settled position in the batch, 0 if there is none.
+    /// The last settled position in the batch, or 0 if there is none.
     private(set) var settledThrough: UInt64 = 0
 
     init(rules: IndexRules) {
@@ -115,7 +115,7 @@ struct BatchBuilder {
     private mutating func deleteIndexes(_ key: RegisterKey, of previous: Version, exceptOf current: Version) {
         let old = rules.rows(key, previous)
         guard !old.isEmpty else { return }
-        // A row can be one of those that stay as it is.
+        // Keep the rows that the new version also has, and those that are meant to outlast their version.
         let kept = rules.rows(key, current) + rules.lasting(old)
         for row in old where !kept.contains(row) { index.delete(row) }
     }

@@ -11,7 +11,7 @@ final class FeedTail: Sendable {
         /// The position that the ring began with.
         var origin: UInt64 = 1
         var last: UInt64 = 0
-        /// `nil` where the register has moved on.
+        /// The rows by position. A slot is `nil` if its register has a newer acceptance.
         var ring: [FeedRow?] = []
 
         func has(_ position: UInt64) -> Bool { position <= last && last - position < ring.count }
@@ -20,13 +20,13 @@ final class FeedTail: Sendable {
     private let limit: Int
     private let state = Mutex(State())
 
-    /// - Parameter limit: How many positions are kept.
+    /// Creates a tail that keeps the last `limit` positions.
     init(limit: Int) {
         precondition(limit > 0, "a ring needs at least one slot")
         self.limit = limit
     }
 
-    /// These are on disk now.
+    /// Records writes that have reached the disk.
     func note(_ writes: [StoreWrite]) {
         state.withLock { state in
             for case .accept(let key, let row, let replacing, _) in writes {
@@ -40,7 +40,8 @@ final class FeedTail: Sendable {
         }
     }
 
-    /// The first rows at these positions, which have all been written; `nil` if only the database has them.
+    /// Returns up to `limit` rows in a range of positions, all of which must have been written. Returns `nil` if they
+    /// are no longer in memory.
     func rows(at positions: ClosedRange<UInt64>, limit: Int) -> [(position: UInt64, row: FeedRow)]? {
         state.withLock { state in
             guard state.has(positions.lowerBound) else { return nil }

@@ -1,6 +1,6 @@
 import Glibc
 
-/// The index rows that one batch adds and takes away, gathered to be written in byte order.
+/// Collects the index rows that one batch adds and deletes, so that they can be written in byte order.
 struct IndexChanges {
     private struct Change {
         /// In `bytes`.
@@ -15,7 +15,7 @@ struct IndexChanges {
 
     mutating func delete(_ row: [UInt8]) { add(row, isDeletion: true) }
 
-    /// Changes of one row keep their order: sorting is stable.
+    /// Writes the changes in byte order. The sort is stable, so changes to the same row keep their order.
     func write(to batch: borrowing WriteBatch) {
         bytes.withUnsafeBytes { bytes in
             guard let start = bytes.baseAddress else { return }

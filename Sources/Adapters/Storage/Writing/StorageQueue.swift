@@ -2,20 +2,20 @@ import Dispatch
 import Replication
 import Synchronization
 
-/// The one place that writes: everything that is queued when the disk is free becomes one batch and one sync.
+/// The store's write queue. Whenever the disk is idle, all queued writes become one batch with one sync.
 ///
 ///     enqueue --> [writes] --(first one wakes the thread)--> one WriteBatch --> onDurable(through)
 ///
-/// Blocking calls happen on a dispatch queue of its own, never on a thread of the cooperative pool.
+/// Blocking calls run on a dedicated dispatch queue, never on a thread of the cooperative pool.
 final class StorageQueue: Sendable {
     private struct State {
         var writes: [StoreWrite] = []
-        /// The commit sequence of the last write in `writes`; `nil` when nothing is to be reported.
+        /// The commit sequence of the last write in `writes`, or `nil` if there is nothing to report.
         var through: UInt64?
         /// Writes that were passed to the database and have not completed.
         var inHand = 0
         var isWoken = false
-        /// A batch is being written, and has not been reported.
+        /// Whether a batch is being written and has not been reported yet.
         var isWriting = false
         var isClosed = false
         var onDurable: (@Sendable (UInt64) -> Void)?
@@ -101,7 +101,7 @@ final class StorageQueue: Sendable {
         report?(through)
     }
 
-    /// Writes that are not yet done.
+    /// The number of writes that have not completed.
     var count: Int { state.withLock { $0.writes.count + $0.inHand } }
 
     var counters: StoreCounters { state.withLock { $0.counters } }
@@ -152,7 +152,7 @@ final class StorageQueue: Sendable {
         }
     }
 
-    /// - Returns: What a synced batch holds, for the witness; `nil` for one without a sync.
+    /// Writes one batch. Returns the values for the witness, or `nil` if the batch was not synced.
     private func write(_ writes: [StoreWrite], sequence: UInt64) -> StoreWitness? {
         let database = database.open
         let batch = WriteBatch(database)
@@ -197,7 +197,7 @@ final class StorageQueue: Sendable {
     }
 }
 
-/// Why the queue can't go on.
+/// The reason that the queue cannot continue.
 enum StorageQueueFailure: Sendable {
     case write(String)
     case overflow

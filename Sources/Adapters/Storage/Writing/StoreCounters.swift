@@ -3,9 +3,9 @@ public struct StoreCounters: Hashable, Sendable {
     /// Batches written, with or without a sync.
     public internal(set) var batches: UInt64 = 0
     public internal(set) var syncedBatches: UInt64 = 0
-    /// Single writes in these batches.
+    /// The number of individual writes in those batches.
     public internal(set) var writes: UInt64 = 0
-    /// Synced batches over the store's whole life; on disk with each of them.
+    /// The number of synced batches over the store's lifetime. It is stored with each of them.
     public internal(set) var commitSequence: UInt64 = 0
 
     mutating func add(writes count: Int, wasSynced: Bool) {

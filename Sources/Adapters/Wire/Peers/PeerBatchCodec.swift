@@ -1,23 +1,24 @@
 import Replication
 
-/// A batch of messages between nodes as bytes, in the layout of `proto/peer.proto`.
+/// Encodes and decodes batches of peer messages, in the layout of `proto/peer.proto`.
 ///
-/// The hash of a version does not travel: the receiver computes it, so a hash always fits its content. Written by hand:
-/// generated code takes several times as long, and the cost of a message, times the six that each number needs, bounds
-/// how many numbers a second a cluster can give out.
+/// A version's hash is not transmitted. The receiver computes it, so a hash always matches its content.
+///
+/// The codec is handwritten because generated code is several times slower. Each number takes six messages, so the cost
+/// of a message limits how many numbers per second a cluster can allocate.
 public enum PeerBatchCodec {
-    /// The most bytes of one version's content.
+    /// The maximum size of a version's content, in bytes.
     public static let contentByteLimit = 64 << 10
     /// The most messages of one batch. Senders must respect it, because the receiver rejects larger batches.
     public static let messageLimit = 1 << 14
-    /// The most entries of one page of a feed.
+    /// The maximum number of entries in a page of a feed.
     public static let feedEntryLimit = 1 << 14
-    /// The most versions of one piece of history.
+    /// The maximum number of versions in one history message.
     public static let historyVersionLimit = 1 << 12
-    /// The most bytes of one batch.
+    /// The maximum size of a batch, in bytes.
     public static let batchByteLimit = 32 << 20
-    /// Above every round, position, version number and instant that a node reaches, so that adding to one never
-    /// overflows. The ends of a range may lie above it: `.max` means "to the end".
+    /// An upper bound on every round, position, version number and timestamp, so that adding to one never overflows.
+    /// The ends of a range may exceed it, because `.max` means "to the end".
     public static let counterLimit: UInt64 = 1 << 62
 
     public static func encode(_ messages: [PeerMessage]) -> [UInt8] {
@@ -35,12 +36,12 @@ public enum PeerBatchCodec {
         return writer.bytes
     }
 
-    /// Messages of a kind that this node does not know are left out: they count as lost.
+    /// Decodes a batch. Messages of an unknown kind are skipped and treated as lost.
     public static func decode(_ bytes: [UInt8]) throws(WireError) -> [PeerMessage] {
         try decode(bytes.span.bytes)
     }
 
-    /// The same, straight from a buffer (`ByteBuffer.readableBytesSpan`).
+    /// Decodes a batch directly from a buffer, such as `ByteBuffer.readableBytesSpan`.
     public static func decode(_ bytes: RawSpan) throws(WireError) -> [PeerMessage] {
         try bytes.withUnsafeBytes { (source) throws(WireError) in
             try check(source.count, "batch.bytes", limit: batchByteLimit)
@@ -53,7 +54,7 @@ public enum PeerBatchCodec {
 extension ProtobufReader {
     fileprivate mutating func batch() throws(WireError) -> [PeerMessage] {
         var messages: [PeerMessage] = []
-        // No message is shorter than that, with its length.
+        // Estimate the count from the size of a small message, including its length prefix.
         messages.reserveCapacity(min(byteCount / 24, PeerBatchCodec.messageLimit))
         var count = 0
         var room = PeerBatchCodec.batchByteLimit

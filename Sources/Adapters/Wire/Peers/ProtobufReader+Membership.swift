@@ -1,6 +1,6 @@
 import Replication
 
-/// What is said about epochs.
+/// Decodes messages about membership epochs.
 extension ProtobufReader {
     mutating func membershipMessage(_ kind: Kind) throws(WireError) -> PeerMessage {
         switch kind {

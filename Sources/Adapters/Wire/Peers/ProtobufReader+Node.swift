@@ -1,7 +1,7 @@
 import Paxos
 import Replication
 
-/// Messages about a node: its feed and its heartbeat.
+/// Decodes a node's feed and heartbeat messages.
 extension ProtobufReader {
     mutating func feedRange() throws(WireError) -> FeedRange {
         var after: UInt64 = 0

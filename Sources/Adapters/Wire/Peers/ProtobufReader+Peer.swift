@@ -2,8 +2,8 @@ import Paxos
 import Replication
 
 extension ProtobufReader {
-    /// Reads a `Message` and appends what it says: one message, several for a run, none when it is of a kind that only newer
-    /// nodes know. `room` is how many bytes the contents of runs may still have.
+    /// Reads a `Message` and appends its contents. A run yields several messages, and a kind that only newer nodes know
+    /// yields none. `room` is the number of bytes that the contents of runs may still use.
     mutating func peerMessages(into messages: inout [PeerMessage], room: inout Int) throws(WireError) {
         guard byteCount > 0 else { throw .missing("message") }
         let before = messages.count
@@ -12,7 +12,7 @@ extension ProtobufReader {
                 try skip(tag)
                 continue
             }
-            // Of a field that comes twice the last one counts.
+            // If a field appears twice, the last occurrence wins.
             messages.removeLast(messages.count - before)
             var reader = try self.message()
             do throws(WireError) {
@@ -83,7 +83,7 @@ extension ProtobufReader {
             }
         }
 
-        /// What it is a run of; `nil` for single messages.
+        /// The kind of run, or `nil` for a single message.
         var run: RangeRun.Kind? {
             switch self {
             case .acceptRun: .accept

@@ -1,11 +1,11 @@
 import Paxos
 import Replication
 
-/// What several messages between nodes have in common.
+/// Decodes the parts that several peer messages share.
 extension ProtobufReader {
     mutating func registerKey() throws(WireError) -> RegisterKey {
         let bytes = try bytes()
-        // RegisterKey judges the text; bytes that are no UTF-8 become a character that it refuses.
+        // `RegisterKey` validates the bytes, and rejects any that are not valid UTF-8.
         guard bytes.count <= RegisterKey.longest,
             let key = RegisterKey(checking: bytes)
         else { throw .invalid("key") }
@@ -81,7 +81,7 @@ extension ProtobufReader {
         return epoch
     }
 
-    /// A number that somebody will count on from.
+    /// Reads a counter, and checks that it is small enough to be incremented without overflow.
     mutating func counter(_ name: String) throws(WireError) -> UInt64 {
         let value = try varint()
         guard value < PeerBatchCodec.counterLimit else { throw .invalid(name) }

@@ -1,9 +1,9 @@
 import Paxos
 import Replication
 
-/// Messages about a range of registers.
+/// Decodes messages about a range of registers.
 extension ProtobufReader {
-    /// The longest maps of a promise: a bit for each register.
+    /// The maximum sizes of a promise's bitmaps, which have one bit per register.
     private static let touchedWords = (RegisterRange.size + 63) / 64
     private static let codeWords = (RegisterRange.wholeCodes.count + 63) / 64
 

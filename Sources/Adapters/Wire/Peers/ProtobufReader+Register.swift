@@ -1,7 +1,7 @@
 import Paxos
 import Replication
 
-/// Messages about one register.
+/// Decodes messages about one register.
 extension ProtobufReader {
     /// What a message about one register may hold.
     struct RegisterFields {

@@ -1,7 +1,7 @@
 import Paxos
 import Replication
 
-/// What is said to compare registers.
+/// Decodes the anti-entropy messages that compare registers.
 extension ProtobufReader {
     mutating func summaryPull() throws(WireError) -> SummaryPull {
         var number: UInt64 = 0

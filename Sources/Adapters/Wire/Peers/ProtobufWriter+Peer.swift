@@ -2,7 +2,7 @@ import Paxos
 import Replication
 
 extension ProtobufWriter {
-    /// The fields of `Message`: one of them, its number being the kind.
+    /// Writes the one field of `Message` whose number identifies the message's kind.
     mutating func write(_ message: PeerMessage) {
         switch message {
         case .prepare(let key, let ballot):

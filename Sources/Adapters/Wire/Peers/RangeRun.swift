@@ -1,14 +1,14 @@
 import Paxos
 import Replication
 
-/// Messages in a row that say the same of several registers of a range: what an order for many numbers leads to. They travel
-/// as one, with the range, the ballot and what their contents have in common said once.
+/// Consecutive messages of the same kind about several registers in one range, as a bulk order produces. They are sent
+/// as one message that includes the range, the ballot and their shared content only once.
 ///
-/// Nothing but an encoding: the replica sends, and gets, a message for each register.
+/// This is only an encoding. The replica still sends and receives one message per register.
 struct RangeRun {
-    /// Which messages; the raw value is the field of `Message` for a run of them.
+    /// The kind of messages in the run. The raw value is the run's field number in `Message`.
     enum Kind: UInt32 {
-        /// Of first versions, as a range's promise allows without a phase 1 of each register.
+        /// Accepts of first versions, which a range promise allows without running phase 1 for each register.
         case accept = 19
         case accepted = 20
         case chosen = 21
@@ -18,7 +18,7 @@ struct RangeRun {
     let range: RegisterRange
     let ballot: Ballot
 
-    /// The run that a message belongs to, and its place there; `nil` for other messages.
+    /// Returns the run that a message can join and its index in the range, or `nil` if it cannot join one.
     static func of(_ message: PeerMessage) -> (run: RangeRun, place: Int)? {
         let found: (Kind, RegisterKey, Ballot)
         switch message {
@@ -29,7 +29,7 @@ struct RangeRun {
         case .chosen(let key, let ballot): found = (.chosen, key, ballot)
         default: return nil
         }
-        // The first release refuses their places.
+        // Exclude CO codes, because the first release rejects their indexes.
         guard let place = found.1.place, !place.isWholeCode else { return nil }
         return (RangeRun(kind: found.0, range: place.range, ballot: found.2), place.index)
     }
@@ -38,7 +38,8 @@ struct RangeRun {
         kind == other.kind && ballot == other.ballot && range == other.range
     }
 
-    /// The places of the messages from `first` on that belong to its run, itself included; empty if it is alone.
+    /// Returns the run that starts at `first` and the range index of each of its messages, or `nil` if no run of at
+    /// least two messages starts there.
     static func places(_ messages: [PeerMessage], from first: Int) -> (run: RangeRun, places: [UInt16])? {
         guard first + 1 < messages.count, let (run, place) = of(messages[first]), let second = of(messages[first + 1]),
             run.isSame(as: second.run)
@@ -54,7 +55,7 @@ struct RangeRun {
 }
 
 extension ProtobufWriter {
-    /// The fields of `Message` for a run of `messages` that begins at `first`.
+    /// Writes the run of `messages` that starts at `first`.
     mutating func write(_ run: RangeRun, _ places: [UInt16], of messages: [PeerMessage], from first: Int) {
         message(run.kind.rawValue) { writer in
             writer.write(1, run.range.prefix)
@@ -71,7 +72,7 @@ extension ProtobufWriter {
         }
     }
 
-    /// Bytes as far as they differ from a model's.
+    /// Writes only the part of `content` that differs from `model`.
     private mutating func write(_ field: UInt32, _ content: [UInt8], as model: [UInt8]) {
         let (head, tail) = content.shared(with: model)
         message(field) { writer in
@@ -86,7 +87,7 @@ extension ProtobufWriter {
 }
 
 extension ProtobufReader {
-    /// Reads a run and appends its messages. `room` is how many bytes their contents may have together.
+    /// Reads a run and appends its messages. `room` limits the total size of their contents, in bytes.
     mutating func rangeRun(
         _ kind: RangeRun.Kind,
         into messages: inout [PeerMessage],
@@ -164,7 +165,7 @@ extension ProtobufReader {
 }
 
 extension [UInt8] {
-    /// How many bytes at the beginning, and at the end of the rest, are those of another array.
+    /// Returns the lengths of the prefix and the non-overlapping suffix that this array shares with another.
     fileprivate func shared(with other: [UInt8]) -> (head: Int, tail: Int) {
         let most = Swift.min(count, other.count)
         return withUnsafeBytes { own in

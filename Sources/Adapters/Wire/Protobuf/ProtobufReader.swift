@@ -1,4 +1,4 @@
-/// Reads protobuf fields one after another. Never reads beyond its bytes, whatever is in them.
+/// Reads protobuf fields one after another. It never reads past the end of its input, even if the input is malformed.
 ///
 ///     while let tag = try reader.tag() {
 ///         switch tag {
@@ -7,11 +7,11 @@
 ///         }
 ///     }
 ///
-/// A field that comes twice counts as it came last. Groups, which proto3 does not have, are malformed.
+/// If a field appears twice, the last occurrence wins. Groups, which proto3 does not have, are rejected as malformed.
 struct ProtobufReader {
-    /// Valid as long as the closure that handed them out runs.
+    /// The input, which is valid only during the closure that provided it.
     private let source: UnsafeRawBufferPointer
-    /// Where the next byte is.
+    /// The offset of the next byte.
     private(set) var position = 0
 
     init(_ source: UnsafeRawBufferPointer) {
@@ -20,7 +20,7 @@ struct ProtobufReader {
 
     var byteCount: Int { source.count }
 
-    /// The next field's tag, `nil` at the end.
+    /// Returns the next field's tag, or `nil` at the end.
     mutating func tag() throws(WireError) -> ProtobufTag? {
         guard position < source.count else { return nil }
         let value = try varint()
@@ -31,7 +31,7 @@ struct ProtobufReader {
 
     @inline(__always)
     mutating func varint() throws(WireError) -> UInt64 {
-        // Nearly all tags and lengths.
+        // Nearly all tags and lengths fit in one byte.
         guard position < source.count, source[position] < 0x80 else { return try longVarint() }
         position += 1
         return UInt64(source[position - 1])
@@ -64,7 +64,7 @@ struct ProtobufReader {
         UInt64(littleEndian: try take(8).loadUnaligned(as: UInt64.self))
     }
 
-    /// Appends the elements of a packed array, as long as there are no more than `limit` in all.
+    /// Appends the elements of a packed array, and throws if the total would exceed `limit`.
     mutating func readFixed64s(into values: inout [UInt64], _ name: String, limit: Int) throws(WireError) {
         let bytes = try bytes()
         guard bytes.count % 8 == 0 else { throw .malformed }
@@ -85,7 +85,7 @@ struct ProtobufReader {
 
     mutating func string() throws(WireError) -> String {
         let bytes = try bytes()
-        // Validating takes longer.
+        // ASCII needs no validation, which is slower.
         if bytes.allSatisfy({ $0 < 0x80 }) { return String(decoding: bytes, as: UTF8.self) }
         guard let text = String(validating: bytes, as: UTF8.self) else { throw .malformed }
         return text

@@ -1,6 +1,6 @@
-/// What stands before a field's value: the field's number and how the value is laid out.
+/// The prefix of a field's value, which holds the field number and the wire type.
 ///
-/// Source: protobuf.dev, "Encoding"; tag = number * 8 + wire type.
+/// Source: protobuf.dev, "Encoding". The tag is the field number times 8, plus the wire type.
 struct ProtobufTag: Equatable {
     let rawValue: UInt32
 

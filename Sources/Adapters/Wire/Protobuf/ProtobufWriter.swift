@@ -7,11 +7,11 @@ struct ProtobufWriter: ~Copyable {
     private var capacity: Int
     private var count = 0
 
-    /// The most bytes of a tag and of a varint.
+    /// The maximum sizes of a tag and a varint, in bytes.
     private static let tagByteLimit = 5
     private static let varintByteLimit = 10
 
-    /// - Parameter capacity: A guess, more than 0.
+    /// Creates a writer with an initial capacity, which must be positive.
     init(capacity: Int) {
         precondition(capacity > 0, "the capacity must be positive")
         memory = .allocate(capacity: capacity)
@@ -34,14 +34,14 @@ struct ProtobufWriter: ~Copyable {
         presentVarint(field, value)
     }
 
-    /// Written even when it is 0, for `optional` fields.
+    /// Writes a varint even if it is 0, as `optional` fields require.
     mutating func presentVarint(_ field: UInt32, _ value: UInt64) {
         makeRoom(ProtobufWriter.tagByteLimit + ProtobufWriter.varintByteLimit)
         append(.varint(field))
         append(varint: value)
     }
 
-    /// A signed number, small ones in few bytes whatever their sign (`sint32`, `sint64`).
+    /// Writes a signed number in ZigZag encoding (`sint32`, `sint64`), which keeps small negative values short.
     mutating func zigZag(_ field: UInt32, _ value: Int64) {
         varint(field, UInt64(bitPattern: (value << 1) ^ (value >> 63)))
     }
@@ -71,7 +71,7 @@ struct ProtobufWriter: ~Copyable {
         presentFixed32(field, value)
     }
 
-    /// Written even when it is 0, for `optional` fields.
+    /// Writes a 32-bit value even if it is 0, as `optional` fields require.
     mutating func presentFixed32(_ field: UInt32, _ value: UInt32) {
         makeRoom(ProtobufWriter.tagByteLimit + 4)
         append(.fixed32(field))
@@ -83,7 +83,7 @@ struct ProtobufWriter: ~Copyable {
         presentString(field, value)
     }
 
-    /// Written even when it is empty, for `optional` fields and elements.
+    /// Writes a string even if it is empty, as `optional` and repeated fields require.
     mutating func presentString(_ field: UInt32, _ value: String) {
         let length = value.utf8.count
         makeRoom(ProtobufWriter.tagByteLimit + ProtobufWriter.varintByteLimit + length)
@@ -99,7 +99,7 @@ struct ProtobufWriter: ~Copyable {
         presentBytes(field, value)
     }
 
-    /// Written even when they are empty, for `optional` fields.
+    /// Writes bytes even if they are empty, as `optional` fields require.
     mutating func presentBytes(_ field: UInt32, _ value: [UInt8]) {
         value.withUnsafeBytes { presentBytes(field, $0) }
     }
@@ -114,7 +114,7 @@ struct ProtobufWriter: ~Copyable {
         count += value.count
     }
 
-    /// 16 bytes, big-endian. Written even when they are 0.
+    /// Writes 16 big-endian bytes, even if they are all 0.
     mutating func presentBytes(_ field: UInt32, high: UInt64, low: UInt64) {
         makeRoom(ProtobufWriter.tagByteLimit + 17)
         append(.bytes(field))
@@ -123,7 +123,7 @@ struct ProtobufWriter: ~Copyable {
         append(littleEndian: low.byteSwapped)
     }
 
-    /// A message, written by `body`. Present even when it is empty.
+    /// Writes the nested message that `body` produces, even if it is empty.
     mutating func message(_ field: UInt32, _ body: (inout ProtobufWriter) -> Void) {
         makeRoom(ProtobufWriter.tagByteLimit + 1)
         append(.bytes(field))
@@ -133,7 +133,7 @@ struct ProtobufWriter: ~Copyable {
         closeMessage(lengthIndex)
     }
 
-    /// Numbers side by side in one field; absent when there are none.
+    /// Writes a packed array, or nothing if it is empty.
     mutating func packed(_ field: UInt32, _ values: [UInt16]) {
         guard !values.isEmpty else { return }
         message(field) { writer in
@@ -144,7 +144,7 @@ struct ProtobufWriter: ~Copyable {
         }
     }
 
-    /// Bytes that hold whole fields already.
+    /// Appends fields that are already encoded.
     mutating func fields(_ raw: [UInt8]) {
         makeRoom(raw.count)
         _ = UnsafeMutableBufferPointer(start: memory + count, count: raw.count).initialize(from: raw)
@@ -153,7 +153,8 @@ struct ProtobufWriter: ~Copyable {
 
     // MARK: - Details
 
-    /// Most messages are shorter than 128 bytes, whose length fits the byte kept for it; longer ones move up.
+    /// Fills in a message's length. One byte was reserved for it, which is enough below 128 bytes. Longer messages are
+    /// shifted to make room.
     private mutating func closeMessage(_ lengthIndex: Int) {
         let length = count - lengthIndex - 1
         guard length >= 0x80 else {
@@ -168,7 +169,7 @@ struct ProtobufWriter: ~Copyable {
         count += length
     }
 
-    /// Every `append` below relies on it.
+    /// Grows the buffer if necessary. Call this before any `append`, which does not check the capacity.
     private mutating func makeRoom(_ byteCount: Int) {
         guard count + byteCount > capacity else { return }
         grow(byteCount)

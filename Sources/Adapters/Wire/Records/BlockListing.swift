@@ -6,7 +6,7 @@ public import Numbering
 /// record.
 public struct BlockListing: Hashable, Sendable {
     public let prefix: BlockPrefix
-    /// `nil`: in the open pool.
+    /// The holder, or `nil` if the block is in the open pool.
     public let holder: OCN?
     /// Whether the block is changing holders, during which none of its numbers can be assigned.
     public let isChanging: Bool

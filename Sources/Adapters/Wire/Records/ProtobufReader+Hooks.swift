@@ -37,7 +37,7 @@ extension ProtobufReader {
     }
 }
 
-/// A webhook's record as far as it was read.
+/// The fields of a webhook's record that have been decoded so far.
 private struct HookFields {
     var id = ""
     var ocn: OCN?

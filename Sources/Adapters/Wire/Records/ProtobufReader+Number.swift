@@ -64,7 +64,7 @@ extension ProtobufReader {
     }
 }
 
-/// A number's record as far as it was read.
+/// The fields of a number's record that have been decoded so far.
 private struct NumberFields {
     var head = RecordHead()
     var id: Identifier?
@@ -108,9 +108,9 @@ private struct NumberFields {
     var sessionGeneration: UInt32 = 0
     var contacts: SubscriberContacts?
 
-    /// Takes one of the fields that nearly every record has.
+    /// Reads one of the fields that nearly every record has.
     ///
-    /// - Returns: Whether the tag was one of them.
+    /// - Returns: Whether the tag belongs to one of those fields.
     mutating func readFrequent(_ tag: ProtobufTag, _ reader: inout ProtobufReader) throws(WireError) -> Bool {
         switch tag {
         case .bytes(3): id = try reader.identifier("id")
@@ -131,9 +131,9 @@ private struct NumberFields {
         return true
     }
 
-    /// Takes one of the others.
+    /// Reads one of the less common fields.
     ///
-    /// - Returns: Whether the tag was one of them.
+    /// - Returns: Whether the tag belongs to one of those fields.
     mutating func readRare(_ tag: ProtobufTag, _ reader: inout ProtobufReader) throws(WireError) -> Bool {
         switch tag {
         case .bytes(16): location = try reader.string()

@@ -62,7 +62,7 @@ extension ProtobufReader {
         return removal
     }
 
-    /// What `ProtobufWriter` makes of ascending numbers.
+    /// Reads ascending numbers, which `ProtobufWriter` encodes as differences.
     private mutating func numbers(_ name: String) throws(WireError) -> [TelephoneNumber] {
         var reader = try message()
         var numbers: [TelephoneNumber] = []
@@ -79,7 +79,7 @@ extension ProtobufReader {
     }
 }
 
-/// A port order as far as it was read.
+/// The fields of a port order that have been decoded so far.
 private struct PortOrderFields {
     var id: Identifier?
     var gaining: OCN?

@@ -55,7 +55,7 @@ extension ProtobufReader {
         return contacts
     }
 
-    /// `kind`: What it has to be; `nil` for either.
+    /// Reads a contact address of the given kind, or of either kind if `kind` is `nil`.
     private mutating func contactAddress(_ kind: ContactKind? = nil) throws(WireError) -> ContactAddress {
         var reader = try message()
         var mail: MailAddress?

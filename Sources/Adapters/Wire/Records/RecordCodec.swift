@@ -1,25 +1,25 @@
 import Numbering
 
-/// Records as the content of versions, in the layout of `proto/records.proto`.
+/// Encodes and decodes records as the content of versions, in the layout of `proto/records.proto`.
 ///
-/// One record has one encoding. A sparse number record takes less than 100 bytes.
+/// Each record has exactly one encoding. A sparse number record takes less than 100 bytes.
 ///
-/// What a newer node put into a record survives a change by an older one when `encode` is given the content that the
-/// change started from: fields of the record itself whose numbers are above all known ones are carried over as they
-/// are. Inside the parts of a record (certificate, contact, ...) they are not, so new fields go into the record. A new
-/// value of an enumeration can't be carried and is refused: nodes are updated before one is used.
+/// Fields that a newer node wrote survive a change by an older node, provided that `encode` receives the content that
+/// the change started from. Top-level fields whose numbers are higher than all known ones are copied unchanged. Unknown
+/// fields in nested messages, such as a certificate or a contact, are not copied, so add new fields at the top level.
+/// An unknown enumeration value is rejected, so upgrade all nodes before using a new one.
 public enum RecordCodec {
-    /// The most bytes of one record: what a version may hold.
+    /// The maximum size of a record in bytes, which is the limit for a version's content.
     public static let byteLimit = PeerBatchCodec.contentByteLimit
 
     // MARK: - Numbers
 
-    /// The record's bytes.
+    /// Encodes a number's record.
     ///
     /// - Parameters:
-    ///   - record: The whole record.
-    ///   - base: The content that the change started from, `nil` for a new record.
-    /// - Returns: The next version's content.
+    ///   - record: The complete record.
+    ///   - base: The content that the change started from, or `nil` for a new record.
+    /// - Returns: The content of the next version.
     public static func encode(_ record: NumberRecord, over base: [UInt8]? = nil) -> [UInt8] {
         var writer = ProtobufWriter(capacity: 160)
         writer.write(record)
@@ -183,7 +183,7 @@ public enum RecordCodec {
         return writer.bytes
     }
 
-    /// The fields with numbers above all known ones, as they are; up to the first malformed byte, should there be one.
+    /// Returns the encoded fields whose numbers are higher than all known ones. Stops at the first malformed byte.
     private static func newerFields(of base: [UInt8], lastKnownField: UInt32) -> [UInt8] {
         var fields: [UInt8] = []
         base.withUnsafeBytes { source in
@@ -196,7 +196,7 @@ public enum RecordCodec {
                     start = reader.position
                 }
             } catch {
-                // What was decoded before was well-formed, so there is nothing to carry over behind this.
+                // The base was decoded successfully earlier, so there is nothing more to preserve after an error.
             }
         }
         return fields

@@ -1,8 +1,9 @@
-/// The text of a UUID in lower case, `0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10`, as its 16 bytes.
+/// Converts between a lowercase UUID, such as `0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10`, and its 16 bytes.
 ///
-/// Most request ids are such texts, and they are most of a small record.
+/// Most request IDs are UUIDs, and as text they would make up most of a small record.
 enum UUIDText {
-    /// `nil` for every other text, UUIDs with capital letters among them, so that each text comes back as it was.
+    /// Parses a lowercase UUID. Returns `nil` for any other text, including an uppercase UUID, so that every text
+    /// survives a round trip unchanged.
     static func bytes(_ text: String) -> (high: UInt64, low: UInt64)? {
         guard text.utf8.count == 36 else { return nil }
         var text = text

@@ -1,4 +1,4 @@
-/// How quickly registers are compared in the background.
+/// The pace of background anti-entropy checks.
 package enum AuditPace {
     /// The pause between stretches.
     package static let pause = Duration.milliseconds(30)

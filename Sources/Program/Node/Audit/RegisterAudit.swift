@@ -19,7 +19,7 @@ package final class RegisterAudit: ClusterAudit {
     /// The maximum number of findings per pass. A node that lacks more should be replaced.
     private static let findingLimit = 1_000
 
-    /// A stretch that looked different.
+    /// A key range that appeared to differ from a peer's.
     private struct Suspicion {
         let neighbour: NodeID
         let after: RegisterKey?
@@ -50,13 +50,13 @@ package final class RegisterAudit: ClusterAudit {
 
     package var conflicts: Int { state.withLock { $0.conflicts.count } }
 
-    /// In Prometheus text format.
+    /// The anti-entropy metrics in Prometheus text format.
     package var metrics: String {
         let (checked, differences, repaired, conflicts) = state.withLock {
             ($0.checked, $0.differences, $0.repaired, $0.conflicts.count)
         }
         return """
-            # HELP e164_audit_registers_total Registers compared with neighbours.
+            # HELP e164_audit_registers_total Records compared with peers.
             # TYPE e164_audit_registers_total counter
             e164_audit_registers_total \(checked)
             # HELP e164_audit_differences_total Registers that differed and stayed so.
@@ -171,7 +171,7 @@ package final class RegisterAudit: ClusterAudit {
         state.withLock { if $0.pass == pass { $0.report = report } }
     }
 
-    /// What still differs in the same way.
+    /// Compares the suspected ranges again, and returns the differences that have persisted.
     private func lasting(_ suspicions: [Suspicion]) async -> [AuditReport.Finding] {
         var findings: [AuditReport.Finding] = []
         for suspicion in suspicions where findings.count < Self.findingLimit {

@@ -11,7 +11,7 @@ extension ReplicaDriver {
     private static let summaryLimit = 8_192
     private static let summaryPatience = Duration.seconds(5)
 
-    /// What this node holds of a stretch.
+    /// Returns summaries of this node's registers in a key range.
     func summaries(after: RegisterKey?, through: RegisterKey?, limit: Int) async -> [RegisterSummary] {
         await onReaderQueue { store in
             store.summaries(after: after, through: through, limit: limit) {

@@ -16,11 +16,12 @@ final class SummaryExchange: Sendable {
 
     private let state = Mutex(State())
 
+    /// Requests a page of summaries from a peer.
     /// - Parameters:
-    ///   - node: Who is asked.
-    ///   - timeout: How long it has.
-    ///   - send: Sends the question with this number; called once the answer can be taken.
-    /// - Returns: `nil` when no answer came in time.
+    ///   - node: The peer to ask.
+    ///   - timeout: How long to wait for the response.
+    ///   - send: Sends the request with the given request number. It is called once the response can be received.
+    /// - Returns: The page, or `nil` if the request timed out.
     func ask(
         _ node: NodeID,
         timeout: Duration,

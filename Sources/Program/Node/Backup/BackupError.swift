@@ -1,4 +1,4 @@
-/// Why a backup can't be made or used, in a sentence for the operator.
+/// The reason that a backup cannot be created or used, as a sentence for the operator.
 public struct BackupError: Error, CustomStringConvertible, Sendable {
     public let description: String
 

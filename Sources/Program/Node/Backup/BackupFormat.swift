@@ -2,17 +2,17 @@ import Crypto
 import Paxos
 import Replication
 
-/// The bytes of a backup.
+/// The file format of a backup.
 ///
 ///     "e164.space backup 1\n"
 ///     frames:  length   4 bytes, big-endian, of the body
 ///              kind     1 byte
 ///              body
-///              check    32 bytes: SHA-256 of the check before (32 zeros before the first), length, kind and body
+///              check    32 bytes: SHA-256 of the previous check (32 zeros for the first), length, kind and body
 ///
-/// The checks are a chain, so no frame can be changed, left out, doubled or moved. The first frame is the head: lines of a
-/// name and a value. The last one is the end: how many registers and versions there are; a file without it is not whole.
-/// Between them are frames of versions, one after the other:
+/// The checks form a chain, so no frame can be changed, omitted, duplicated or moved without detection. The first frame
+/// is the header, with one name and value per line. The last frame holds the counts of registers and versions, and a
+/// file without it is incomplete. The frames in between hold a sequence of versions:
 ///
 ///     key      1 byte length, then the register's key
 ///     number   8 bytes, big-endian
@@ -20,14 +20,15 @@ import Replication
 ///     hash     16 bytes
 ///     content  4 bytes length, big-endian, then the content
 ///
-/// The versions of a register follow each other, ascending; the last of them is what was decided. Each is checked against its
-/// own hash, which nodes compute the same way. An erased version has its original hash, and its content names that hash.
+/// A register's versions are consecutive and ascending, and the last one is its chosen value. Each is checked against
+/// its own hash, which nodes compute the same way. An erased version has its original hash, and its content names that
+/// hash.
 enum BackupFormat {
     static let magic = Array("e164.space backup 1\n".utf8)
-    /// What all versions of the format begin with.
+    /// The prefix that all versions of the format share.
     static let title = Array("e164.space backup ".utf8)
     static let checkBytes = 32
-    /// A frame's largest body; versions are gathered up to `frameBytes`.
+    /// The maximum size of a frame's body. Versions are collected into a frame until it reaches `frameBytes`.
     static let largestBody = 16 << 20
     static let frameBytes = 1 << 20
 

@@ -41,7 +41,7 @@ struct BackupPass {
         }
     }
 
-    /// Registers of a stretch that others hold a later acceptance of.
+    /// Returns the registers in a key range for which peers hold a later acceptance.
     private func doubtful(
         _ neighbours: inout [NodeID],
         _ needed: Int,

@@ -38,13 +38,13 @@ struct BackupReader {
         self.head = head
     }
 
-    /// Hands out the registers, each with its versions, ascending. A register's versions may come in several parts; `isLast`
-    /// says that the part ends with what was decided.
+    /// Iterates over the registers, each with its versions in ascending order. A long history arrives in several parts,
+    /// and `isLast` marks the part that ends with the chosen version.
     ///
     /// - Parameters:
-    ///   - progress: Called after each frame with the bytes that were read.
-    ///   - body: Called for each register's part.
-    /// - Throws: `BackupError`, or what `body` throws.
+    ///   - progress: Called after each frame with the number of bytes read.
+    ///   - body: Called for each part of each register.
+    /// - Throws: `BackupError`, or any error that `body` throws.
     mutating func forEach(
         progress: (UInt64) -> Void,
         _ body: (_ key: RegisterKey, _ versions: [Version], _ isLast: Bool) throws -> Void
@@ -65,7 +65,7 @@ struct BackupReader {
                     versions += 1
                     if let present = open, present.key == key {
                         try checkOrder(key, version, after: last)
-                        // Long histories are handed on in parts.
+                        // Deliver long histories in several parts.
                         if present.versions.count >= 1_000 {
                             try body(key, present.versions, false)
                             open = (key, [version])
@@ -127,7 +127,7 @@ struct BackupReader {
         return (key, version)
     }
 
-    /// The next frame; `nil` at the end of the file.
+    /// Returns the next frame, or `nil` at the end of the file.
     private static func frame(
         _ file: FileHandle,
         _ path: String,

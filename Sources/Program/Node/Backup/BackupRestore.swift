@@ -3,11 +3,11 @@ import Paxos
 import Replication
 import Storage
 
-/// Restores a backup into every store of a new cluster. All stores hold each register under the same ballot, so a
-/// quorum has decided it.
+/// Restores a backup into every store of a new cluster. All stores hold each register under the same ballot, so it
+/// counts as chosen by a quorum.
 ///
 /// No votes carry over. The stores, cluster ID and CA are new, and the first epoch starts with these registers. Nodes
-/// of the old cluster can't connect to it.
+/// of the old cluster can't connect to the new one.
 public enum BackupRestore {
     /// What a backup holds.
     public struct Summary: Sendable {
@@ -21,16 +21,16 @@ public enum BackupRestore {
     /// A low estimate of an empty store's size in bytes.
     private static let emptyStoreBytes: UInt64 = 256 << 10
 
-    /// Writes of one synced batch.
+    /// The number of writes in one synced batch.
     private static let batchSize = 5_000
 
-    /// Reads a backup through and checks every byte of it.
+    /// Reads a whole backup and verifies it.
     ///
     /// - Parameters:
-    ///   - path: The backup.
-    ///   - progress: Called now and then with the part that is done, 0 to 1.
-    /// - Returns: What is in it.
-    /// - Throws: `BackupError` if it is not whole.
+    ///   - path: The backup file.
+    ///   - progress: Called periodically with the completed fraction, from 0 to 1.
+    /// - Returns: A summary of the backup's contents.
+    /// - Throws: `BackupError` if the backup is damaged or incomplete.
     public static func check(_ path: String, progress: (Double) -> Void) throws -> Summary {
         var reader = try BackupReader(path: path)
         let size = Double(max(reader.size, 1))
@@ -45,17 +45,17 @@ public enum BackupRestore {
         )
     }
 
-    /// Makes the files of a new cluster whose nodes hold what the backup does. Checks all of it first.
+    /// Verifies a backup, then creates the files of a new cluster whose nodes contain its data.
     ///
     /// - Parameters:
-    ///   - path: The backup.
-    ///   - directory: Must be empty or not exist.
+    ///   - path: The backup file.
+    ///   - directory: The destination, which must be empty or not exist.
     ///   - plan: The new nodes.
-    ///   - progress: Called now and then with what is being done, and the part of it that is done.
-    ///   - abort: Told when a new store can't be written, which is found out where nothing can be thrown; ends the process.
-    /// - Returns: What the operator has to be told.
-    /// - Throws: `BackupError` or `ConfigurationError`. Then nothing of the new cluster is left, and neither is when `abort`
-    ///   is called.
+    ///   - progress: Called periodically with the current step and its completed fraction.
+    ///   - abort: Called if writing a new store fails in a context that cannot throw. It must end the process.
+    /// - Returns: The backup's summary and the new cluster's details, to show to the operator.
+    /// - Throws: `BackupError` or `ConfigurationError`. The new cluster's files are removed before an error is thrown
+    ///   or `abort` is called.
     public static func restore(
         _ path: String,
         in directory: String,

@@ -50,9 +50,9 @@ final class BackupWriter {
     /// Deletes the partial backups left when this node was stopped. No backup may be in progress.
     ///
     /// - Parameters:
-    ///   - folder: Where backups are.
-    ///   - start: How the names of this node's begin.
-    ///   - end: How they end.
+    ///   - folder: The backup folder.
+    ///   - start: The prefix of this node's backup file names.
+    ///   - end: The suffix of those names.
     static func removeUnfinished(in folder: String, beginning start: String, ending end: String) {
         for name in (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
         where name.hasPrefix(start) && name.hasSuffix(end + partial) {
@@ -66,7 +66,7 @@ final class BackupWriter {
         try more(key, history)
     }
 
-    /// Later versions of the register that was added last.
+    /// Appends more versions of the most recently added register.
     func more(_ key: RegisterKey, _ history: [Version]) throws(BackupError) {
         for version in history {
             BackupFormat.append(key, version, to: &pending)
@@ -81,9 +81,9 @@ final class BackupWriter {
         pending.removeAll(keepingCapacity: true)
     }
 
-    /// Ends the file and syncs it.
+    /// Completes the file and syncs it.
     ///
-    /// - Returns: The last check, which stands for everything before it.
+    /// - Returns: The last checksum, which covers the whole file.
     func finish() throws(BackupError) -> String {
         try flush()
         try putFrame(.end, Array("registers \(registers)\nversions \(versions)\n".utf8))

@@ -18,11 +18,12 @@ package final class NodeBackup: ClusterBackup {
     private let scheduled: ScheduledBackups
     private let state = Mutex<BackupReport?>(nil)
 
+    /// Creates the backup service of a node.
     /// - Parameters:
     ///   - driver: The node's replica.
-    ///   - folder: Where backups go; made when the first one is.
-    ///   - cluster: The cluster's id.
-    ///   - logger: For what an operator wants to know.
+    ///   - folder: The backup folder, which is created with the first backup.
+    ///   - cluster: The cluster ID.
+    ///   - logger: The logger for messages to the operator.
     package init(driver: ReplicaDriver, folder: String, cluster: String, logger: Logger) {
         self.driver = driver
         self.folder = folder
@@ -33,7 +34,7 @@ package final class NodeBackup: ClusterBackup {
 
     package var report: BackupReport? { state.withLock { $0 } }
 
-    /// How the names of this node's backups begin and end.
+    /// The prefix and suffix of this node's backup file names.
     private var names: (start: String, end: String) {
         ("\(cluster.prefix(8))-", "-node-\(driver.node.rawValue).e164")
     }

@@ -6,7 +6,7 @@ import Paxos
 ///     <cluster>-20260131T120000Z-node-1-scheduled.e164
 package struct ScheduledBackups: Sendable {
     package let folder: String
-    /// How their names begin and end.
+    /// The prefix and suffix of the file names.
     let start: String
     let end: String
 
@@ -24,7 +24,7 @@ package struct ScheduledBackups: Sendable {
         )
     }
 
-    /// All of them, the oldest first. Unfinished ones have another name.
+    /// The completed backups, oldest first. Unfinished ones have a different name.
     private var files: [(name: String, time: Date)] {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
         return names.compactMap { name in time(of: name).map { (name, $0) } }.sorted { $0.time < $1.time }

@@ -23,7 +23,7 @@ public struct ClusterCertificates {
     private var authorityFile: String { directory + "/ca.pem" }
     private var keyFile: String { directory + "/ca.key" }
 
-    /// The folders of nodes that are here, in the order of their numbers.
+    /// The node folders in this directory, sorted by node number.
     private var nodeFolders: [String] {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
         let numbers = names.filter { $0.hasPrefix("node-") }.compactMap { Int($0.dropFirst("node-".count)) }
@@ -32,16 +32,16 @@ public struct ClusterCertificates {
 
     private var nodeFiles: [String] { present(nodeFolders.map { $0 + "/node.pem" }) }
 
-    /// Whether folders of nodes are here.
+    /// Whether this directory contains any node folders.
     public var hasNodes: Bool { !nodeFiles.isEmpty }
 
     private func present(_ files: [String]) -> [String] {
         files.filter { FileManager.default.fileExists(atPath: $0) }
     }
 
-    /// All that are here. The folder may also be a node's own.
+    /// Returns all certificates in the directory, which may be a cluster's directory or a node's folder.
     ///
-    /// - Throws: `ConfigurationError`, also when there is none.
+    /// - Throws: `ConfigurationError` if a certificate is unreadable or there are none.
     public func list() throws -> [Entry] {
         let files = present([authorityFile, directory + "/node.pem"]) + nodeFiles
         guard !files.isEmpty else {
@@ -54,10 +54,10 @@ public struct ClusterCertificates {
 
     // MARK: - Nodes
 
-    /// Renews certificates of nodes; `files` may be empty for all nodes whose folders are here.
+    /// Renews node certificates. If `files` is empty, renews those of all nodes in this directory.
     ///
-    /// - Returns: What was written.
-    /// - Throws: `ConfigurationError` or `PeerTransportError`; then nothing was written, but for a failure of the disk.
+    /// - Returns: The renewed certificates.
+    /// - Throws: `ConfigurationError` or `PeerTransportError`. Unless the disk failed, nothing has been written.
     public func renewNodes(_ files: [String] = [], now: Date) throws -> [Entry] {
         let authority = try authority()
         guard authority.notAfter > now else {

@@ -8,7 +8,7 @@ extension ClusterFiles {
     /// The settings of a node that is being added.
     public struct Addition: Sendable {
         public let node: ClusterPlan.Node
-        /// Sixteen hexadecimal digits.
+        /// The store ID, as 16 hexadecimal digits.
         public let store: String
 
         /// Generates a random ID for the new store.
@@ -41,20 +41,20 @@ extension ClusterFiles {
         }
     }
 
-    /// Whether the nodes of a cluster serve plain HTTP, by the configuration of one of them.
+    /// Whether a cluster serves plain HTTP, judging by the configuration of one of its nodes.
     public static func usesPlainHTTP(in directory: String) throws -> Bool {
         try sample(in: directory).configuration.api.certificate == nil
     }
 
-    /// Makes the folder of a node that was added to the membership.
+    /// Creates the folder for a node that was added to the membership.
     ///
     /// - Parameters:
-    ///   - directory: Where the cluster was created: the authority and at least one node's configuration.
+    ///   - directory: The cluster's directory, which must contain the CA and at least one node's configuration.
     ///   - addition: The new node.
-    ///   - members: All members of the epoch, the new node included.
-    ///   - epoch: The epoch that it was added in.
-    /// - Returns: The configuration file.
-    /// - Throws: `ConfigurationError`, or the error of the file that could not be made.
+    ///   - members: All members of the epoch, including the new node.
+    ///   - epoch: The epoch in which the node was added.
+    /// - Returns: The path of the new configuration file.
+    /// - Throws: `ConfigurationError`, or the error that prevented creating a file.
     public static func add(
         to directory: String,
         _ addition: Addition,
@@ -123,7 +123,7 @@ extension ClusterFiles {
         _ create: (_ text: String, _ path: String) throws -> Void
     ) throws {
         let target = "\(folder)/\(file)"
-        // A path that leads out of the folder is the same file for both.
+        // A path that points outside the folder refers to the same file for both nodes.
         guard !FileManager.default.fileExists(atPath: target) else { return }
         guard let text = try? String(contentsOfFile: "\(source)/\(file)", encoding: .utf8) else {
             throw ConfigurationError(

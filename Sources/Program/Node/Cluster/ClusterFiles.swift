@@ -6,15 +6,15 @@ import Registry
 import Replication
 import Storage
 
-/// Makes a cluster's files: its certificate authority, and for each node a folder with everything that the node needs.
+/// Creates a cluster's files: its certificate authority (CA), and a self-contained folder for each node.
 ///
-///     DIR/ca.pem, ca.key          the authority; keep the key off the nodes
+///     DIR/ca.pem, ca.key          the CA; keep the key off the nodes
 ///     DIR/node-1/node.yaml        the configuration
-///     DIR/node-1/node.pem, .key   the node's certificate, with the authority's beside it (ca.pem)
+///     DIR/node-1/node.pem, .key   the node's certificate, next to a copy of the CA's (ca.pem)
 ///     DIR/node-1/data/            the formatted store
 ///
-/// A node's folder is moved to its machine as a whole. Stores are formatted here and nowhere else, so that an empty
-/// data directory is never taken for a new node's.
+/// Move each node's whole folder to its machine. Stores are formatted here and nowhere else, so that an empty
+/// data directory is never mistaken for a new node.
 public enum ClusterFiles {
     /// How long node certificates are valid.
     public static let certificateValidity = Duration.seconds(2 * 365 * 86_400)
@@ -33,14 +33,15 @@ public enum ClusterFiles {
         public let configurations: [String]
     }
 
+    /// Creates the files of a new cluster.
     /// - Parameters:
-    ///   - directory: Must be empty or not exist.
+    ///   - directory: The destination, which must be empty or not exist.
     ///   - plan: The nodes.
-    ///   - fill: Puts records into each new store, which it is lent with the identities of all, in the order of the plan;
-    ///     `nil` for stores without any, and a first account.
-    ///   - onFatal: Told when a store that is being filled can't go on; ends the process.
-    /// - Returns: What the operator has to be told.
-    /// - Throws: `ConfigurationError`, or the error of the file that could not be made.
+    ///   - fill: Writes records into each new store. It also receives the identities of all stores, in the order of the
+    ///     plan. Pass `nil` to create empty stores and a first account.
+    ///   - onFatal: Called if a store fails while it is being filled. It must end the process.
+    /// - Returns: The new cluster's details, to show to the operator.
+    /// - Throws: `ConfigurationError`, or the error that prevented creating a file.
     public static func create(
         in directory: String,
         _ plan: ClusterPlan,
@@ -142,7 +143,7 @@ public enum ClusterFiles {
         )
     }
 
-    /// In the data folder of a node.
+    /// Returns the settings for an ENUM socket in a node's data folder, or `nil` if the path would be too long.
     private static func socket(in folder: String) -> NodeConfiguration.ENUM? {
         let path = URL(fileURLWithPath: folder).path + "/data/enum.sock"
         return path.utf8.count <= NodeConfiguration.ENUM.longestSocketPath ? .init(socket: "data/enum.sock") : nil

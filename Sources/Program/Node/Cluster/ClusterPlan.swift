@@ -8,7 +8,7 @@ public struct ClusterPlan: Sendable {
     public struct Node: Sendable {
         /// 1 to 63.
         public var number: Int
-        /// Where peers and clients reach it: a DNS name or an IP address.
+        /// The DNS name or IP address at which peers and clients reach the node.
         public var host: String
         /// The address to listen on if it differs from `host`, such as `0.0.0.0` or `::`.
         public var listens: String?
@@ -34,7 +34,7 @@ public struct ClusterPlan: Sendable {
     }
 
     public var nodes: [Node]
-    /// Serve clients by plain HTTP; for loopback only.
+    /// Whether to serve clients over plain HTTP. Use this only on loopback.
     public var usesPlainHTTP: Bool
     /// Allows assigning 555-0100 to 555-0199, for testing.
     public var allowsFictionalNumbers: Bool
@@ -44,7 +44,7 @@ public struct ClusterPlan: Sendable {
     public var keepsMessages: Bool
     /// Lets subscribers choose their own porting PINs.
     public var allowsChosenPINs: Bool
-    /// Answer PowerDNS at a socket in the data folder, where its path is not too long for one.
+    /// Whether to serve PowerDNS on a socket in the data folder, provided that the socket's path is not too long.
     public var servesENUM = false
     /// Allows webhooks and identity providers on this machine, for testing.
     public var asksThisMachine = false

@@ -14,20 +14,21 @@ package final class StoreFiller {
     /// Whether the store has a batch that it has not reported.
     private var isWriting = false
 
+    /// Starts a store so that it can be filled.
     /// - Parameters:
-    ///   - store: Open, new and not yet started.
-    ///   - epoch: In which everything was decided, and
-    ///   - proposer: by whom.
+    ///   - store: A new store that is open but not yet started.
+    ///   - epoch: The epoch of the ballot under which all records are written.
+    ///   - proposer: The node of that ballot.
     package init(_ store: Store, epoch: UInt32, proposer: NodeID) {
         self.store = store
         ballot = Ballot(epoch: epoch, round: 1, node: proposer)
         let durable = durable
         store.start { _ in durable.signal() }
-        // Rounds below the bound count as used.
+        // Mark all rounds below the bound as used.
         writes.append(.roundBound(1 << 20))
     }
 
-    /// Writes that wait for `handOver` or `flush`.
+    /// The number of writes waiting for `handOver` or `flush`.
     package var count: Int { writes.count }
 
     /// Adds versions of a register in ascending order.

@@ -140,6 +140,6 @@ struct ConfigurationText {
 }
 
 extension NodeConfiguration {
-    /// Every key that a file may have.
+    /// All keys that a configuration file may contain.
     package static let keys = KnownKeys(of: NodeConfiguration.self)
 }

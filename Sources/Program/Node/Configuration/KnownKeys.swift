@@ -3,7 +3,7 @@
 package struct KnownKeys: Sendable {
     package enum Value: Sendable { case text, number, truth }
 
-    /// The keys that have a value, or a list of them.
+    /// The keys that take a scalar value or a list of scalars.
     package private(set) var values: [String: Value] = [:]
 
     init(of type: any Decodable.Type) {
@@ -49,7 +49,7 @@ private struct KeyReader: Decoder, SingleValueDecodingContainer {
         return value
     }
 
-    /// `nil` for what has keys or elements of its own.
+    /// Returns a placeholder for a scalar type, or `nil` for a type that has its own keys or elements.
     private static func empty(_ type: any Decodable.Type) -> (value: any Sendable, kind: KnownKeys.Value)? {
         switch type {
         case is String.Type: ("", .text)
@@ -84,7 +84,7 @@ private struct LevelReader<Key: CodingKey>: KeyedDecodingContainerProtocol {
     func superDecoder(forKey key: Key) -> any Decoder { below(key) }
 }
 
-/// A list of one element, whose keys are those of the list.
+/// Decodes a list as if it had one element, and records that element's keys as the list's.
 private struct ListReader: UnkeyedDecodingContainer {
     let reader: KeyReader
     var currentIndex = 0

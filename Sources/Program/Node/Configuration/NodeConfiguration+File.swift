@@ -7,7 +7,7 @@ import Registry
 import Replication
 
 extension NodeConfiguration {
-    /// Reads and checks a file.
+    /// Reads and validates a configuration file.
     ///
     /// - Throws: `ConfigurationError` naming the file and what is wrong with it.
     public static func load(_ path: String) throws -> NodeConfiguration {
@@ -98,7 +98,7 @@ extension NodeConfiguration {
 
     package var nodeID: NodeID { NodeID(UInt16(node)) }
 
-    /// The membership that the node starts from, until its store knows of a later one.
+    /// Returns the initial membership, which applies until the store has a later one.
     package func membership() throws -> Membership {
         Membership(
             epoch: UInt32(epoch),
@@ -119,7 +119,7 @@ extension NodeConfiguration {
         )
     }
 
-    /// The store that the configuration gives to a member.
+    /// Returns the store ID that the configuration assigns to a member.
     func store(of node: NodeID) -> StoreID? {
         members.first { $0.node == Int(node.rawValue) }.flatMap { UInt64($0.store, radix: 16) }.map(StoreID.init)
     }
@@ -129,10 +129,10 @@ extension NodeConfiguration {
         return store
     }
 
-    /// Where this node's backups go.
+    /// Returns the folder for this node's backups.
     package func backupFolder(beside file: String) -> String { resolve(backups ?? "backups", beside: file) }
 
-    /// Makes a path of the file absolute.
+    /// Resolves a path relative to the configuration file.
     package func resolve(_ path: String, beside file: String) -> String {
         if path.hasPrefix("/") { return path }
         return URL(fileURLWithPath: file).deletingLastPathComponent().appendingPathComponent(path).path

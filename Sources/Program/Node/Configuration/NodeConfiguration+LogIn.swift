@@ -1,9 +1,9 @@
 import Numbering
 
 extension NodeConfiguration {
-    /// The registry's policy of sessions.
+    /// Returns the registry's session policy.
     ///
-    /// - Throws: `ConfigurationError` for a role that nobody logs in to by an account.
+    /// - Throws: `ConfigurationError` if `logIn.passkeysFor` names a role that accounts cannot have.
     package func sessionPolicy() throws -> SessionPolicy {
         var policy = SessionPolicy()
         policy.passkeyRoles = Set(

@@ -1,9 +1,9 @@
 import Numbering
 
 extension NodeConfiguration {
-    /// The registry's porting policy.
+    /// Returns the registry's porting policy.
     ///
-    /// - Throws: `ConfigurationError` for a figure outside its range.
+    /// - Throws: `ConfigurationError` if a value is out of range.
     package func portingPolicy() throws -> PortingPolicy {
         var policy = PortingPolicy()
         guard let porting else { return policy }

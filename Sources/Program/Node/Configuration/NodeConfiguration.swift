@@ -1,13 +1,13 @@
 /// A node's configuration file, `node.yaml`. Paths are relative to the file.
 ///
-/// Written by `e164 cluster create`; every key is explained there (`NodeConfiguration+Text.swift`).
+/// `e164 cluster create` writes the file with an explanation of every key (see `NodeConfiguration+Text.swift`).
 public struct NodeConfiguration: Codable, Equatable, Sendable {
     /// The listener for clients and browsers.
     public struct API: Codable, Equatable, Sendable {
         /// The address to listen on. Clients are given the address from the node's entry in `members`.
         public var host: String
         public var port: Int
-        /// PEM files for HTTPS; without them the node speaks plain HTTP.
+        /// The PEM files for HTTPS. Without them, the node serves plain HTTP.
         public var certificate: String?
         public var privateKey: String?
         /// Allows plain HTTP on addresses other than loopback.
@@ -61,7 +61,7 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
 
         /// The interval between backups.
         public var everyHours: Int
-        /// How many are kept; `nil` for seven.
+        /// The number of backups to keep. The default is 7.
         public var keep: Int?
     }
 
@@ -81,9 +81,9 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
 
     /// A service that locates postal codes that are not in the built-in data.
     public struct Geocoder: Codable, Equatable, Sendable {
-        /// A server that speaks Google's Geocoding API; `nil` for Google's own.
+        /// The URL of a server that implements Google's Geocoding API. The default is Google's own.
         public var url: String?
-        /// Its key; `nil` takes the environment variable `E164_GEOCODER_KEY`.
+        /// The API key. The default is the environment variable `E164_GEOCODER_KEY`.
         public var key: String?
     }
 
@@ -135,7 +135,7 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
         /// `starttls` (the default), `tls` or `none`.
         public var security: String?
         public var user: String?
-        /// `nil` takes the environment variable `E164_SMTP_PASSWORD`.
+        /// The password. The default is the environment variable `E164_SMTP_PASSWORD`.
         public var password: String?
         /// A PEM file of trusted CAs. Defaults to the system's.
         public var authorities: String?
@@ -146,7 +146,7 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
     /// Mandrill's HTTP API.
     public struct Mandrill: Codable, Equatable, Sendable {
         public var url: String?
-        /// `nil` takes the environment variable `E164_MANDRILL_KEY`.
+        /// The API key. The default is the environment variable `E164_MANDRILL_KEY`.
         public var key: String?
         public var from: String
         public var name: String?
@@ -156,7 +156,7 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
     public struct Twilio: Codable, Equatable, Sendable {
         public var url: String?
         public var account: String
-        /// `nil` takes the environment variable `E164_TWILIO_TOKEN`.
+        /// The auth token. The default is the environment variable `E164_TWILIO_TOKEN`.
         public var token: String?
         /// The number that messages and calls come from.
         public var from: String
@@ -176,20 +176,20 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
     public struct ENUM: Codable, Equatable, Sendable {
         /// The Unix socket that PowerDNS connects to.
         public var socket: String
-        /// The zone; `nil` for `e164.arpa`.
+        /// The DNS zone. The default is `e164.arpa`.
         public var zone: String?
         /// The zone's name server. Defaults to `ns` in the zone.
         public var nameServer: String?
-        /// A file with the zone's private key; `nil` for a zone that is not signed.
+        /// The file that holds the zone's private key. Without it, the zone is not signed.
         public var dnssecKey: String?
 
         /// The maximum length of a socket path in bytes, from unix(7).
         public static let longestSocketPath = 107
     }
 
-    /// The public directory, for whois.
+    /// The whois server for the public directory.
     public struct Whois: Codable, Equatable, Sendable {
-        /// `nil` listens where the API does.
+        /// The host to listen on. The default is the API's host.
         public var host: String?
         public var port: Int
     }
@@ -202,9 +202,9 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
             public var attribution: String
         }
 
-        /// `nil` draws outlines only.
+        /// The source of map tiles. Without it, maps show only outlines.
         public var tiles: Tiles?
-        /// Folders with `javascript` and `bootstrap-icons` in them; `nil` for `/usr/share`.
+        /// The folders that contain `javascript` and `bootstrap-icons`. The default is `/usr/share`.
         public var libraries: [String]?
     }
 
@@ -222,7 +222,7 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
     public var api: API
     public var peer: Peer
     public var members: [Member]
-    /// The first system administrator's API key, proposed by whichever node starts first: `id:salt:hash`.
+    /// The first system administrator's API key, as `id:salt:hash`. The first node to start proposes it.
     public var firstKey: String
     /// The first system administrator's account, proposed the same way: email address and password hash.
     public var firstAccount: String?
@@ -231,7 +231,7 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
     public var logIn: LogIn?
     /// `nil` erases only on request.
     public var erasure: Erasure?
-    /// `nil` sends nothing.
+    /// The message providers. Without them, the node sends no messages.
     public var messages: Messages?
     /// `nil` allows only public addresses.
     public var webhooks: Webhooks?
@@ -250,7 +250,7 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
     public var geocoder: Geocoder?
 }
 
-/// Why a configuration can't be used, in a sentence for the operator.
+/// The reason that a configuration is invalid, as a sentence for the operator.
 public struct ConfigurationError: Error, CustomStringConvertible, Sendable {
     public let description: String
 

@@ -11,7 +11,7 @@ struct FeedMarks {
         var cursors: [StoreID: UInt64]
     }
 
-    /// Ascending by position.
+    /// The marks, sorted by position.
     private var marks: [Mark] = []
 
     /// At ten checkpoints per second, this covers more than a minute of steady change. Consumers that are further

@@ -1,14 +1,15 @@
 import Paxos
 
-/// Puts versions from several nodes into the one chain that ends at a trusted version.
+/// Assembles versions from several nodes into the single hash chain that ends at a trusted version.
 enum HistoryChain {
+    /// Fills the gaps in this node's history with versions from peers.
     /// - Parameters:
-    ///   - own: This node's, with these numbers, ascending; all of them chosen.
-    ///   - numbers: Which versions.
-    ///   - next: The version after them, if it is known and trusted.
-    ///   - others: Anybody's, in any order, each with the hash of its content; taken only where the hash of their
-    ///     successor names them.
-    /// - Returns: Ascending; a version that nobody had is missing.
+    ///   - own: This node's chosen versions in the range, in ascending order.
+    ///   - numbers: The range of version numbers.
+    ///   - next: The version that follows the range, if it is known and trusted.
+    ///   - others: Versions from any node, in any order, each with the hash of its content. One is used only if its
+    ///     successor refers to its hash.
+    /// - Returns: The versions in ascending order, omitting any that no node had.
     package static func complete(
         _ own: [Version],
         _ numbers: ClosedRange<UInt64>,
@@ -21,7 +22,7 @@ enum HistoryChain {
         var chain: [Version] = []
         var base = next?.base ?? .none
         for number in numbers.reversed() {
-            // Below a gap only what this node itself put into its history is certain.
+            // Below a gap, only the versions in this node's own history can be trusted.
             guard let version = known[base].flatMap({ $0.number == number ? $0 : nil }) ?? trusted[number] else {
                 base = .none
                 continue

@@ -27,15 +27,15 @@ package final class HistoryExchange: Sendable {
 
     package init() {}
 
-    /// Waits until every one of these nodes has answered, or the time is over.
+    /// Requests versions from peers, and waits until all of them respond or the timeout expires.
     ///
     /// - Parameters:
-    ///   - key: Whose versions.
-    ///   - numbers: Which of them.
-    ///   - nodes: Who is asked.
-    ///   - timeout: After this, what has come is all there is.
-    ///   - send: Sends the question; called once the answers can be taken.
-    /// - Returns: What they said, in no order.
+    ///   - key: The register.
+    ///   - numbers: The range of version numbers.
+    ///   - nodes: The peers to ask.
+    ///   - timeout: How long to wait before returning the responses received so far.
+    ///   - send: Sends the request. It is called once responses can be received.
+    /// - Returns: The versions received, in no particular order.
     package func collect(
         _ key: RegisterKey,
         _ numbers: ClosedRange<UInt64>,

@@ -7,7 +7,7 @@ import Synchronization
 /// Runs in the background, a few at a time, on a best-effort basis. Anything that doesn't arrive in time is requested
 /// again when a client reads that history.
 final class HistoryRepair: Sendable {
-    /// A register whose version before this one is not in the store.
+    /// A register whose history is missing the version before `before`.
     struct Gap: Hashable, Sendable {
         let key: RegisterKey
         let before: UInt64
@@ -31,7 +31,7 @@ final class HistoryRepair: Sendable {
     private let state = Mutex(State())
     private let repair: @Sendable (Gap) async -> Void
 
-    /// - Parameter repair: Closes one gap, or gives up; must end.
+    /// Creates a repair queue. `repair` closes one gap or gives up, and must always return.
     init(repair: @escaping @Sendable (Gap) async -> Void) {
         self.repair = repair
     }
@@ -39,7 +39,7 @@ final class HistoryRepair: Sendable {
     /// The number of known gaps that have not been checked yet.
     var count: Int { state.withLock { $0.waiting.count + $0.running } }
 
-    /// Looks for gaps among what is being written: an acceptance whose base this node does not hold.
+    /// Checks outgoing writes for gaps, which are acceptances whose base version this node does not have.
     func note(_ writes: [StoreWrite]) {
         var gaps: [Gap] = []
         for case .accept(let key, let row, _, nil) in writes where row.accepted.version.number > 1 {

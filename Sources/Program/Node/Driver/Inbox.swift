@@ -20,7 +20,7 @@ final class Inbox<Element: Sendable>: Sendable {
     private let state = Mutex(State())
     private let wake: @Sendable () -> Void
 
-    /// - Parameter wake: Schedules the owner, who calls `takeAll` until it returns `nil`.
+    /// Creates an inbox. `wake` schedules the owner, which then calls `takeAll` until it returns `nil`.
     init(wake: @escaping @Sendable () -> Void) {
         self.wake = wake
     }
@@ -51,7 +51,7 @@ final class Inbox<Element: Sendable>: Sendable {
         if mustWake { wake() }
     }
 
-    /// Everything that came since the last call; `nil` puts the owner to sleep.
+    /// Returns everything that arrived since the last call. If nothing did, returns `nil` and marks the owner as idle.
     func takeAll() -> [Element]? {
         state.withLock { state in
             guard !state.elements.isEmpty else {
@@ -59,7 +59,7 @@ final class Inbox<Element: Sendable>: Sendable {
                 return nil
             }
             var taken: [Element] = []
-            // A fresh array of the same size, so that the next ones need not grow it again.
+            // Swap in an empty array with the same capacity, so that it does not have to grow again.
             taken.reserveCapacity(state.elements.count)
             swap(&taken, &state.elements)
             return taken

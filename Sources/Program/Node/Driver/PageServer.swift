@@ -3,8 +3,8 @@ import Paxos
 import Replication
 import Storage
 
-/// Serves bulk requests from peers for the feed, all registers or a history. Reads the disk on a queue of its own,
-/// while the replica goes on.
+/// Serves peers' bulk requests for the feed, all registers or a history. It reads the disk on its own queue, so it does
+/// not block the replica.
 struct PageServer: Sendable {
     /// A page's bounds.
     private static let rows = 2_000
@@ -17,7 +17,7 @@ struct PageServer: Sendable {
     let queue: DispatchQueue
     let sender: ReplicaDriver.Sender
 
-    /// Sends the page of the feed, or of a merge, that the core grants.
+    /// Sends the feed page or merge page that the replica has approved.
     func send(_ request: Effects.FeedRequest) {
         queue.async {
             let answer = request.merge.map { mergePage(request, $0) } ?? feedPage(request)

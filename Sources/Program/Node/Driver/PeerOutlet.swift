@@ -15,9 +15,9 @@ package final class PeerOutlet: Sendable {
         transport.withLock { $0 }?.send(messages, to: node)
     }
 
-    /// Connects a node to the others of a later epoch.
+    /// Connects a node to the other members of a later epoch.
     ///
-    /// - Throws: `ConfigurationError` for an address that can't be read.
+    /// - Throws: `ConfigurationError` if an address is malformed.
     package func connect(_ node: NodeID, to membership: Membership) throws {
         transport.withLock { $0 }?.update(epoch: membership.epoch, peers: try membership.addresses(but: node))
     }

@@ -71,7 +71,7 @@ extension ReplicaDriver {
         var end = gap.before - 1
         var questions = 0
         for _ in 0..<HistoryRepair.attempts {
-            // The acceptance may not be known to be chosen yet; then there is nothing to trust.
+            // Until the acceptance is known to be chosen, there is no trusted version to verify the chain against.
             while end > 0, chosenLocally(gap.key)?.version.number ?? 0 >= gap.before {
                 let first = end - min(end - 1, Self.historyWindow - 1)
                 let own = await ownHistory(gap.key, first...end)

@@ -70,7 +70,7 @@ extension ReplicaDriver: Registers {
         return FeedPage(
             entries: entries,
             next: page.next,
-            // What is settled may not be on this node's disk yet.
+            // The settled position may be ahead of this node's disk.
             head: max(page.head, status.feedPosition),
             hasMore: page.entries.count >= limit,
             contained: contained(through: page.next)

@@ -3,7 +3,7 @@ import Paxos
 import Replication
 import Storage
 
-/// Reads of the store that may touch the disk, away from the cooperative threads.
+/// Store reads that may touch the disk, and therefore run outside the cooperative thread pool.
 extension ReplicaDriver {
     /// The size limit of a page of changes for a client. A record is a few hundred bytes.
     private static let changesPageBytes = 8 << 20

@@ -22,7 +22,7 @@ package final class ReplicaDriver: Sendable {
         case changes([(key: RegisterKey, change: Change)], Waiter, deadline: Moment)
         case read(RegisterKey, Waiter, deadline: Moment)
         case fence(through: UInt64, Waiter, deadline: Moment)
-        /// Versions that this node had missed, checked against the chain.
+        /// Versions that this node had missed, verified against the hash chain.
         case historyFound(RegisterKey, [Version])
         case drainStopped(CheckedContinuation<Void, Never>)
     }
@@ -36,7 +36,7 @@ package final class ReplicaDriver: Sendable {
         nonisolated(unsafe) weak var driver: ReplicaDriver?
     }
 
-    /// How the driver reaches the other nodes.
+    /// Sends messages to another node.
     package typealias Sender = @Sendable (_ messages: [PeerMessage], _ node: NodeID) -> Void
 
     /// The tick interval for the core's timers.
@@ -54,7 +54,7 @@ package final class ReplicaDriver: Sendable {
     private let onMembership: @Sendable (Membership) -> Void
     private let onViolation: @Sendable (SafetyViolation) -> Void
     private let eventLoop: any EventLoop
-    /// Reads that may take long: feed pages, scans, history.
+    /// The queue for slow reads, such as feed pages, scans and history.
     let readerQueue = DispatchQueue(label: "space.e164.reader", attributes: .concurrent)
     private let ticker = Mutex<RepeatedTask?>(nil)
     private let inbox: Inbox<Item>
@@ -75,15 +75,16 @@ package final class ReplicaDriver: Sendable {
     private nonisolated(unsafe) var ticks = 0
     private nonisolated(unsafe) var stopped: CheckedContinuation<Void, Never>?
 
+    /// Creates the driver for a node's replica.
     /// - Parameters:
-    ///   - configuration: Who the node is.
-    ///   - store: Open and not yet started.
-    ///   - recovered: What the store said about itself.
-    ///   - eventLoop: Where the replica lives; best the one of the peers' connections.
-    ///   - logger: For what an operator wants to know.
-    ///   - sender: Must not block.
-    ///   - onMembership: Told whom to connect to from now on.
-    ///   - onViolation: Ends the process; called once.
+    ///   - configuration: The replica's configuration.
+    ///   - store: A store that is open but not yet started.
+    ///   - recovered: The state recovered from the store.
+    ///   - eventLoop: The event loop that runs the replica, ideally the one that handles peer connections.
+    ///   - logger: The logger for messages to the operator.
+    ///   - sender: Sends messages to peers. It must not block.
+    ///   - onMembership: Called with the membership whose nodes this node should now connect to.
+    ///   - onViolation: Called once on a safety violation. It must end the process.
     package init(
         configuration: ReplicaConfiguration,
         store: Store,
@@ -127,7 +128,7 @@ package final class ReplicaDriver: Sendable {
 
     package var status: ReplicaStatus { latestStatus.withLock { $0 } }
 
-    /// How far other stores' feeds are contained in this node's feed up to a position.
+    /// Returns how much of each other store's feed is included in this node's feed, as of a position.
     func contained(through position: UInt64) -> [StoreID: UInt64] {
         latestMarks.withLock { $0.contained(through: position) }
     }

@@ -6,7 +6,7 @@ import Storage
 // Storage has a type with the same name.
 import struct Registry.ScannedRegister
 
-/// What searches see of the store, on the reader queue.
+/// The view of the store that searches use on the reader queue.
 struct StoreView: LocalView {
     let store: Store
 

@@ -15,7 +15,7 @@ final class Waiter: Sendable {
         missing = count
     }
 
-    /// - Returns: Whether it was the last one.
+    /// Records the outcome of one request, and returns whether it was the last one outstanding.
     func end(_ index: Int, _ outcome: Outcome) -> Bool {
         outcomes[index] = outcome
         missing -= 1

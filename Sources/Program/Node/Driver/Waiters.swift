@@ -9,7 +9,8 @@ struct Waiters {
 
     var isEmpty: Bool { waiters.isEmpty }
 
-    /// - Returns: The number of its first request; those of the others follow it. Never 0, which is the replica's own.
+    /// Adds a waiter and returns the ID of its first request. Its other requests have consecutive IDs. The ID is never
+    /// 0, which is reserved for the replica.
     mutating func add(_ waiter: Waiter) -> UInt64 {
         precondition(waiter.count <= 1 << Self.indexBits, "orders must be submitted in smaller batches")
         last = last % (.max >> Self.indexBits) + 1

@@ -1,8 +1,8 @@
 import Glibc
 
-/// A TCP port of this machine's loopback.
+/// A TCP port on this machine's loopback interface.
 package enum LocalPort {
-    /// Whether a server could listen there now.
+    /// Whether a server could listen on the port right now.
     package static func isFree(_ port: Int) -> Bool {
         let descriptor = socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0)
         guard descriptor >= 0 else { return false }

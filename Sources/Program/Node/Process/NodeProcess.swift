@@ -1,25 +1,25 @@
 import Foundation
 import Glibc
 
-/// A node that runs as a process of its own on this machine.
+/// A node that runs as a separate process on this machine.
 package struct NodeProcess: Sendable {
     /// An error from `start`.
     package struct LaunchError: Error, CustomStringConvertible {
         package let description: String
     }
 
-    /// `POSIX_SPAWN_SETSID`, which glibc shows to GNU programs only.
+    /// `POSIX_SPAWN_SETSID`, which glibc defines only with `_GNU_SOURCE`.
     private static let newSession: Int16 = 0x80
 
     package let pid: Int32
 
-    /// Starts `e164 node` in a session of its own, so that a Ctrl-C at the terminal does not reach it.
+    /// Starts `e164 node` in a new session, so that a Ctrl-C at the terminal does not reach it.
     ///
     /// - Parameters:
     ///   - configuration: The node's `node.yaml`.
-    ///   - log: Output is appended here.
+    ///   - log: The file to append output to.
     /// - Returns: The process.
-    /// - Throws: `LaunchError`.
+    /// - Throws: `LaunchError` if the process cannot be started.
     package static func start(configuration: String, log: String) throws -> NodeProcess {
         var actions = posix_spawn_file_actions_t()
         posix_spawn_file_actions_init(&actions)

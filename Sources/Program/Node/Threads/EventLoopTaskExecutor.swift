@@ -1,6 +1,6 @@
 import NIOCore
 
-/// Runs the jobs of tasks on an event loop.
+/// Runs Swift concurrency tasks on an event loop.
 final class EventLoopTaskExecutor: TaskExecutor {
     private let eventLoop: any EventLoop
 

@@ -16,7 +16,7 @@ package enum ThreadPolicy {
         }
     }
 
-    /// Whether this process may give its threads a higher priority, as the runtime does for the disk's.
+    /// Whether this process may raise the priority of its threads, as the runtime does for disk threads.
     package static let mayRaisePriorities: Bool = {
         let thisThread = (which: __priority_which_t(PRIO_PROCESS.rawValue), who: id_t(0))
         let priority = getpriority(thisThread.which, thisThread.who)

@@ -16,7 +16,9 @@ final class APICertificate: Sendable {
     let keyFile: String
     private let loaded: Mutex<Loaded>
 
-    /// - Throws: `ConfigurationError` for files that can't be used.
+    /// Loads the certificate and its key.
+    ///
+    /// - Throws: `ConfigurationError` if either file is unusable.
     init(certificateFile: String, keyFile: String) throws {
         self.certificateFile = certificateFile
         self.keyFile = keyFile
@@ -31,7 +33,7 @@ final class APICertificate: Sendable {
         loaded.withLock { $0 = fresh }
     }
 
-    /// Looks up the certificate at each handshake.
+    /// Returns a TLS configuration that looks up the current certificate at each handshake.
     func tls() -> TLSConfiguration {
         var configuration = loaded.withLock { $0.configuration }
         configuration.sslContextCallback = { [self] _, promise in promise.succeed(loaded.withLock { $0.identity }) }

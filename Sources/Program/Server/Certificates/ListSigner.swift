@@ -33,7 +33,9 @@ struct ListSigner: RevocationListSigning {
         }
     }
 
-    /// - Throws: `ConfigurationError`.
+    /// Loads the certificate and key that sign revocation lists.
+    ///
+    /// - Throws: `ConfigurationError` if they are unusable.
     @discardableResult
     func open() throws -> RevocationListSigner {
         do {

@@ -23,7 +23,7 @@ final class NodeCertificates: Service {
 
     private let peers: PeerTransport
     private let peerFiles: PeerCredentialFiles
-    /// `nil` for plain HTTP.
+    /// The API's certificate, or `nil` for plain HTTP.
     private let api: APICertificate?
     private let signals: UnixSignalsSequence
     private let logger: Logger

@@ -30,7 +30,7 @@ struct ENUMSettings {
         signingKey = try names.dnssecKey.map { try Self.key(configuration.resolve($0, beside: file)) }
     }
 
-    /// The text of a private key, as `pdnsutil generate-zone-key` writes it.
+    /// Reads a private key in the format that `pdnsutil generate-zone-key` writes.
     private static func key(_ path: String) throws -> String {
         guard let bytes = FileManager.default.contents(atPath: path) else {
             throw ConfigurationError("'enum.dnssecKey': \(path) can't be read")

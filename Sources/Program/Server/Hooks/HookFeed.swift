@@ -11,7 +11,7 @@ import RegistryAPI
 package actor HookFeed {
     private let registry: Registry
     private let sender: MessageSender
-    /// How far each webhook has read.
+    /// Each webhook's position in the feed.
     private var positions: [String: UInt64] = [:]
     private var round = 0
 
@@ -44,9 +44,9 @@ package actor HookFeed {
         }
     }
 
-    /// Reads a page for each webhook that has room.
+    /// Reads a page of the feed for each webhook whose queue has room.
     ///
-    /// - Returns: whether there was more than that.
+    /// - Returns: Whether more remains to be read.
     @discardableResult
     package func step() async -> Bool {
         let hooks = registry.hooks.active

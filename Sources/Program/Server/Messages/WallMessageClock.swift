@@ -2,7 +2,7 @@ import Node
 import Notification
 import Numbering
 
-/// The node's wall clock, for queues.
+/// The node's wall clock, as used by message queues.
 struct WallMessageClock: MessageClock {
     var now: Timestamp { WallClock.now }
 
