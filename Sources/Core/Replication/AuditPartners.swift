@@ -11,12 +11,12 @@ package enum AuditPartners {
     ///
     /// - Parameters:
     ///   - node: This node.
-    ///   - neighbours: The reachable peers.
+    ///   - peers: The reachable peers.
     ///   - pass: A counter that increases by one with each pass.
     /// - Returns: Up to two peers.
-    package static func of(_ node: NodeID, among neighbours: [NodeID], pass: Int) -> [NodeID] {
+    package static func of(_ node: NodeID, among peers: [NodeID], pass: Int) -> [NodeID] {
         // Each node starts at its own successor in the ring, so that the load is spread across the peers.
-        let ring = neighbours.filter { $0 > node }.sorted() + neighbours.filter { $0 < node }.sorted()
+        let ring = peers.filter { $0 > node }.sorted() + peers.filter { $0 < node }.sorted()
         return (0..<min(count, ring.count)).map { ring[(pass * count + $0) % ring.count] }
     }
 }

@@ -6,7 +6,7 @@ public struct RequestBlock: Sendable {
     /// The carrier's record in the OCN table, or `nil` if it has none.
     public var ocnRecord: OCNRecord?
     public var areaCode: UInt16
-    /// `nil` when the area code has no record.
+    /// The area code's status, or `nil` if it has no record.
     public var areaStatus: AreaCodeStatus?
     public var place: String?
     public var isWholeCode: Bool

@@ -1,9 +1,9 @@
 /// Changes to a customer. Properties that are `nil` are left unchanged.
 public struct CustomerDraft: Hashable, Sendable {
     public var name: String?
-    /// `.some(nil)` clears it.
+    /// The new reference. Use `.some(nil)` to clear it.
     public var reference: String??
-    /// `.some(nil)` clears it.
+    /// The new contact. Use `.some(nil)` to clear it.
     public var contact: OCNRecord.Contact??
 
     /// Creates a draft with no changes.

@@ -3,7 +3,7 @@
 public struct CustomerRecord: RegistryRecord {
     /// The key. It never changes.
     public var id: CustomerID
-    /// 1 to 100 characters.
+    /// The customer's name, 1 to 100 characters.
     public var name: String
     /// The carrier's own ID for the customer, such as a billing account number. At most 64 characters.
     public var reference: String?

@@ -54,7 +54,7 @@ struct DialledDigits {
         if hasCountryCode || isNorthAmerican {
             dropPrefix()
         }
-        // +1 1 212 555 0123: no area code begins with 1.
+        // Drop a repeated 1, as in +1 1 212 555 0123. No area code begins with 1.
         if hasCountryCode || isNorthAmerican, digits.count == 12, digits.starts(with: "11".utf8),
             Self.isNorthAmerican(Array(digits.dropFirst(2)))
         {

@@ -24,7 +24,7 @@ public enum PhoneNumberError: Error, Hashable, Sendable {
     case tooLong
     /// No number of the country has this many digits, although shorter and longer ones exist.
     case wrongLength
-    /// An extension ("ext. 5") is not part of a telephone number, and the registry keeps none.
+    /// The text has an extension ("ext. 5"), which is not part of a telephone number and is not stored.
     case hasExtension
     /// Nonzero digits after a decimal point ("12125550123.5").
     case decimals

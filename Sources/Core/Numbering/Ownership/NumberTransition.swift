@@ -6,8 +6,8 @@ public enum NumberTransition: CaseIterable, Sendable {
     case release
     /// The carrier takes the number away from a customer, for another customer or for none.
     case customerChange
-    /// Somebody else gets control, but the service stays as it is: the number gets its first customer, or a new invitation
-    /// replaces its subscriber account.
+    /// A different subscriber takes control while the service stays the same. Either the number gets its first
+    /// customer, or a new invitation replaces its subscriber account.
     case subscriberChange
 }
 

@@ -1,7 +1,7 @@
 /// A rate center: the area used to rate calls to a block's numbers. It is stored in uppercase, as in published lists,
 /// with the state if the list includes one, such as `BELLEVUE, WA`.
 public struct RateCentre: Hashable, Sendable {
-    /// At most 60 characters.
+    /// The rate center's name, at most 60 characters.
     public let text: String
 
     /// Returns `nil` if the name has no letters or is too long.

@@ -18,7 +18,7 @@ public struct NumberingPolicy: Hashable, Sendable {
     /// How many numbers a carrier can allocate from the open pool per month, or `nil` for no limit. Rule B2.
     public var monthlyFromPool: Int?
 
-    /// 950 carrier access, 958 and 959 plant test, 976 information services.
+    /// The reserved CO codes: 950 (carrier access), 958 and 959 (plant test), and 976 (information services).
     public static let standardReservedExchanges: [UInt16] = [950, 958, 959, 976]
 
     public init(allowsFictionalNumbers: Bool = false, reservedExchanges: [UInt16] = standardReservedExchanges) {

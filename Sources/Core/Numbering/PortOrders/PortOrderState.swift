@@ -67,7 +67,7 @@ public struct PortOrderRemoval: Hashable, Sendable {
         self.by = by
     }
 
-    /// Whether the reason is the same.
+    /// Whether both removals have the same reason.
     func isLike(_ other: PortOrderRemoval) -> Bool {
         state == other.state && cause == other.cause && obstacle == other.obstacle && by == other.by
     }

@@ -75,7 +75,7 @@ public enum PortGuard: String, CaseIterable, Sendable {
     case cooling
     /// No PIN was provided.
     case withoutPIN
-    /// The due time is in the future.
+    /// The due date is in the future.
     case later
     /// The losing carrier approves an immediate port.
     case now
@@ -83,7 +83,7 @@ public enum PortGuard: String, CaseIterable, Sendable {
     case rejectionCause
     /// The cause is a valid reason to put a port in conflict.
     case conflictCause
-    /// It is not yet noon, in the number's time zone, of the business day before the due time.
+    /// It is not yet noon, in the number's time zone, on the business day before the due date.
     case beforeNoonOfDayBefore
     /// The port has not been in conflict before.
     case firstConflict

@@ -1,4 +1,5 @@
-/// Who can see a field of a record. Every output asks this; `docs/concepts/PRIVACY.md` is generated from it.
+/// Who can see a field of a record. All output is filtered by this, and `docs/concepts/PRIVACY.md` is generated from
+/// it.
 ///
 /// Source: RFC 8396, section 2.2.
 public enum FieldAccess: String, CaseIterable, Sendable {
@@ -20,7 +21,7 @@ public enum FieldAccess: String, CaseIterable, Sendable {
     case personal
     /// The owner, the owner's carrier and system administrators.
     case personalAccount
-    /// Nobody. The history says only that it changed.
+    /// No role can see the value. The history shows only that it changed.
     case secret
 
     /// Whether a caller is among those who can see the field.

@@ -10,7 +10,7 @@ public struct AgingPolicy: Hashable, Sendable {
     private static let residentialRange = 45...90
     private static let businessRange = 45...365
 
-    /// 45 days residential, 90 business.
+    /// The default policy: 45 days for residential numbers and 90 days for business numbers.
     public static let standard = AgingPolicy(validResidentialDays: 45, businessDays: 90)
 
     /// Returns `nil` if either value is out of range.

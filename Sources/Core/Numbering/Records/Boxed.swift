@@ -1,4 +1,4 @@
-/// A value that can be missing, or empty.
+/// A type that has a missing or empty value.
 public protocol Emptiable: Equatable {
     static var none: Self { get }
 }
@@ -7,7 +7,8 @@ extension Optional: Emptiable where Wrapped: Equatable {}
 extension SubscriberContacts: Emptiable {}
 extension PortProtection: Emptiable {}
 
-/// Keeps a large part that is seldom there, or seldom looked at, apart from the rest, which is copied at every step of a change.
+/// Stores a large, rarely used part of a record on the heap. This keeps the record small, which matters because it is
+/// copied at every step of a change.
 @propertyWrapper
 public struct Boxed<Value: Emptiable & Sendable>: Equatable, Sendable {
     private indirect enum Storage: Equatable, Sendable {
@@ -19,7 +20,7 @@ public struct Boxed<Value: Emptiable & Sendable>: Equatable, Sendable {
 
     public init() {}
 
-    /// For handing the part on as it lies.
+    /// The box itself, for copying the value without unwrapping it.
     public var projectedValue: Self {
         get { self }
         set { self = newValue }

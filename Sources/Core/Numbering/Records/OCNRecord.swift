@@ -23,7 +23,7 @@ public struct OCNRecord: ClosableRecord {
 
     /// A person or team to contact. Never shown outside the company and the registry.
     public struct Contact: Hashable, Sendable {
-        /// 1 to 100 characters.
+        /// The contact's name, 1 to 100 characters.
         public var name: String
         /// The email address, at most 254 characters. Empty if there is none.
         public var mail: String

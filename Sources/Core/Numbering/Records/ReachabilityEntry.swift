@@ -9,7 +9,7 @@ public struct ReachabilityEntry: Hashable, Sendable {
     public var uri: String
     /// Entries of lower order come first.
     public var order: UInt16
-    /// Among entries of the same order, lower comes first.
+    /// Among entries of the same order, those with a lower preference come first.
     public var preference: UInt16
 
     /// Does not validate the values. `FieldEdit` validates external input.

@@ -4,7 +4,7 @@
 public protocol RegistryRecord: Equatable, Sendable {
     /// The change that made this version.
     var provenance: Provenance { get set }
-    /// The last requests that changed this record.
+    /// The most recent requests that changed this record.
     var requests: RequestRing { get set }
 }
 

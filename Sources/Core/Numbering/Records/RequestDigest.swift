@@ -13,7 +13,7 @@ public struct RequestDigest: Sendable {
         text.withUTF8 { bytes in
             for byte in bytes { add(byte) }
         }
-        // 0xFF does not occur in UTF-8.
+        // 0xFF is a safe terminator because it never occurs in UTF-8.
         add(0xFF)
     }
 

@@ -37,7 +37,7 @@ public enum Operation: String, CaseIterable, Sendable {
     case removeContact
     case logIn
     case setPassword
-    /// The caller's own passkeys.
+    /// Manages the caller's own passkeys.
     case setPasskey
     case manageSessions
     case readOutbox
@@ -58,13 +58,13 @@ public enum Operation: String, CaseIterable, Sendable {
     case listPorts
     case changeMembership
     case backUpCluster
-    /// A carrier's list of its customers.
+    /// Manages a carrier's customers.
     case manageCustomers
-    /// The accounts of a customer's people.
+    /// Invites a customer's users to create accounts.
     case inviteCustomer
     /// Lists a customer's numbers. Carriers list their holdings instead.
     case listOwnNumbers
-    /// One porting PIN for many numbers of a customer.
+    /// Sets one port-out PIN for many of a customer's numbers.
     case setCustomerPIN
     /// A carrier requests a block, and a role that manages blocks resolves the request.
     case requestBlock

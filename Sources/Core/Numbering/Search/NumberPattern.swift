@@ -70,7 +70,7 @@ public struct NumberPattern: Hashable, Sendable {
         guard letters.contains(where: { !"XxNn".utf8.contains($0) }) else {
             return word.map(place)
         }
-        // `4OO` is 400, `GOOD` is 4663.
+        // Read `4OO` as 400, but `GOOD` as 4663.
         let isNumber = letters.count < word.count && letters.allSatisfy { LookAlike.digit(for: $0) != nil }
         let digits = isNumber ? word.map { LookAlike.digit(for: $0) ?? $0 } : word
         return digits.compactMap(Keypad.digit).map { DigitPlace($0) }

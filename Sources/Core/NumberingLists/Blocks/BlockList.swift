@@ -110,7 +110,7 @@ public struct BlockList: NumberingList {
     /// The name of the column that contains the holders' names, if there is one.
     public var companyColumn: String? { company.map(places.name) }
 
-    /// Rejects an unrecognized column that might hold the block digit. Ignoring it would import blocks as whole codes.
+    /// Rejects an unrecognized column that might hold the block digit. Ignoring it would import blocks as CO codes.
     private static func checkForBlocks(_ columns: [String]) throws(FieldError) {
         for column in columns {
             let name = ColumnPlaces.plainName(column)

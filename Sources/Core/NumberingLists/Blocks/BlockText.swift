@@ -2,7 +2,7 @@
 struct BlockText: Hashable {
     /// The six-digit NPA-NXX.
     let code: UInt32
-    /// The whole code or one block, or `nil` if the text does not specify.
+    /// The entire CO code or one block, or `nil` if the text does not specify.
     let part: BlockPart?
 
     /// Parses a cell, or returns `nil` if it is not a code. A period is not a separator, because `201200.0` is a
@@ -52,7 +52,7 @@ enum BlockPart: Hashable {
     case whole
     case thousand(UInt8)
 
-    /// Parses a block digit, or `A`, which denotes the whole code in the LERG.
+    /// Parses a block digit, or `A`, which denotes the entire CO code in the LERG.
     init?(_ text: String) {
         guard text.utf8.count == 1, let byte = text.utf8.first else { return nil }
         switch byte {

@@ -59,13 +59,13 @@ package final class RegisterAudit: ClusterAudit {
             # HELP e164_audit_registers_total Records compared with peers.
             # TYPE e164_audit_registers_total counter
             e164_audit_registers_total \(checked)
-            # HELP e164_audit_differences_total Registers that differed and stayed so.
+            # HELP e164_audit_differences_total Records that still differed when compared again.
             # TYPE e164_audit_differences_total counter
             e164_audit_differences_total \(differences)
-            # HELP e164_audit_repaired_total Differences that a read of a majority mended.
+            # HELP e164_audit_repaired_total Differences repaired by a quorum read.
             # TYPE e164_audit_repaired_total counter
             e164_audit_repaired_total \(repaired)
-            # HELP e164_audit_conflicts Registers with two values under one ballot: must be 0.
+            # HELP e164_audit_conflicts Records with two values under one ballot. Must be 0.
             # TYPE e164_audit_conflicts gauge
             e164_audit_conflicts \(conflicts)
 
@@ -217,8 +217,8 @@ package final class RegisterAudit: ClusterAudit {
         state.withLock { _ = $0.conflicts.insert(finding.difference.key) }
         logger.critical(
             """
-            ALARM: a neighbour holds another value under the same ballot. That must never happen: a store is damaged, or a \
-            safety rule was broken. Compare both histories, replace the node that differs from the other ones, and report this.
+            ALARM: a peer holds a different value under the same ballot. Either a store is damaged or a safety \
+            rule was violated. Compare both histories, replace the node that differs from the others, and report this.
             """,
             metadata: metadata
         )
