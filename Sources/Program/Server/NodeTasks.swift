@@ -49,7 +49,7 @@ struct RegistryTasks: Service {
     }
 }
 
-/// Compares this node's registers with its peers' for as long as the node runs.
+/// Compares this node's records with its peers' for as long as the node runs.
 struct AuditTask: Service {
     let audit: RegisterAudit
 

@@ -18,7 +18,7 @@ extension APIKeys {
         guard known.key.record.revokedAt == nil else { throw .revoked }
         let now = records.now
         guard known.key.record.isUsable(at: now) else { throw .expired }
-        // As with the owner below, a maker whose record has not arrived yet counts as good.
+        // As with the owner below, a parent key whose record has not arrived yet counts as valid.
         for id in known.key.record.makers {
             guard let end = records.tables.end(ofAPIKey: id) else { continue }
             guard end.revokedAt == nil else { throw .revoked }

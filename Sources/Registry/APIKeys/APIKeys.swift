@@ -7,9 +7,9 @@ public struct APIKeyDraft: Hashable, Sendable {
     public var name: String
     public var role: Role
     public var ocn: OCN?
-    /// `nil` for all that the role and the caller's own scopes permit.
+    /// The key's scopes, or `nil` for everything that the role and the caller's own scopes permit.
     public var scopes: [Numbering.Operation]?
-    /// `nil` for as long as the caller's own API key lasts, which may be forever.
+    /// The expiration time, or `nil` to inherit that of the caller's own API key, which may never expire.
     public var expiresAt: Timestamp?
 
     public init(
@@ -27,7 +27,7 @@ public struct APIKeyDraft: Hashable, Sendable {
     }
 }
 
-/// An API key that was just made.
+/// A newly created API key.
 public struct NewAPIKey: Sendable {
     public let key: Versioned<APIKeyRecord>
     /// `nil` if an earlier attempt of the request created the key, because only that attempt knew the token.
@@ -108,7 +108,8 @@ public final class APIKeys: Sendable {
         let revoke = RevokeAPIKey(context: records.context(request), id: id)
         let answer = await change(id, request) { revoke.decide(current: $0, version: $1) }
         guard case .done = answer else { return answer }
-        // Authentication rejects descendants in any case. Marking them makes lists and histories say so.
+        // Authentication rejects descendant keys regardless. Revoking them explicitly shows this in lists and
+        // histories.
         let descendants = records.tables.apiKeys.map(\.record).filter { $0.makers.contains(id) && $0.revokedAt == nil }
         let context = records.context(records.ownRequest(of: request.caller))
         _ = await records.run(
@@ -134,7 +135,7 @@ public final class APIKeys: Sendable {
         guard let key = RegisterKeys.key(apiKey: id) else { return .rejected(.notFound) }
         return await records.run(
             Command<APIKeyRecord>(key: key) { [records] current, version in
-                // As in `show`, a key that the caller may not see counts as not there.
+                // As in `show`, a key that the caller may not see is reported as not found.
                 guard let current,
                     records.denial(of: .manageAPIKeys, caller: caller, resource: .init(ocn: current.ocn)) == nil
                 else { return .refuse(.notFound) }
@@ -143,7 +144,7 @@ public final class APIKeys: Sendable {
         )
     }
 
-    /// The API keys that a caller may see, by id.
+    /// Returns the API keys that a caller may see, sorted by ID.
     public func list(visibleTo caller: Caller) -> Answer<[Versioned<APIKeyRecord>]> {
         if let denial = records.denial(of: .manageAPIKeys, caller: caller, resource: .init(ocn: caller.ocn)) {
             return .rejected(denial)

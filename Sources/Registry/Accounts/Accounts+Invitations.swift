@@ -123,11 +123,11 @@ extension Accounts {
     }
 }
 
-/// A code as its record has it, and whom it is for.
+/// A stored code and its recipient.
 private struct Issued {
     let code: OneTimeCode?
     let role: Role
-    /// `nil` when the code opens nothing and is not sent.
+    /// The recipient, or `nil` if the code is unusable and is not sent.
     let recipient: MessageRecipient?
     /// Whether the inviter may see the code.
     let mayBeShown: Bool

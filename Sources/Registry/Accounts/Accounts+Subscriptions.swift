@@ -14,7 +14,7 @@ final class PendingSubscriptions: Sendable {
         let contact: MailAddress
     }
 
-    /// The most that are remembered; beyond it the oldest are forgotten.
+    /// The maximum number of entries. Beyond that, the oldest are dropped.
     static let capacity = 1_000
 
     private let entries = Mutex<[Key: OneTimeCode]>([:])
@@ -51,9 +51,9 @@ final class PendingSubscriptions: Sendable {
 /// A new subscriber's request for a number from the carrier whose node serves them.
 public struct Subscription: Sendable {
     public var number: TelephoneNumber
-    /// The carrier whose node it is.
+    /// The carrier that operates this node.
     public var registrar: OCN
-    /// Where the code goes, and who appears in the history.
+    /// The address that receives the code and appears in the history.
     public var contact: MailAddress
 
     public init(number: TelephoneNumber, registrar: OCN, contact: MailAddress) {

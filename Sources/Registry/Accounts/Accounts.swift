@@ -14,7 +14,7 @@ public struct AccountDraft: Hashable, Sendable {
     /// Creates an empty draft.
     public init() {}
 
-    /// What the draft says, for recognizing a retry.
+    /// The draft's values, used to recognize a retry.
     fileprivate var values: [String?] {
         [name, role?.rawValue, ocn.map { $0?.description ?? "none" }, customer?.description, isDisabled?.description]
     }

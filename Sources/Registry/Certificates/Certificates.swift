@@ -164,6 +164,6 @@ public final class Certificates: Sendable {
 /// A revocation list that a node has signed.
 public struct SignedRevocationList: Sendable {
     public let list: RevocationList
-    /// DER.
+    /// The list in DER.
     public let bytes: [UInt8]
 }

@@ -7,7 +7,7 @@ import Wire
 public struct Pulse: Sendable {
     /// A change to a number, with the number's last four digits omitted.
     public struct Decision: Sendable {
-        /// As `+1212555`.
+        /// The leading digits, such as `+1212555`.
         public let beginning: String
         public let state: NumberState
         public let time: Timestamp

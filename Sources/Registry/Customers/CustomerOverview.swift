@@ -14,12 +14,12 @@ public struct CustomerOverview: Sendable {
 
 /// A customer's share of one port order, or all of its single ports to one carrier.
 ///
-/// It holds nothing else of the order: no other numbers, customer service record, reference or remarks.
+/// It excludes the rest of the order: other numbers, the customer service record, the reference and remarks.
 public struct PendingPort: Sendable {
     /// Opaque, and the same on every node.
     public let id: String
     public let gaining: OCN
-    /// Ascending.
+    /// The numbers, in ascending order.
     public private(set) var numbers: [TelephoneNumber] = []
     /// Numbers that will be ported without any further approval.
     public private(set) var approvedCount = 0

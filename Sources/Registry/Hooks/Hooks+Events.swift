@@ -41,7 +41,7 @@ extension Hooks {
         return NumberVersionPage(versions: versions, next: page.next)
     }
 
-    /// Oldest first.
+    /// Returns a number's versions since a time, oldest first.
     private func versions(of register: ScannedRegister, since time: Timestamp) async -> [NumberVersion] {
         guard var record = NumberRecord(content: register.accepted.version.content) else { return [] }
         var version = register.accepted.version.number

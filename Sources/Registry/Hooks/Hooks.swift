@@ -30,7 +30,7 @@ public struct HookEdit: Hashable, Sendable {
     }
 }
 
-/// A webhook with a secret that was just made.
+/// A webhook and its newly generated secret.
 public struct NewHook: Sendable {
     public let hook: Versioned<HookRecord>
     /// `nil` if an earlier attempt of the request generated the secret, because only that attempt received it.
@@ -165,7 +165,7 @@ public final class Hooks: Sendable {
         self.deliveries.withLock { $0 = deliveries }
     }
 
-    /// The last deliveries of a hook, as this node knows them.
+    /// Returns a webhook's recent deliveries, as known to this node.
     public func deliveries(of id: String, for caller: Caller) async -> Answer<[HookDelivery]> {
         await ask(id, caller) { deliveries, hook in await deliveries.deliveries(of: hook.id) }
     }

@@ -11,7 +11,7 @@ extension RegistryIndex {
         return numbers(byContact: mail) + record.number.digits.utf8
     }
 
-    /// What the rows of one email address begin with. It is hashed so that no index holds the address itself.
+    /// Returns the row prefix for an email address. The address is hashed so that the index never contains it.
     static func numbers(byContact mail: MailAddress) -> [UInt8] {
         Array("es".utf8) + Hexadecimal.encode(Array(SHA256.hash(data: Array(mail.text.utf8)).prefix(8))).utf8
     }

@@ -5,29 +5,29 @@ import Wire
 
 /// The secondary index. Each node's store derives these rows from the record versions that it holds.
 ///
-///     "h" OCN digits "." state type     a number and the carrier responsible for it, while it ages too
-///     "s" OCN state digits              the same, of numbers in another state than assigned
+///     "h" OCN digits "." state type     a number and the carrier responsible for it, including while it ages
+///     "s" OCN state digits              the same, for numbers in a state other than assigned
 ///     "r" state digits                  the same, across all carriers
-///     "w" OCN word "." digits           a word of the caller name, the location or a tag, in capital letters
-///     "i" OCN reference "\n" digits     a number by its carrier's own id
-///     "f" OCN code digits               a number by its carrier's customer, whose id has the code
+///     "w" OCN word "." digits           a word of the caller name, the location or a tag, uppercased
+///     "i" OCN reference "\n" digits     a number by its carrier's own ID
+///     "f" OCN code digits               a number by its carrier's customer, whose ID has the code
 ///     "p" OCN digits                    a number and a carrier that once was responsible for it; never removed
 ///     "b" OCN prefix                    a block and its holder: "b91041212555-1"
 ///     "j" key               a job that is not done
-///     "c" prefix            a block that changes hands: "c1212555-1"
+///     "c" prefix            a block whose holder is changing: "c1212555-1"
 ///     "g", "l", "t"         ports: see `RegistryIndex+Ports.swift`
 ///     "o", "q"              port orders: see `RegistryIndex+PortOrders.swift`
 ///     "m"                   notices to be sent: see `RegistryIndex+Notices.swift`
 ///     "x", "y"              certificates of numbers: see `RegistryIndex+Certificates.swift`
 ///     "ec" center "\n" prefix           a block by its rate center
 ///     "en", "er"            customers: see `RegistryIndex+Customers.swift`
-///     "ep" hash digits      a number whose PIN is that of many numbers: see `PasswordHash+PIN.swift`
+///     "ep" hash digits      a number with a shared PIN: see `PasswordHash+PIN.swift`
 ///     "es" hash digits      a number by its subscriber's email address: see `RegistryIndex+Subscribers.swift`
 ///     "eo", "ea", "ew"      requests for blocks: see `RegistryIndex+BlockRequests.swift`
 ///
-/// States and types are one letter each. A period sorts before the digits, so rows of one OCN stand together in the
-/// order of the numbers' digits. A row is a hint: the record decides. State and type are those stored; a reservation or
-/// aging that has run out still stands as such.
+/// States and types are one letter each. A period sorts before the digits, so an OCN's rows are contiguous and sorted
+/// by the numbers' digits. A row is only a hint, and the record is authoritative. Rows reflect the stored state and
+/// type, so an expired reservation or aging period still appears in its old state.
 public enum RegistryIndex {
     private static let holding = UInt8(ascii: "h")
     private static let state = UInt8(ascii: "s")
@@ -41,7 +41,7 @@ public enum RegistryIndex {
     /// The separator after a reference, which never contains a newline.
     private static let lineEnd = UInt8(ascii: "\n")
 
-    /// The rows of one version. Depends on its arguments only.
+    /// Returns the index rows for a version. This is a pure function.
     @Sendable
     public static func rows(of key: RegisterKey, _ version: Version) -> [[UInt8]] {
         switch RegisterKeys.kind(of: key) {
@@ -171,7 +171,7 @@ public enum RegistryIndex {
     /// The prefix for unfinished jobs.
     static var unfinishedJobs: [UInt8] { [unfinishedJob] }
 
-    /// The register of the job that a row is about.
+    /// Returns the key of the job that a row refers to.
     static func job(of row: [UInt8]) -> RegisterKey? {
         row.first == unfinishedJob ? RegisterKey(checking: String(decoding: row.dropFirst(), as: UTF8.self)) : nil
     }
@@ -189,7 +189,7 @@ public enum RegistryIndex {
     /// The prefix for blocks that are being transferred.
     static let changingBlocks = [UInt8(ascii: "c")]
 
-    /// The block that a row of changing blocks is about.
+    /// Returns the block in a row for a block whose holder is changing.
     static func changingBlock(_ row: [UInt8]) -> BlockPrefix? {
         row.starts(with: changingBlocks) ? BlockPrefix(String(decoding: row.dropFirst(), as: UTF8.self)) : nil
     }
@@ -199,13 +199,13 @@ public enum RegistryIndex {
     /// A parsed index row that refers to a number.
     struct NumberRow {
         let number: TelephoneNumber
-        /// The number's, as they stand in the row.
+        /// The number's digits, as they appear in the row.
         let digits: ArraySlice<UInt8>
-        /// The state's letter; `nil` where the row does not say it.
+        /// The state's letter, or `nil` if the row does not include it.
         let state: UInt8?
-        /// The type's letter; `nil` where the row does not say it.
+        /// The type's letter, or `nil` if the row does not include it.
         let type: UInt8?
-        /// The word; empty in rows without one.
+        /// The word, which is empty in rows that have none.
         let word: ArraySlice<UInt8>
 
         init?(digits: ArraySlice<UInt8>, state: UInt8? = nil, type: UInt8? = nil, word: ArraySlice<UInt8> = []) {
@@ -218,7 +218,7 @@ public enum RegistryIndex {
         }
     }
 
-    /// `nil` for a row that names no number.
+    /// Parses a row, or returns `nil` if it does not refer to a number.
     static func read(_ row: [UInt8]) -> NumberRow? {
         switch row.first {
         case holding:
@@ -242,7 +242,7 @@ public enum RegistryIndex {
         }
     }
 
-    /// The block that a row of blocks is about.
+    /// Returns the block in a row that indexes blocks by holder.
     static func prefix(of row: [UInt8]) -> BlockPrefix? {
         row.count > 5 && row[0] == block ? BlockPrefix(String(decoding: row[5...], as: UTF8.self)) : nil
     }

@@ -31,7 +31,7 @@ public struct BackupReport: Sendable {
     public var state = State.running
     /// The path on the node's file system. The file exists only once the backup is complete.
     public let file: String
-    /// Registers written.
+    /// The number of records written.
     public var registers: UInt64 = 0
     /// The number of versions in the backup, including the current ones.
     public var versions: UInt64 = 0

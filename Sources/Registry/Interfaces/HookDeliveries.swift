@@ -20,7 +20,7 @@ public struct HookDelivery: Sendable {
     public let id: String
     /// The event ID (`webhook-id`), which is the same for every attempt.
     public let event: String
-    /// As `number.port`.
+    /// The event type, such as `number.port`.
     public let type: String
     /// The node that sends it.
     public let node: UInt16

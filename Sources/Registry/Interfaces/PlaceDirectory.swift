@@ -15,7 +15,7 @@ public protocol PlaceDirectory: Sendable {
     func places(named text: String, limit: Int) -> [Place]
 }
 
-/// Knows no places.
+/// An empty place directory.
 public struct NoPlaces: PlaceDirectory {
     public init() {}
 

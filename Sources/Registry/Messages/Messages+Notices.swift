@@ -18,13 +18,10 @@ public struct NoticeBatch: Sendable {
 }
 
 extension Messages {
-    /// The notices that versions since a time have caused, except for the rows in `seen`.
+    /// Returns the notices caused by versions since a time, skipping the rows in `seen`. Notices for numbers come
+    /// first, followed by those for port orders, each in time order.
     ///
-    /// - Parameters:
-    ///   - time: The earliest version to look at.
-    ///   - seen: Rows of earlier batches.
-    ///   - isPatient: Whether to ask peers for versions that this node lacks.
-    /// - Returns: Those of numbers by time, then those of port orders by time.
+    /// If `isPatient` is true, versions that this node lacks are fetched from peers.
     public func notices(since time: Timestamp, seen: Set<[UInt8]>, isPatient: Bool = true) async -> [NoticeBatch] {
         var batches: [NoticeBatch] = []
         for cause in await noticeCauses(since: time, seen: seen, isPatient: isPatient) {
@@ -37,7 +34,7 @@ extension Messages {
         return batches
     }
 
-    /// Where a carrier's notices go.
+    /// Returns the addresses that receive a carrier's notices.
     public func addresses(of ocn: OCN?) -> [ContactAddress] {
         ocn.map { records.desk(of: $0).map { .mail($0.mail) } } ?? []
     }
@@ -60,7 +57,7 @@ extension Messages {
         _ notice: NumberNotice,
         _ cause: NoticeCause
     ) -> [ContactAddress] {
-        // A port and a release remove the owner from the record, and the owner is who must be told.
+        // A port or a release removes the owner from the record, so find the owner to notify in the previous version.
         let owned = notice.concernsFormerOwner ? cause.former ?? cause.record : cause.record
         switch audience {
         case .subscriber:

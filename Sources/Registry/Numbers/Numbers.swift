@@ -26,7 +26,7 @@ public final class Numbers: Sendable {
         self.records = records
         self.customers = customers
         self.policy = policy
-        // A dry run takes nothing.
+        // A dry run does not use up any quota.
         quota = PoolQuota(records: records, limit: records.isRehearsal ? nil : policy.monthlyFromPool)
         self.places = places
         self.certificates = certificates
@@ -70,9 +70,9 @@ public final class Numbers: Sendable {
         }
     }
 
-    /// Changes fields of a number.
+    /// Updates a number's fields.
     ///
-    /// `certificate`: A chain in PEM that is to prove authority over the number; `nil` when that is not asked.
+    /// To set a certificate that proves authority over the number, pass its PEM chain as `certificate`.
     public func update(
         _ number: TelephoneNumber,
         changes: NumberChanges,
@@ -217,7 +217,7 @@ public final class Numbers: Sendable {
         return earlyRefusal(refusal, of: Self.command(allocate))
     }
 
-    /// Why values are refused that refer to other records: an alternative provider has to be in the OCN table.
+    /// Validates values that refer to other records. An alternative provider must be in the OCN table.
     func refusal(of changes: NumberChanges) -> Refusal? {
         guard let ocn = changes.alternativeProvider, records.tables.ocn(ocn) == nil else { return nil }
         return .ocnUnknown(ocn)
@@ -233,7 +233,7 @@ public final class Numbers: Sendable {
 
     // MARK: - Shared
 
-    /// The number's record as of now: a port that is due is completed first.
+    /// Returns the number's current record, first completing any port that is due.
     func held(_ number: TelephoneNumber) async -> Answer<Versioned<NumberRecord>> {
         let key = RegisterKeys.key(number)
         switch await records.latest(key, as: NumberRecord.self) {

@@ -6,7 +6,7 @@ import Wire
 /// Digits, with or without punctuation, match anywhere in the number. Any other text is split into words, each of which
 /// must be a case-insensitive prefix of a word in the caller name, the location or a tag.
 public struct SearchText: Hashable, Sendable {
-    /// As it was typed.
+    /// The text as it was typed.
     public let text: String
     /// A run of digits to find anywhere in the number. It is empty in a word search.
     let digits: [UInt8]

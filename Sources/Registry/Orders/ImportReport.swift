@@ -2,11 +2,11 @@ import Numbering
 
 /// The result of importing a chunk of rows.
 public struct ImportReport: Sendable {
-    /// Rows that changed something.
+    /// The number of rows that changed a record.
     public var changed = 0
-    /// Rows that said what the registry knew already.
+    /// The number of rows that matched the existing records.
     public var unchanged = 0
-    /// Rows that did not take effect, ascending by line.
+    /// The rows that did not take effect, sorted by line.
     public var problems: [RowFailure] = []
 
     public init() {}
@@ -25,16 +25,16 @@ public struct ImportReport: Sendable {
     public enum Reason: Sendable {
         /// The row is malformed. The value describes the problem.
         case malformed(String)
-        /// The chunk has another row for the same thing; this is the line of the first, which counts.
+        /// The row duplicates the one at this line of the same chunk, which takes precedence.
         case duplicate(of: Int)
         case rejected(Refusal)
         /// The outcome is unknown. Import the row again to find out.
         case unknown
-        /// This node could not try.
+        /// This node could not attempt the change.
         case unavailable
     }
 
-    /// A row that an earlier attempt of the same request wrote counts as one that changed something.
+    /// Counts a row's outcome. A row written by an earlier attempt of the same request counts as changed.
     mutating func note<Record>(_ answer: BulkAnswer<Record>, line: Int, request: RegistryRequest) {
         switch answer {
         case .written: changed += 1

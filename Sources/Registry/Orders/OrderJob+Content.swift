@@ -2,14 +2,15 @@ import Crypto
 import Numbering
 import Replication
 
-/// A job as the content of a version: lines of a name and values, as `range 12122200000`; values are percent-encoded.
+/// Encodes a job as the content of a version. Each line has a name and percent-encoded values, such as `range
+/// 12122200000`.
 extension OrderJob {
     private static let tag = "order-job 1"
 
-    /// What the keys of all jobs begin with.
+    /// The prefix of all job keys.
     static let keyPrefix = "j"
 
-    /// Where the job with an id is kept for an owner, which is a `Caller.principal`.
+    /// Returns the key of a job. `owner` is a `Caller.principal`.
     static func key(_ id: RequestID, owner: String) -> RegisterKey {
         let hash = SHA256.hash(data: Array("job \(owner) \(id)".utf8))
         return RegisterKey(keyPrefix + Hexadecimal.encode(Array(hash.prefix(16))))
@@ -45,7 +46,7 @@ extension OrderJob {
         return Array((Self.tag + "\n" + lines.text).utf8)
     }
 
-    /// `nil` when it is no job that this node can read.
+    /// Decodes a job, or returns `nil` if this node cannot read it.
     init?(content: [UInt8]) {
         guard let text = String(validating: content, as: UTF8.self), text.hasPrefix(Self.tag + "\n"),
             let lines = JobLines(text.dropFirst(Self.tag.utf8.count + 1)),

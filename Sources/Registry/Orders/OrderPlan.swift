@@ -13,7 +13,7 @@ struct OrderPlan: Equatable {
 
     private static let tag = Array("plan1".utf8)
 
-    /// Where the plan of a request is; `part` is 0 but for jobs, which have a plan for each of their parts.
+    /// Returns the key of a request's plan. `part` is 0 except for jobs, which have one plan per part.
     static func key(_ request: RegistryRequest, part: Int = 0) -> RegisterKey {
         // Any key of the carrier can retry an order. A job's parts always go by the caller that the job has stored.
         let name =
@@ -27,7 +27,7 @@ struct OrderPlan: Equatable {
         self.numbers = numbers
     }
 
-    /// `nil` when it is no plan that this node can read.
+    /// Decodes a plan, or returns `nil` if this node cannot read it.
     init?(content: [UInt8]) {
         guard content.starts(with: Self.tag), content.count >= Self.tag.count + 4 else { return nil }
         var bytes = content[Self.tag.count...]

@@ -140,7 +140,7 @@ extension Orders {
     public func results(of job: OrderJob, from first: Int, limit: Int) async -> [OrderReport.Result] {
         let isUndone = job.step == .undoing || job.step == .undone
         var looked = job.position
-        // A step that goes over the numbers again has not changed the rest yet.
+        // During and after a rollback, `position` tracks the rollback, so use `total` to cover every processed number.
         if isUndone { looked = job.total }
         let count = min(limit, records.limits.pageSize, looked - first)
         guard count > 0 else { return [] }
@@ -156,7 +156,7 @@ extension Orders {
         return ordered.map { known($0, isUndone: isUndone) }
     }
 
-    /// The numbers of a job that are written down in plans, as this node knows them.
+    /// Returns a job's numbers from its stored plans, as known to this node.
     private func planned(_ job: OrderJob, from first: Int, count: Int) -> [TelephoneNumber] {
         var numbers: [TelephoneNumber] = []
         for part in first / OrderJob.partSize...(first + count - 1) / OrderJob.partSize {
@@ -188,7 +188,7 @@ extension Orders {
         }
     }
 
-    /// Does it once.
+    /// Makes one pass over the unfinished jobs.
     public func resumeJobs() async {
         guard records.isReady else { return }
         var last: [UInt8]?

@@ -52,7 +52,7 @@ public struct PortOrderReport: Sendable {
 
 /// The numbers requested for an order, from a quorum read.
 struct WantedNumbers {
-    /// Ascending.
+    /// The numbers, in ascending order.
     var numbers: [TelephoneNumber]
     /// The numbers' records, with `nil` for a number that was never allocated.
     var records: [NumberRecord?]

@@ -2,9 +2,9 @@ import Numbering
 import Replication
 import Wire
 
-/// PINs that are shown for an order: one for all its numbers, which counts as one try.
+/// Checks the PIN of a port order. One PIN covers all of its numbers and counts as one attempt.
 extension PortOrders {
-    /// Tries the PIN of a draft, and says which numbers are wanted.
+    /// Verifies a draft's PIN and returns the numbers to port.
     func open(
         _ pin: PINText,
         _ listed: [TelephoneNumber]?,
@@ -25,7 +25,7 @@ extension PortOrders {
         case let other: return other.withoutValue() ?? .unavailable(.noQuorum)
         }
         guard let start = RegistryIndex.numbers(byPIN: hash) else { return .unreadable }
-        // One more than an order takes, so that too many are noticed.
+        // Read one more than an order allows, to detect that there are too many.
         let limit = PortOrderRecord.maximumCount + 1
         let rows = await records.registers.scanIndex(prefix: start, after: nil, limit: limit)
         let numbers = rows.compactMap { RegistryIndex.number(ofPINRow: $0, start) }
@@ -100,12 +100,12 @@ extension PortOrders {
             let isLocked = protection.attempts.lockOut(at: records.now) != nil
             return .wrongPIN(attemptsLeft: isLocked ? 0 : min(left, protection.attemptsLeft))
         case .rejected(.lockedOut(let until)): return .lockedOut(until: until)
-        // Something else keeps the number where it is; the carrier's wrong PINs are counted all the same.
+        // The port is blocked for another reason, but the wrong PIN still counts against the carrier.
         case .rejected, .unknown, .unavailable, .unreadable: return .wrongPIN(attemptsLeft: left)
         }
     }
 
-    /// How many wrong PINs a carrier may show within the hour after this one.
+    /// Returns how many more wrong PINs a carrier may submit in the current hour, after this one.
     private func attemptsLeft(of gaining: OCN) -> Int {
         let failures = records.tables.ocn(gaining)?.record.portAttempts?.failures ?? 0
         return Int(PortAttempts.limit) - min(Int(failures) + 1, Int(PortAttempts.limit))

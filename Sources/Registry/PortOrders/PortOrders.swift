@@ -82,7 +82,7 @@ public final class PortOrders: Sendable {
         defer { records.underWay.leave(generation) }
         let numbers = [TelephoneNumber].sortedOnce(draft.numbers ?? [])
         let key = RegisterKeys.key(portOrder: Self.id(of: request))
-        // Asked again, the numbers may be bound or have moved already: they say nothing about what the request did.
+        // On a retry, the numbers may already be bound or ported, so only the order shows what the request did.
         switch await records.latest(key, as: PortOrderRecord.self) {
         case .done(let entry?, _):
             let again = place(draft, numbers, to: gaining, from: entry.record.losing, request)
@@ -118,10 +118,10 @@ public final class PortOrders: Sendable {
         }
     }
 
-    /// An order's record with room for what will be said about it.
+    /// The maximum size of a new order's record, which leaves room for later changes.
     private static let byteLimit = 48 << 10
 
-    /// A request has one order, whatever node it comes to.
+    /// Derives the order ID from the request, so that a retry maps to the same order on any node.
     private static func id(of request: RegistryRequest) -> Identifier {
         let text = "port order \(request.caller.principal) \(request.id)"
         let bytes = SHA256.hash(data: Array(text.utf8)).prefix(16)
@@ -215,9 +215,9 @@ public final class PortOrders: Sendable {
     /// Returns the time zone for displaying an order's times.
     public func zone(of order: PortOrderRecord) -> CivilZone { records.zone(of: order) }
 
-    /// Business days where an order's numbers are.
+    /// Returns the business calendar for the location of an order's numbers.
     public func calendar(of numbers: [TelephoneNumber]) -> BusinessCalendar {
-        // Most orders are of one area; of others the first number's clocks count, and are named.
+        // Most orders cover one area. For the others, use the time zone of the first number.
         guard let first = numbers.first else { return BusinessCalendar(zone: .utc) }
         return ports.calendar(of: first)
     }

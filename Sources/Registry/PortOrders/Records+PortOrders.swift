@@ -2,7 +2,7 @@ import Numbering
 import Replication
 import Wire
 
-/// What port orders say about numbers that are bound to them.
+/// Resolves the state of numbers that are bound to port orders.
 extension Records {
     // MARK: - Quorum reads
 
@@ -14,7 +14,7 @@ extension Records {
         case .done(nil, _): return .rejected(.notFound)
         case .done(let entry?, _):
             let isDue = entry.record.isOvertaken(by: now)
-            // A node whose clock is off can't say whether numbers have moved already.
+            // A node with a skewed clock cannot tell whether the numbers have been ported yet.
             guard isTimeCertain || !isDue && entry.record.state != .moving else { return .rejected(.clockOff) }
             guard isDue else { return .done(entry, isRepetition: false) }
             return await run(key, AdvancePortOrder(context: context(ownRequest), step: .settle).decide)
@@ -44,7 +44,8 @@ extension Records {
         return results
     }
 
-    /// A number that is bound to an order, as of now, for showing: what the order did to it is written down first.
+    /// Returns the current state of a number that is bound to an order, for display. Any effect of the order is first
+    /// written to the number's record.
     func settled(
         _ entry: Versioned<NumberRecord>,
         under id: Identifier
@@ -61,7 +62,7 @@ extension Records {
         }
     }
 
-    /// The customer whose all of these numbers are, for one who asks; `nil` for everybody else.
+    /// Returns the caller's customer if all of the numbers belong to it, and `nil` otherwise.
     func customer(of numbers: [TelephoneNumber]?, for caller: Caller) async -> CustomerID? {
         guard caller.role == .customer, let numbers, !numbers.isEmpty else { return nil }
         for number in numbers {
@@ -98,26 +99,27 @@ extension Records {
         return true
     }
 
-    /// Numbers of an order that are changed side by side.
+    /// How many of an order's numbers are changed concurrently.
     static let portOrderPart = 500
 
     // MARK: - Local reads
 
-    /// A number as of now, as far as this node knows. For switches: no round, and an order is read once a second at most.
+    /// Returns a number's current state from the local replica, for routing queries. It needs no quorum, and reads a
+    /// port order at most once per second.
     func localNumber(_ key: RegisterKey, at now: Timestamp) -> NumberRecord? {
         guard let record = local(key, as: NumberRecord.self)?.record.settled(at: now) else { return nil }
         guard let id = record.boundOrder, let order = localPortOrder(id) else { return record }
         return record.settled(at: now, under: order)
     }
 
-    /// An order as this node knows it, or knew it a moment ago.
+    /// Returns a port order from the local replica. The result may be cached briefly.
     func localPortOrder(_ id: Identifier) -> PortOrderRecord? {
         portOrders.order(id) { local(RegisterKeys.key(portOrder: id), as: PortOrderRecord.self)?.record }
     }
 }
 
 extension RandomAccessCollection {
-    /// The elements in their order, so many at a time.
+    /// Splits the collection into consecutive parts of at most `size` elements.
     func parts(of size: Int) -> [SubSequence] {
         stride(from: 0, to: count, by: size).map { dropFirst($0).prefix(size) }
     }

@@ -2,13 +2,13 @@ import Numbering
 import Replication
 import Wire
 
-/// One porting PIN for many numbers.
+/// One port-out PIN that covers many numbers.
 public struct IssuedCustomerPIN: Sendable {
     public let expiresAt: Timestamp
     /// The PIN, shown only once. `nil` if an earlier attempt of the request generated a different PIN for some of the
     /// numbers, because only that attempt knew it.
     public let pin: PINText?
-    /// What became of each number.
+    /// The outcome for each number.
     public let results: [OrderReport.Result]
 }
 

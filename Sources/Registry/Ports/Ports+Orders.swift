@@ -1,7 +1,7 @@
 import Numbering
 import Wire
 
-/// Steps of ports that are part of an order: the order takes them.
+/// Applies steps to ports that belong to an order, by changing the order.
 extension Ports {
     /// Applies a carrier's action to all or some numbers of an order.
     func changeOrder(
@@ -44,7 +44,7 @@ extension Ports {
         case .approve(nil): change = .approve
         case .reject(let cause), .dispute(let cause): change = .reject(cause)
         case .cancel: change = .cancel
-        // These are for the order as a whole.
+        // These steps apply only to the order as a whole.
         case .approve, .restore, .resubmit: return .rejected(.portOrdered(order))
         }
         var request = request
@@ -63,7 +63,7 @@ extension Ports {
         return await numbers.held(number)
     }
 
-    /// Business days where a number is; of no number, those of UTC.
+    /// Returns the business calendar for a number's location, or for UTC if `number` is `nil`.
     func calendar(of number: TelephoneNumber?) -> BusinessCalendar {
         number.map { calendar(of: $0) } ?? BusinessCalendar(zone: .utc, holidays: policy.holidays)
     }

@@ -2,7 +2,7 @@ import Numbering
 import Replication
 import Wire
 
-/// A porting PIN that was just got or set.
+/// A port-out PIN that was just generated or set.
 public struct IssuedPIN: Sendable {
     public let expiresAt: Timestamp
     /// A generated PIN, shown only once. `nil` if the owner chose the PIN or an earlier attempt of the request
@@ -19,11 +19,11 @@ public struct PINStatus: Sendable {
     public let setAt: Timestamp?
     public let expiresAt: Timestamp?
     public let kind: PortingPIN.Kind?
-    /// Wrong PINs since the last right one.
+    /// The number of wrong PINs since the last correct one.
     public let failedAttempts: Int
     /// When the PIN lockout ends, or `nil` if there is none.
     public let lockedUntil: Timestamp?
-    /// Whether PINs can be chosen here.
+    /// Whether this registry lets users choose their own PINs.
     public let mayChoose: Bool
 }
 
@@ -70,7 +70,7 @@ extension Ports {
         }
     }
 
-    /// Takes a number's porting PIN away.
+    /// Removes a number's port-out PIN.
     public func clearPIN(of number: TelephoneNumber, _ request: RegistryRequest) async -> Answer<
         Versioned<NumberRecord>
     > {

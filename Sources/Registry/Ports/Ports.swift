@@ -61,7 +61,7 @@ public final class Ports: Sendable {
         _ request: RegistryRequest
     ) async -> Answer<Versioned<NumberRecord>> {
         guard let gaining = ocn ?? request.caller.carrier else { return .rejected(.field(.missingOCN)) }
-        // Whether the number is the customer's, its record says.
+        // The command checks against the record whether the number belongs to the customer.
         let resource = AuthorisationTable.Resource(ocn: gaining, number: number, customer: request.caller.customer)
         if let denial = records.denial(of: .requestPort, caller: request.caller, resource: resource) {
             return .rejected(denial)
@@ -96,7 +96,7 @@ public final class Ports: Sendable {
         _ attempt: () async -> Answer<Value>
     ) async -> Answer<Value> {
         let begun = await count(.begins, gaining, request)
-        // Nothing was tried yet.
+        // The PIN has not been checked yet, so the client can safely retry.
         if case .unknown = begun { return .unavailable(.noQuorum) }
         if let refused: Answer<Value> = begun.withoutValue() { return refused }
         let start = ContinuousClock.now
@@ -105,7 +105,7 @@ public final class Ports: Sendable {
         case .rejected(.wrongPIN):
             _ = await count(.endsWrong, gaining, request)
             await secrets.pause(since: start)
-        // It may have been wrong, so it counts as under way until the hour is over.
+        // The PIN may have been wrong, so the attempt counts as in progress until the hour ends.
         case .unknown: break
         case .done, .rejected, .unavailable, .unreadable: _ = await count(.endsWell, gaining, request)
         }
@@ -125,7 +125,7 @@ public final class Ports: Sendable {
             case .unavailable(let reason): return .unavailable(reason)
             case .unreadable: return .unreadable
             }
-            // What time did to its port may have used the PIN up.
+            // A port that has become due may have consumed the PIN.
             let hash = current?.settled(at: port.context.now).pin?.hash
             do throws(PasswordHasher.Overload) {
                 port.proof = .init(comparedHash: hash, isCorrect: try await secrets.hasher.matches(pin.secret, hash))
@@ -136,7 +136,7 @@ public final class Ports: Sendable {
             let answer = await records.run(key, attempt.decide)
             switch answer {
             case .rejected(.secretReplaced): continue
-            // A retry is answered with the version that the request produced, too.
+            // This also covers retries, because they are answered with the version that the request produced.
             case .done(let entry, _) where entry.record.provenance.operation == .refusePIN:
                 let protection = entry.record.portProtection
                 let isLocked = protection.attempts.lockOut(at: records.now) != nil
@@ -161,7 +161,8 @@ public final class Ports: Sendable {
         return answer
     }
 
-    /// Gives a number to another carrier at once, for its present carrier or a system administrator.
+    /// Transfers a number to another carrier immediately. Only its current carrier or a system administrator can do
+    /// this.
     public func handOver(
         _ number: TelephoneNumber,
         to ocn: OCN,
@@ -180,7 +181,7 @@ public final class Ports: Sendable {
         }
     }
 
-    /// Takes a port a step further: approves, rejects, disputes, cancels, restores or resubmits it.
+    /// Approves, rejects, disputes, cancels, restores or resubmits a port.
     public func move(
         of number: TelephoneNumber,
         _ step: MovePort.Step,
@@ -221,7 +222,7 @@ public final class Ports: Sendable {
         for entry: Versioned<NumberRecord>,
         caller: Caller
     ) -> Refusal? {
-        // A request of that version: how often the record changed lately is no matter here.
+        // Use the entry's version as the expected one, so that the limit on recent changes does not apply.
         let request = RegistryRequest(
             id: records.identifiers.requestID(),
             caller: caller,
@@ -233,7 +234,7 @@ public final class Ports: Sendable {
         return refusal
     }
 
-    /// `gaining`: the gaining carrier of the port; `nil` where that does not matter to the step.
+    /// Builds the command for a step. `gaining` may be `nil` if the step does not depend on the gaining carrier.
     private func move(
         of number: TelephoneNumber,
         _ step: MovePort.Step,
@@ -250,7 +251,7 @@ public final class Ports: Sendable {
         )
     }
 
-    /// Business days where a number is, by whose clocks its deadlines go.
+    /// Returns the business calendar for a number's location, which governs its deadlines.
     public func calendar(of number: TelephoneNumber) -> BusinessCalendar {
         BusinessCalendar(zone: records.zone(of: number), holidays: policy.holidays)
     }

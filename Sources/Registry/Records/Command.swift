@@ -2,21 +2,21 @@ import Numbering
 import Paxos
 import Replication
 
-/// One command on one register: where, and what it decides from the present record.
+/// A command on one record, consisting of the record's key and a function that decides the change.
 ///
-/// `decide` depends on its arguments and captured values only: it runs at every attempt, and once more on the base that
-/// a quorum agreed on, to say why nothing was written.
+/// `decide` must depend only on its arguments and captured values. It runs at every attempt, and once more on the base
+/// that a quorum agreed on, to explain why nothing was written.
 struct Command<Record: StoredRecord>: Sendable {
     let key: RegisterKey
     let decide: @Sendable (Record?, UInt64) -> Decision<Record>
 
-    /// The command as the consensus layer sees it.
+    /// Converts the command into a change for the consensus layer.
     ///
-    /// `written`: hears of the record that the command would write.
+    /// If `written` is given, it receives the record that the command would write.
     func change(noting written: WrittenRecord<Record>? = nil) -> Change {
         let decide = decide
         return Change(remembered: UInt64(RequestRing.capacity)) { base in
-            // What can't be read is left alone; `answer` says so.
+            // Leave an unreadable record unchanged. `answer` reports it.
             let current = base.map { Record(content: $0.content) }
             if case .some(.none) = current { return nil }
             guard case .write(let record) = decide(current ?? nil, base?.number ?? 0) else { return nil }
@@ -31,7 +31,7 @@ struct Command<Record: StoredRecord>: Sendable {
     var endingNothing: Command {
         Command(key: key) { [decide] current, version in
             let decision = decide(current, version)
-            // By the time that the decision went by, not by that of now.
+            // Use the time of the decision, not the current time.
             guard case .write(let record) = decision, let current, current.isOvertaken(by: record.provenance.time)
             else {
                 return decision
@@ -70,7 +70,7 @@ struct Command<Record: StoredRecord>: Sendable {
         switch decide(current ?? nil, base?.number ?? 0) {
         case .refuse(let refusal): return .rejected(refusal)
         case .repeated(let record, _): return .done(Versioned(record, version: base?.number ?? 0), isRepetition: true)
-        // The change would have been written here, so it was not this base that ended it.
+        // The command would write on this base, so something else ended the attempt.
         case .write: return .unknown
         }
     }

@@ -2,7 +2,7 @@
 public struct HistoryWindow: Hashable, Sendable {
     /// The window starts after this version. Use 0 to start at the oldest.
     public var after: UInt64
-    /// The most versions.
+    /// The maximum number of versions.
     public var limit: Int
 
     /// A full page of the oldest versions.

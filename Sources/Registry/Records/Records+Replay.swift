@@ -8,9 +8,9 @@ extension NumberRecord: TransferableRecord {}
 extension AccountRecord: TransferableRecord {}
 
 extension Records {
-    /// The answer to a retry on a record that can change hands: the version that the request produced.
+    /// Returns the version that a retried request originally produced, for a record whose owner can change.
     ///
-    /// - Returns: `nil` when the present record is the answer.
+    /// Returns `nil` if the current record is the correct answer.
     func firstAnswer<Record>(to command: Command<Record>, present: Version) async -> Answer<Versioned<Record>>? {
         guard Record.self is any TransferableRecord.Type,
             case .repeated(_, let first?) = command.decide(Record(content: present.content), present.number)

@@ -3,10 +3,11 @@ import Paxos
 import Replication
 
 extension Records {
-    /// Runs a command on one register: `decide` makes the next record of the present one and its version, or refuses.
+    /// Runs a command on one record. `decide` receives the current record and its version, and returns the next record
+    /// or a refusal.
     ///
-    /// It depends on its arguments and captured values only: it runs at every attempt, and once more on the base that a
-    /// quorum agreed on, to say why nothing was written.
+    /// It must depend only on its arguments and captured values. It runs at every attempt, and once more on the base
+    /// that a quorum agreed on, to explain why nothing was written.
     func run<Record: StoredRecord>(
         _ key: RegisterKey,
         _ decide: @escaping @Sendable (Record?, UInt64) -> Decision<Record>
@@ -17,7 +18,7 @@ extension Records {
     func run<Record>(_ command: Command<Record>) async -> Answer<Versioned<Record>> {
         let command = timely(command)
         var answer = await attempt(command.under(nil, at: now))
-        // A number can go from one order to another in between.
+        // A number can move to a different order between attempts.
         for _ in 0..<3 {
             guard case .rejected(.portOrderUnread(let id)) = answer else { break }
             switch await portOrder(id) {
@@ -28,7 +29,7 @@ extension Records {
         return answer
     }
 
-    /// Runs a command as it is.
+    /// Runs a command once, without resolving port orders.
     func attempt<Record>(_ command: Command<Record>) async -> Answer<Versioned<Record>> {
         let written = WrittenRecord<Record>()
         let change = command.change(noting: written)
@@ -40,7 +41,7 @@ extension Records {
         return await firstAnswer(to: command, present: base.version) ?? answer
     }
 
-    /// Runs commands side by side. Answers are in the order of the commands.
+    /// Runs commands concurrently and returns their answers in the same order.
     func run<Record>(_ commands: [Command<Record>]) async -> [Answer<Versioned<Record>>] {
         let answers = await underOrders(timely(commands), { $0.refusal }) { commands in
             zip(commands, await outcomes(of: commands)).map { $0.answer($1) }
@@ -83,7 +84,7 @@ extension Records {
         }
     }
 
-    /// The latest version that this node knows; `nil` when there is none, or none that it can read.
+    /// Returns the latest version in the local replica, or `nil` if it is missing or unreadable.
     func local<Record: StoredRecord>(_ key: RegisterKey, as type: Record.Type = Record.self) -> Versioned<Record>? {
         guard let version = registers.local(key)?.version, let record = Record(content: version.content) else {
             return nil
@@ -91,7 +92,7 @@ extension Records {
         return Versioned(record, version: version.number)
     }
 
-    /// The record that a quorum has; `nil` for an untouched register.
+    /// Reads a record from a quorum. The value is `nil` if the record does not exist.
     func latest<Record: StoredRecord>(
         _ key: RegisterKey,
         as type: Record.Type = Record.self
@@ -99,7 +100,7 @@ extension Records {
         Self.record(in: await registers.read(key, timeout: limits.commandTimeout))
     }
 
-    /// What a read found.
+    /// Decodes the record that a read returned.
     static func record<Record: StoredRecord>(in outcome: Outcome) -> Answer<Versioned<Record>?> {
         switch outcome {
         case .chosen(let accepted), .unchanged(.some(let accepted)):

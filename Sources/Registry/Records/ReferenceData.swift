@@ -10,7 +10,7 @@ import Wire
 /// Every command needs them, so they are not read from the store each time. They track what this node knows to be
 /// chosen and can be briefly stale, like any local read. There are too many blocks to keep here.
 public final class ReferenceData: Sendable {
-    /// First letters of the registers that are kept here.
+    /// The first letters of the keys of the records that these tables hold.
     static let kinds: Set<Character> = [
         RegisterKind.areaCode.rawValue, RegisterKind.ocn.rawValue, RegisterKind.apiKey.rawValue,
         RegisterKind.account.rawValue, RegisterKind.session.rawValue, RegisterKind.hook.rawValue,
@@ -21,7 +21,7 @@ public final class ReferenceData: Sendable {
 
     private struct Tables {
         var areaCodes: [AreaCode: Versioned<AreaCodeRecord>] = [:]
-        /// The same under country code 1, by number, for the hot path.
+        /// The area codes under +1, keyed by number for the hot path.
         var nanp: [UInt16: Versioned<AreaCodeRecord>] = [:]
         /// The prefixes of open area codes, including the country code. Computed on first use.
         var openAreas: OpenAreas?
@@ -33,12 +33,12 @@ public final class ReferenceData: Sendable {
         var hooks: [String: Versioned<HookRecord>] = [:]
         var identityProviders: [OCN: Versioned<IdentityProviderRecord>] = [:]
         var sessions: [Identifier: Versioned<SessionRecord>] = [:]
-        /// How many sessions there may be before those that are over are looked for.
+        /// The session count at which expired sessions are next pruned.
         var sessionLimit = 1_024
         var isLoaded = false
     }
 
-    /// An API key with the caller it stands for, which is made once.
+    /// An API key and the caller that it represents, which is built only once.
     struct KnownAPIKey: Sendable {
         let key: Versioned<APIKeyRecord>
         let caller: Caller
@@ -54,7 +54,7 @@ public final class ReferenceData: Sendable {
         tables.withLock { $0.areaCodes[areaCode] }
     }
 
-    /// The area code that a number is in; `nil` when it has no record.
+    /// Returns a number's area code, or `nil` if the area code has no record.
     public func areaCode(of number: TelephoneNumber) -> AreaCodeRecord? {
         guard let nanp = number.nanp else {
             let codes = number.possibleAreaCodes
@@ -72,7 +72,7 @@ public final class ReferenceData: Sendable {
         return all.sorted { $0.record.areaCode < $1.record.areaCode }
     }
 
-    /// Whether digits are the beginning of an open area code, or begin with one. Country codes included.
+    /// Whether the digits, including the country code, are a prefix of an open area code or start with one.
     func hasOpenAreaCode(around digits: TelephoneNumber) -> Bool {
         tables.withLock { tables in
             if let known = tables.openAreas { return known.contains(digits) }
@@ -88,7 +88,7 @@ public final class ReferenceData: Sendable {
         tables.withLock { $0.ocns[ocn] }
     }
 
-    /// The company's name (field `assignee`); `nil` when the OCN has no record.
+    /// Returns the company's name (field `assignee`), or `nil` if the OCN has no record.
     public func company(of ocn: OCN) -> String? {
         tables.withLock { $0.ocns[ocn]?.record.company }
     }
@@ -99,7 +99,7 @@ public final class ReferenceData: Sendable {
         return all.sorted { $0.record.ocn < $1.record.ocn }
     }
 
-    /// Whether an OCN or an area code is being closed.
+    /// Whether an OCN or an area code is in two-phase deactivation.
     func isClosing(_ key: RegisterKey) -> Bool {
         switch RegisterKeys.kind(of: key) {
         case .areaCode: RegisterKeys.areaCode(key).flatMap(areaCode)?.record.closing != nil
@@ -110,7 +110,7 @@ public final class ReferenceData: Sendable {
 
     // MARK: - Certificates of carriers
 
-    /// A carrier's, the removed ones included, the one that ends last first.
+    /// Returns a carrier's certificates, including removed ones, with the latest expiration first.
     func certificates(of ocn: OCN) -> [Versioned<CarrierCertificate>] {
         let all = tables.withLock { Array($0.certificates[ocn, default: [:]].values) }
         return all.sorted { one, other in
@@ -136,13 +136,13 @@ public final class ReferenceData: Sendable {
         tables.withLock { $0.apiKeys[id]?.key }
     }
 
-    /// All API keys by id, the revoked ones included.
+    /// All API keys, including revoked ones, sorted by ID.
     public var apiKeys: [Versioned<APIKeyRecord>] {
         let all = tables.withLock { $0.apiKeys.values.map(\.key) }
         return all.sorted { $0.record.id < $1.record.id }
     }
 
-    /// When a key was revoked and when it expires; `nil` for a key that this node does not know.
+    /// Returns when a key was revoked and when it expires, or `nil` if this node does not have the key.
     func end(ofAPIKey id: String) -> (revokedAt: Timestamp?, expiresAt: Timestamp?)? {
         tables.withLock { tables in
             guard let index = tables.apiKeys.index(forKey: id) else { return nil }
@@ -162,7 +162,7 @@ public final class ReferenceData: Sendable {
         tables.withLock { $0.hooks[id] }
     }
 
-    /// All webhooks by id, the removed ones included.
+    /// All webhooks, including removed ones, sorted by ID.
     var hooks: [Versioned<HookRecord>] {
         let all = tables.withLock { Array($0.hooks.values) }
         return all.sorted { $0.record.id < $1.record.id }
@@ -199,7 +199,7 @@ public final class ReferenceData: Sendable {
         return all.sorted { $0.record.mail < $1.record.mail }
     }
 
-    /// A session, over or not; one that is over may have been forgotten.
+    /// Returns a session, whether or not it has ended. An ended session may already have been pruned.
     func session(_ id: Identifier) -> Versioned<SessionRecord>? {
         tables.withLock { $0.sessions[id] }
     }
@@ -212,7 +212,7 @@ public final class ReferenceData: Sendable {
 
     // MARK: - Keeping up
 
-    /// Whether all that this node knew at its start is here.
+    /// Whether the tables contain everything that was in the store at startup.
     public var isLoaded: Bool { tables.withLock { $0.isLoaded } }
 
     func markLoaded() {

@@ -3,7 +3,7 @@ import Numbering
 /// A record and the number of the version it was read at.
 public struct Versioned<Record: Sendable>: Sendable {
     public var record: Record
-    /// Counts from 1.
+    /// The version number, starting at 1.
     public var version: UInt64
 
     public init(_ record: Record, version: UInt64) {

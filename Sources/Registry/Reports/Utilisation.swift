@@ -86,7 +86,7 @@ public struct ReportQuery: Hashable, Sendable {
     public var grouping: ReportGrouping
     /// The carrier. `nil` means the caller's own, or all carriers for a system administrator.
     public var ocn: OCN?
-    /// Under +1.
+    /// An area code under +1.
     public var areaCode: UInt16?
     /// The last key of the previous page.
     public var after: String?

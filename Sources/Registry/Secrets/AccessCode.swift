@@ -5,7 +5,7 @@ public struct AccessCode: Hashable, Sendable {
     /// Eight digits without the hyphen.
     private let digits: String
 
-    /// A new code.
+    /// Generates a random code.
     init(identifiers: IdentifierSource) {
         digits = Base32.encode(identifiers.bytes(5)).uppercased()
     }
@@ -22,7 +22,7 @@ public struct AccessCode: Hashable, Sendable {
     /// The code as shown to its recipient. It is a secret and must not appear in a log, error or record.
     public var text: String { digits.prefix(4) + "-" + digits.suffix(4) }
 
-    /// What is hashed.
+    /// The text that is hashed.
     var secret: String { digits }
 }
 

@@ -6,9 +6,9 @@ import Foundation
 public struct ScryptCost: Hashable, Sendable {
     /// The base 2 logarithm of scrypt's parameter N.
     public var logRounds: Int
-    /// r.
+    /// scrypt's parameter r.
     public var blockSize: Int
-    /// p.
+    /// scrypt's parameter p.
     public var parallelism: Int
 
     public init(logRounds: Int, blockSize: Int, parallelism: Int) {
@@ -63,7 +63,7 @@ struct PasswordHash: Equatable {
         self.key = key
     }
 
-    /// As it is stored.
+    /// The hash in its stored format.
     var stored: [UInt8] {
         let parameters = "ln=\(cost.logRounds),r=\(cost.blockSize),p=\(cost.parallelism)"
         return Array("$scrypt$\(parameters)$\(Self.encode(salt))$\(Self.encode(key))".utf8)

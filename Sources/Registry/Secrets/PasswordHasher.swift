@@ -12,7 +12,7 @@ public final class PasswordHasher: Sendable {
 
     public let cost: ScryptCost
 
-    /// One thread each.
+    /// Serial queues, each of which runs one computation at a time.
     private let lanes: [DispatchQueue]
     private let identifiers: IdentifierSource
     private let waitingLimit: Int

@@ -7,7 +7,7 @@ import Numbering
 ///
 /// Source: W3C, Web Authentication Level 2, sections 5.8.1, 6.1 and 7.
 public struct PasskeyAnswer: Sendable {
-    /// The passkey's id.
+    /// The passkey's ID.
     public var id: [UInt8]
     /// The client data, which is JSON in which the browser describes the request that it received.
     public var clientData: [UInt8]

@@ -6,7 +6,7 @@ import Wire
 /// A session that was just opened.
 public struct NewSession: Sendable {
     public let session: Versioned<SessionRecord>
-    /// Shown this once.
+    /// The session's token, which is returned only once.
     public let token: SessionToken
     public let caller: Caller
 }

@@ -82,7 +82,7 @@ extension Store {
     enum Standing {
         case chosen
         case pending
-        /// Its feed row is gone: the register has been accepted again.
+        /// The register has a newer acceptance, so this one's feed row has been deleted.
         case movedOn
         /// Chosen or accepted again, since the settled position was taken.
         case settledMeanwhile

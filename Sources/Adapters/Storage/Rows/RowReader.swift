@@ -2,7 +2,7 @@ import Paxos
 
 /// A row that passed its checksum but can't be decoded.
 package struct MalformedRow: Error {
-    /// Which kind of row.
+    /// The kind of row.
     let what: String
 }
 

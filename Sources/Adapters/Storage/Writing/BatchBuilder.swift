@@ -26,7 +26,7 @@ struct BatchBuilder {
         self.rules = rules
     }
 
-    /// Once for a batch.
+    /// Adds all writes to a batch. Call it only once per batch.
     mutating func add(_ writes: [StoreWrite], to batch: borrowing WriteBatch) {
         registers.reserveCapacity(writes.count)
         for place in writes.indices { add(writes[place], at: place, to: batch) }

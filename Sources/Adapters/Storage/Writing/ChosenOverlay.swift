@@ -45,7 +45,7 @@ final class ChosenOverlay: Sendable {
 
     var count: Int { words.withLock { $0.values.reduce(0) { $0 + $1.nonzeroBitCount } } }
 
-    /// Ascending.
+    /// Returns the marked positions through `last`, in ascending order.
     func positions(through last: UInt64) -> [UInt64] {
         let words = words.withLock { $0.filter { $0.key <= last / 64 } }
         return words.sorted { $0.key < $1.key }.flatMap { index, bits in

@@ -3,7 +3,7 @@ import Glibc
 /// Collects the index rows that one batch adds and deletes, so that they can be written in byte order.
 struct IndexChanges {
     private struct Change {
-        /// In `bytes`.
+        /// The row's location in `bytes`.
         let row: Range<Int>
         let isDeletion: Bool
     }

@@ -22,7 +22,7 @@ struct ProtobufWriter: ~Copyable {
         memory.deallocate()
     }
 
-    /// What was written.
+    /// The encoded bytes.
     var bytes: [UInt8] {
         [UInt8](UnsafeBufferPointer(start: memory, count: count))
     }
@@ -57,7 +57,7 @@ struct ProtobufWriter: ~Copyable {
         append(littleEndian: value)
     }
 
-    /// A packed array.
+    /// Writes a packed array of 64-bit values.
     mutating func fixed64s(_ field: UInt32, _ values: [UInt64]) {
         guard !values.isEmpty else { return }
         makeRoom(ProtobufWriter.tagByteLimit + ProtobufWriter.varintByteLimit + 8 * values.count)
@@ -104,7 +104,7 @@ struct ProtobufWriter: ~Copyable {
         value.withUnsafeBytes { presentBytes(field, $0) }
     }
 
-    /// The same, lent.
+    /// Writes borrowed bytes, even if they are empty.
     mutating func presentBytes(_ field: UInt32, _ value: UnsafeRawBufferPointer) {
         makeRoom(ProtobufWriter.tagByteLimit + ProtobufWriter.varintByteLimit + value.count)
         append(.bytes(field))

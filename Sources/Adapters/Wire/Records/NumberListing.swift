@@ -107,7 +107,7 @@ extension ProtobufReader {
         )
     }
 
-    /// The operation of a request's message, as a number: one that this node does not know is none that it looks for.
+    /// Reads a request's operation as a raw number, so that an unknown operation is not an error.
     private mutating func requestOperation() throws(WireError) -> UInt64 {
         var operation: UInt64 = 0
         while let tag = try tag() {

@@ -57,7 +57,7 @@ extension ProtobufReader {
 
     mutating func mailAddress(_ name: String) throws(WireError) -> MailAddress {
         let text = try string()
-        // One address has one spelling here.
+        // Accept only the canonical form of an address.
         guard let mail = MailAddress(text), mail.text == text else { throw .invalid(name) }
         return mail
     }
@@ -120,7 +120,7 @@ extension ProtobufReader {
     }
 }
 
-/// An account's record as far as it was read.
+/// The fields of an account's record that have been decoded so far.
 private struct AccountFields {
     var mail: MailAddress?
     var name = ""
@@ -163,7 +163,7 @@ private struct AccountFields {
     }
 }
 
-/// A session's record as far as it was read.
+/// The fields of a session's record that have been decoded so far.
 private struct SessionFields {
     var id: Identifier?
     var mail: MailAddress?
@@ -201,7 +201,7 @@ private struct SessionFields {
         )
     }
 
-    /// One that only newer nodes know counts as unknown: the session is good, however it was opened.
+    /// The login method, or `nil` if only newer nodes know it. The session is valid either way.
     private var logInMethod: LogInMethod? {
         switch method {
         case 1: .password

@@ -1,13 +1,13 @@
 import Numbering
 
-/// What every record begins with, as far as it was read.
+/// The fields that every record begins with, as decoded so far.
 struct RecordHead {
     private var provenance: ReadProvenance?
     private var requests: [ReadRequest] = []
 
-    /// Takes field 1 or 2 of a record.
+    /// Reads field 1 or 2 of a record.
     ///
-    /// - Returns: Whether the tag was one of them.
+    /// - Returns: Whether the tag belongs to one of those fields.
     mutating func read(_ tag: ProtobufTag, _ reader: inout ProtobufReader) throws(WireError) -> Bool {
         switch tag {
         case .bytes(1): provenance = try reader.provenance()
@@ -45,7 +45,7 @@ struct RecordHead {
         return resolved
     }
 
-    /// The request at a place from 1, as `allocated_by_index` means it.
+    /// Returns the request at a one-based position, as used by `allocated_by_index`.
     func request(at place: UInt64) throws(WireError) -> RequestMark {
         guard let index = Int(exactly: place), index >= 1, index <= requests.count else {
             throw .invalid("allocated_by_index")
@@ -71,13 +71,13 @@ struct ReadRequest {
     var mark: RequestMark
     var operation: Operation
     var version: UInt64
-    /// Milliseconds from it, by its node's clock, to the time of the present version.
+    /// The milliseconds between the request's time, by its node's clock, and the time of the current version.
     var age: Int64
-    /// 0 if it is not known.
+    /// The proposing node, or 0 if it is unknown.
     var node: UInt16
     var isAttempt: Bool
 
-    /// `present`: The time of the present version.
+    /// Converts the request to a ring entry, given the time of the current version.
     func entry(before present: Timestamp) throws(WireError) -> RequestRing.Entry {
         let (milliseconds, overflow) = Int64(present.millisecondsSinceEpoch).subtractingReportingOverflow(age)
         guard !overflow, let time = UInt64(exactly: milliseconds), time <= Timestamp.latest.millisecondsSinceEpoch
@@ -191,7 +191,7 @@ extension ProtobufReader {
         return ocn
     }
 
-    /// An OCN of which 0 means that there is none.
+    /// Reads an optional OCN, where 0 means none.
     mutating func optionalOCN(_ name: String) throws(WireError) -> OCN? {
         let packed = try fixed32()
         guard packed != 0 else { return nil }
@@ -204,13 +204,13 @@ extension ProtobufReader {
         return number
     }
 
-    /// A value of an enumeration that is never absent.
+    /// Reads a required enumeration value.
     mutating func code<Value: WireCoded>(_ name: String) throws(WireError) -> Value {
         guard let value = Value(wireCode: try varint()) else { throw .invalid(name) }
         return value
     }
 
-    /// A value of an enumeration whose 0 means that there is none.
+    /// Reads an optional enumeration value, where 0 means none.
     mutating func optionalCode<Value: WireCoded>(_ name: String) throws(WireError) -> Value? {
         let code = try varint()
         guard code != 0 else { return nil }
@@ -218,7 +218,7 @@ extension ProtobufReader {
         return value
     }
 
-    /// A number that fits `Value`.
+    /// Reads a number, and throws if it does not fit in `Value`.
     mutating func number<Value: FixedWidthInteger>(_ name: String) throws(WireError) -> Value {
         guard let value = Value(exactly: try varint()) else { throw .invalid(name) }
         return value

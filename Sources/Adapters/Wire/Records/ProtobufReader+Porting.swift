@@ -102,7 +102,7 @@ extension ProtobufReader {
     }
 }
 
-/// A port as far as it was read.
+/// The fields of a port that have been decoded so far.
 private struct PortFields {
     var state = PortState.idle
     var gaining: OCN?

@@ -144,7 +144,7 @@ extension ProtobufReader {
             case .fixed32(6): fields.ocn = try ocn("ocn")
             case .bytes(7): fields.salt = try byteArray()
             case .bytes(8): fields.secretHash = try byteArray()
-            // Packed, as it is written, or one by one.
+            // Scopes are written packed, but protobuf also allows them unpacked.
             case .bytes(9): try appendScopes(to: &fields.scopes)
             case .varint(9): fields.scopes.append(try code("scopes"))
             case .varint(10): fields.createdAt = try time("created_at")
@@ -179,7 +179,7 @@ extension ProtobufReader {
 
     mutating func rateCentre() throws(WireError) -> RateCentre {
         let text = try string()
-        // One place has one spelling here.
+        // Accept only the canonical form of a rate center.
         guard let centre = RateCentre(text), centre.text == text else { throw .invalid("rate_centre") }
         return centre
     }
@@ -210,7 +210,7 @@ extension ProtobufReader {
         while let tag = try reader.tag() {
             switch tag {
             case .varint(1): began = try reader.varint()
-            // Packed, as it is written, or one by one.
+            // Nodes are written packed, but protobuf also allows them unpacked.
             case .bytes(2): try reader.appendNodes(to: &confirmed)
             case .varint(2): confirmed.append(try reader.number("closing.confirmed"))
             case .bytes(3): try reader.appendNodes(to: &fenced)
@@ -271,7 +271,7 @@ extension ProtobufReader {
     }
 }
 
-/// An area code's record as far as it was read.
+/// The fields of an area code's record that have been decoded so far.
 private struct AreaCodeFields {
     var countryCode: UInt16 = 0
     var digits = ""
@@ -308,7 +308,7 @@ private struct AreaCodeFields {
     }
 }
 
-/// An API key's record as far as it was read.
+/// The fields of an API key's record that have been decoded so far.
 private struct APIKeyFields {
     var id = ""
     var name = ""

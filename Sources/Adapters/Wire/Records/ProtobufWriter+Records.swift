@@ -1,7 +1,7 @@
 import Numbering
 
 extension ProtobufWriter {
-    /// The highest field numbers that `write` of each record knows.
+    /// The highest known field number of each kind of record.
     static let lastNumberField: UInt32 = 66
     static let lastBlockField: UInt32 = 9
     static let lastAreaCodeField: UInt32 = 14
@@ -114,7 +114,7 @@ extension ProtobufWriter {
         ocn(6, record.ocn)
         bytes(7, record.salt)
         bytes(8, record.secretHash)
-        // Every operation's number is below 128, one byte each.
+        // Every operation's code is below 128, so each takes one byte.
         bytes(9, record.scopes.map { UInt8($0.wireCode) })
         varint(10, record.createdAt.millisecondsSinceEpoch)
         time(11, record.expiresAt)
@@ -149,7 +149,7 @@ extension ProtobufWriter {
         write(entry.request)
         code(4, entry.operation)
         if entry.version != 1 { varint(5, entry.version) }
-        // Times have 48 bits.
+        // Timestamps fit in 48 bits, so this cannot overflow.
         zigZag(6, Int64(present.millisecondsSinceEpoch) - Int64(entry.time.millisecondsSinceEpoch))
         varint(7, entry.request.requester.value)
         flag(8, entry.isAttempt)

@@ -6,11 +6,11 @@ public struct AccountRecord: LogInRecord {
     public var mail: MailAddress
     /// The person's name, 1 to 100 characters.
     public var name: String
-    /// Any but `.subscriber`.
+    /// Any role except `.subscriber`.
     public var role: Role
     /// The carrier that the person acts for; `nil` only for system administrators.
     public var ocn: OCN?
-    /// The carrier's customer that the person belongs to; `nil` for the other roles.
+    /// The customer that the user belongs to, or `nil` if the role is not `.customer`.
     public var customer: CustomerID?
     /// Whether the user has verified the email address by entering a code that was sent to it.
     public var isVerified: Bool
@@ -26,7 +26,8 @@ public struct AccountRecord: LogInRecord {
     public var passkeys: [Passkey] = []
     /// The identity provider user that this account is bound to, or `nil` if it is not bound yet.
     public var providerName: ProviderName?
-    /// When the password was last reset by a code; `nil` when it never was. Accepting a first invitation is no reset.
+    /// When the password was last reset with a code, or `nil` if it never was. Accepting a first invitation does not
+    /// count as a reset.
     public var passwordResetAt: Timestamp?
 
     public var provenance: Provenance
@@ -85,7 +86,7 @@ public struct AccountRecord: LogInRecord {
     /// The account was made for this email address, and the code goes there.
     public var admitsReset: Bool { true }
 
-    /// Whether somebody can log in to the account already.
+    /// Whether the account already has a way to log in.
     var isInUse: Bool { password != nil || !passkeys.isEmpty || providerName != nil }
 
     public mutating func noteCodeRedeemed(at time: Timestamp) {

@@ -4,7 +4,7 @@ public protocol LogInRecord: RegistryRecord {
     var password: [UInt8]? { get set }
     /// Consecutive failed password attempts.
     var passwordAttempts: AttemptCounter { get set }
-    /// A code that was sent to the holder and not used yet; `nil` when there is none.
+    /// An unused code that was sent to the holder, or `nil` if there is none.
     var accessCode: OneTimeCode? { get set }
     /// Only sessions of this generation are valid, so incrementing it logs the user out everywhere.
     var sessionGeneration: UInt32 { get set }
@@ -41,7 +41,8 @@ extension NumberRecord: LogInRecord {
         }
     }
 
-    /// Receiving a message at a number does not make somebody its subscriber.
+    /// A reset requires an existing password, because receiving a message at a number does not prove being its
+    /// subscriber.
     public var admitsReset: Bool { password != nil }
 
     public mutating func noteCodeRedeemed(at time: Timestamp) {

@@ -7,7 +7,7 @@ public struct AllocateNumber: Sendable {
     public var number: TelephoneNumber
     /// The carrier that gets the number.
     public var ocn: OCN
-    /// The carrier's entry in the OCN table; `nil` when it has none.
+    /// The carrier's entry in the OCN table, or `nil` if it has none.
     @Boxed public var ocnRecord: OCNRecord?
     public var facts: CodeFacts
     public var policy: NumberingPolicy
@@ -17,7 +17,7 @@ public struct AllocateNumber: Sendable {
     public var contact: MailAddress?
     /// The hash of the password that a new subscriber chose at sign-up; `nil` for a number without a subscriber account.
     public var password: [UInt8]?
-    /// The new record's id.
+    /// The new record's ID.
     public var id: Identifier
     /// The new holder's GUSI.
     public var gusi: Identifier

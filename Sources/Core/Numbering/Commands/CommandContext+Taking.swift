@@ -18,7 +18,7 @@ extension CommandContext {
         return claim.refusalByBlock ?? mismatch(with: version, of: current?.provenance)
     }
 
-    /// The new record of a number that was available, unsigned.
+    /// Returns the unsigned new record for a number that was available.
     func taken(
         by operation: Operation,
         claim: NumberClaim,

@@ -31,7 +31,7 @@ public struct CommandContext: Hashable, Sendable {
         return digest
     }
 
-    /// The owner of the request id.
+    /// The party that the request ID belongs to.
     public var requester: Requester { Requester(caller) }
 
     /// Returns the decision for an idempotent retry, or `nil` if the record does not remember this requester's request
@@ -76,9 +76,9 @@ public struct CommandContext: Hashable, Sendable {
         return isDenied ? .denied(.roleNotPermitted(caller.role, operation)) : nil
     }
 
-    /// The refusal when the record was changed since the version that the caller saw; `nil` when it does not matter.
+    /// Returns a refusal if the record has changed since the version that the caller expects, and `nil` otherwise.
     ///
-    /// `current`: The record, if it is of a kind that counts attempts: a number, an account or an OCN.
+    /// Pass the record's provenance as `current` if it is a kind that counts attempts: a number, an account or an OCN.
     public func mismatch(with version: UInt64, of current: Provenance? = nil) -> Refusal? {
         guard let expectedVersion,
             expectedVersion > version || version - expectedVersion > current?.trailingAttempts ?? 0
@@ -88,7 +88,7 @@ public struct CommandContext: Hashable, Sendable {
         return .versionMismatch(current: version)
     }
 
-    /// The refusal when the table does not permit the operation; `nil` when it does.
+    /// Returns a refusal if the authorization table does not permit the operation, and `nil` otherwise.
     func denial(of operation: Operation, resource: AuthorisationTable.Resource) -> Refusal? {
         do throws(AuthorisationError) {
             try AuthorisationTable.authorise(operation, caller: caller, resource: resource)

@@ -1,4 +1,4 @@
-/// What a command decides about one record. Pure: the same record and command give the same decision everywhere.
+/// A command's decision about one record. The same record and command produce the same decision on every node.
 public enum Decision<Record: Sendable>: Sendable {
     /// Propose this as the next version.
     case write(Record)

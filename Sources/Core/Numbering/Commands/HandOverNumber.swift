@@ -6,7 +6,7 @@ public struct HandOverNumber: Sendable {
     public var context: CommandContext
     public var number: TelephoneNumber
     public var gaining: OCN
-    /// The gaining carrier's entry in the OCN table; `nil` when it has none.
+    /// The gaining carrier's entry in the OCN table, or `nil` if it has none.
     public var gainingRecord: OCNRecord?
 
     public init(context: CommandContext, number: TelephoneNumber, gaining: OCN, gainingRecord: OCNRecord?) {

@@ -21,7 +21,7 @@ public struct IssueAccessCode: Sendable {
         self.hash = hash
     }
 
-    /// For an account.
+    /// Issues a code for an account.
     public func decide(current: AccountRecord?, version: UInt64) -> Decision<AccountRecord> {
         let operation = operation(invitation: current?.administration ?? .manageAccounts)
         return decide(current: current, version: version, operation: operation) { record in
@@ -32,7 +32,7 @@ public struct IssueAccessCode: Sendable {
         }
     }
 
-    /// For a number's subscriber.
+    /// Issues a code for a number's subscriber.
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         decide(current: current, version: version, operation: operation(invitation: .inviteSubscriber)) { record in
             guard record.admitsLogIn(at: context.now) else {
@@ -56,9 +56,10 @@ public struct IssueAccessCode: Sendable {
         record.password == nil && context.caller.refusalOfGranting(.subscriber) == nil
     }
 
-    /// Whether the inviter may see the code, with which it could log in to the account.
+    /// Whether the inviter may see the code, which would let the inviter log in to the account.
     ///
-    /// System administrators may see it for staff accounts in use: where no mail is sent, that is how a password is recovered.
+    /// System administrators may see it for staff accounts that are in use, because that is how a password is recovered
+    /// on clusters that do not send email.
     public func mayShowCode(of record: AccountRecord) -> Bool {
         let isRecovery = context.caller.role == .systemAdministrator && !record.role.isServed
         return (!record.isInUse || isRecovery) && context.caller.refusalOfGranting(record.role) == nil

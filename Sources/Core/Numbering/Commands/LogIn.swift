@@ -5,7 +5,7 @@
 /// The node must generate the request ID. Otherwise a client could try many passwords as a single request.
 public struct LogIn: Sendable {
     public var context: CommandContext
-    /// The hash that the password was compared with; `nil` when the record had none.
+    /// The hash that the password was compared with, or `nil` if the record had none.
     public var comparedHash: [UInt8]?
     public var isCorrect: Bool
 

@@ -3,21 +3,21 @@
 /// A caller cannot give a key more than it has itself: no higher role, other OCN, wider scopes or later expiration.
 public struct PutAPIKey: Sendable {
     public var context: CommandContext
-    /// Public part of the key, 4 to 32 of `a`-`z` and `0`-`9`.
+    /// The public part of the key, which has 4 to 32 lowercase letters and digits.
     public var id: String
     public var name: String
     public var role: Role
     public var ocn: OCN?
-    /// Random, at least 16 bytes; not used when the key exists.
+    /// A random salt of at least 16 bytes. It is ignored if the key already exists.
     public var salt: [UInt8]
-    /// SHA-256 of salt and secret, 32 bytes; not used when the key exists.
+    /// The 32-byte SHA-256 hash of the salt and secret. It is ignored if the key already exists.
     public var secretHash: [UInt8]
-    /// At least one; the order does not matter.
+    /// The permitted operations, in any order. At least one is required.
     public var scopes: [Operation]
     public var expiresAt: Timestamp?
-    /// What the request itself said, when the values above were merged with the present record's; `nil` when they were not.
+    /// The request's original values if the values above were merged with the current record's, and `nil` otherwise.
     ///
-    /// A retry is recognized by this, because merged values change with whatever happened in between.
+    /// Retries are recognized by these values, because merged values depend on changes made in the meantime.
     public var edit: [String?]?
 
     public init(
@@ -81,7 +81,7 @@ public struct PutAPIKey: Sendable {
         return .write(record)
     }
 
-    /// What a new key descends from.
+    /// The API keys that a new key descends from.
     private var makers: [String] {
         context.caller.keyID.map { [$0] + context.caller.credential.makers } ?? []
     }

@@ -8,14 +8,14 @@ public struct PutAccount: Sendable {
     public var name: String
     public var role: Role
     public var ocn: OCN?
-    /// The OCN's entry in the OCN table; `nil` when it has none.
+    /// The carrier's entry in the OCN table, or `nil` if it has none.
     public var ocnRecord: OCNRecord?
     /// The customer, for the `customer` role.
     public var customer: CustomerID?
     public var isDisabled: Bool
-    /// What the request itself said, when the values above were merged with the present record's; `nil` when they were not.
+    /// The request's original values if the values above were merged with the current record's, and `nil` otherwise.
     ///
-    /// A retry is recognized by this, because merged values change with whatever happened in between.
+    /// Retries are recognized by these values, because merged values depend on changes made in the meantime.
     public var edit: [String?]?
 
     public init(

@@ -9,7 +9,7 @@ public struct IdentityProviderEdit: Hashable, Sendable {
     /// Whether to remove the provider. The domains are kept.
     public var isRemoval = false
 
-    /// Changes nothing.
+    /// Creates a draft that changes nothing.
     public init() {}
 }
 

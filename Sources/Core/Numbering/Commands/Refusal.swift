@@ -16,7 +16,8 @@ public enum Refusal: Error, Hashable, Sendable {
     case notHolder
     /// The caller may not do this. HTTP 403.
     case denied(AuthorisationError)
-    /// The record has another version than the caller saw; 0 means that there is no record. HTTP 412.
+    /// The record's version differs from the one that the caller expects. Version 0 means that there is no record. HTTP
+    /// 412.
     case versionMismatch(current: UInt64)
     /// The number is in a block of another carrier. HTTP 409.
     case blockHeldBy(OCN)
@@ -33,17 +34,17 @@ public enum Refusal: Error, Hashable, Sendable {
     case ocnUnknown(OCN)
     /// The OCN is inactive and cannot receive numbers. HTTP 422.
     case ocnInactive(OCN)
-    /// The area code of a number outside +1 is closed; under +1 that is rule N4. HTTP 422.
+    /// The area code of a number outside +1 is closed. Under +1, rule N4 applies instead. HTTP 422.
     case areaCodeClosed
     /// The numbering plan forbids it. HTTP 422.
     case rule(RuleViolation)
     /// A value breaks its field's rule. HTTP 422.
     case field(FieldError)
-    /// The request id was used before for another request. HTTP 422.
+    /// The request ID was already used for a different request. HTTP 422.
     case requestIDReused(Operation)
     /// There is no such record. HTTP 404.
     case notFound
-    /// The API key or the certificate was revoked before. HTTP 409.
+    /// The API key or certificate is already revoked. HTTP 409.
     case revoked(since: Timestamp)
     /// The record already exists. HTTP 409.
     case exists
@@ -57,15 +58,15 @@ public enum Refusal: Error, Hashable, Sendable {
     case identityProviderNeeded
     /// The code is wrong, used, expired or was never issued. The refusal does not reveal which. HTTP 403.
     case wrongCode
-    /// Too many wrong attempts. HTTP 429.
+    /// There were too many failed attempts. HTTP 429.
     case lockedOut(until: Timestamp)
-    /// Too many requests of the kind. HTTP 429.
+    /// There were too many requests of this kind. HTTP 429.
     case rateLimited(until: Timestamp)
     /// A lock forbids porting. HTTP 409.
     case portLocked(NumberLocks)
-    /// A port of the number is under way. HTTP 409.
+    /// The number has a pending port. HTTP 409.
     case portPending(since: Timestamp)
-    /// The port's state, or the party that asks, does not permit it. HTTP 409.
+    /// The port's state does not allow this step, or does not allow it for this party. HTTP 409.
     case portState(PortState)
     /// It is too early for this port action. HTTP 409.
     case portTooEarly(until: Timestamp)
@@ -75,7 +76,7 @@ public enum Refusal: Error, Hashable, Sendable {
     case portOrdered(Identifier)
     /// The number depends on a port order that has not been read yet. Read it and run the command again. HTTP 503.
     case portOrderUnread(Identifier)
-    /// The number is at another carrier than the others of its order. HTTP 409.
+    /// The number has a different carrier than the other numbers in its order. HTTP 409.
     case otherCarrier(OCN)
     /// The PIN is wrong, used, expired or was never issued. The refusal does not reveal which. HTTP 403.
     case wrongPIN(attemptsLeft: Int)
@@ -94,7 +95,7 @@ public enum Refusal: Error, Hashable, Sendable {
     /// An invitation's code may not be shown to this inviter, and no message can reach the holder. HTTP 403.
     case codeUndeliverable
 
-    /// The stable name of the reason, for programs.
+    /// A stable, machine-readable name for the reason.
     public var code: String {
         switch self {
         case .taken: "taken"

@@ -10,7 +10,7 @@
 public struct RequestPort: Sendable {
     /// The result of comparing the submitted PIN.
     public struct Proof: Hashable, Sendable {
-        /// The hash that it was compared with; `nil` when the record had none.
+        /// The hash that the PIN was compared with, or `nil` if the record had none.
         public var comparedHash: [UInt8]?
         public var isCorrect: Bool
 
@@ -22,13 +22,13 @@ public struct RequestPort: Sendable {
 
     public var context: CommandContext
     public var number: TelephoneNumber
-    /// The carrier that is to get the number.
+    /// The gaining carrier.
     public var gaining: OCN
-    /// That carrier's entry in the OCN table; `nil` when it has none.
+    /// The gaining carrier's entry in the OCN table, or `nil` if it has none.
     public var gainingRecord: OCNRecord?
     /// `nil` if no PIN was submitted, in which case the losing carrier must respond.
     public var proof: Proof?
-    /// Whether it is a simple port in the sense of 47 CFR 52.35: one line, no complex change.
+    /// Whether this is a simple port under 47 CFR 52.35, which involves one line and no complex changes.
     public var isSimple: Bool
     public var policy: PortingPolicy
     /// The business calendar of the number's location.
@@ -121,7 +121,7 @@ public struct RequestPort: Sendable {
         return digest
     }
 
-    /// The record after a right PIN.
+    /// Returns the record after a correct PIN was provided.
     private func moved(_ current: NumberRecord, with pin: PortingPIN, at time: Timestamp) -> NumberRecord {
         var record = current
         let cooling = policy.cooling(after: pin, record.portProtection, at: time)
@@ -142,7 +142,7 @@ public struct RequestPort: Sendable {
         return record
     }
 
-    /// The record when the losing carrier is asked.
+    /// Returns the record for a port that needs the losing carrier's approval.
     private func requested(_ current: NumberRecord) -> NumberRecord {
         var record = current
         let time = context.time(after: record)

@@ -58,7 +58,7 @@ public struct SetContact: Sendable {
 public struct VerifyContact: Sendable {
     public var context: CommandContext
     public var number: TelephoneNumber
-    /// The hash that the code was compared with; `nil` when the record had none.
+    /// The hash that the code was compared with, or `nil` if the record had none.
     public var comparedHash: [UInt8]?
     public var isCorrect: Bool
 
@@ -135,7 +135,7 @@ public struct RemoveContact: Sendable {
 }
 
 extension CommandContext {
-    /// The record of a number that has a subscriber, whose contacts the caller may change now.
+    /// Returns the record if the number has a subscriber and the caller may currently change its contacts.
     fileprivate func reachable(
         _ current: NumberRecord?,
         _ number: TelephoneNumber,

@@ -83,7 +83,7 @@ public struct SetPIN: Sendable {
     }
 }
 
-/// Takes the porting PIN out of a number's record.
+/// Removes the port-out PIN from a number.
 public struct ClearPIN: Sendable {
     public var context: CommandContext
     public var number: TelephoneNumber

@@ -11,7 +11,7 @@ public struct SetPassword: Sendable {
 
     public var context: CommandContext
     public var proof: Proof
-    /// The hash that the proof was compared with; `nil` when the record had none.
+    /// The hash that the proof was compared with, or `nil` if the record had none.
     public var comparedHash: [UInt8]?
     public var isCorrect: Bool
     /// The new password's hash.

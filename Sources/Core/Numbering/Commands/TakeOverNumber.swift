@@ -12,11 +12,11 @@ public struct TakeOverNumber: Sendable {
     public let source: String?
     /// The aging policy of the number's area code.
     public var agingPolicy: AgingPolicy
-    /// The new record's id and GUSI.
+    /// The new record's ID and GUSI.
     public var id: Identifier
     public var gusi: Identifier
 
-    /// The most characters of `source`.
+    /// The maximum length of `source`, in characters.
     private static let sourceLength = 100
 
     public init(
@@ -110,7 +110,7 @@ public struct TakeOverNumber: Sendable {
         record.portedFrom = entry.portedFrom ?? record.portedFrom
         record.originalOCN = entry.originalOCN ?? record.originalOCN
         record.locks = entry.locks ?? record.locks
-        // As after any release.
+        // Clear these locks, as any release does.
         if isTemporary { record.locks.subtract([.subscriberPort, .carrierPort]) }
         entry.changes.apply(to: &record)
         return record
@@ -154,7 +154,7 @@ public struct TakeOverNumber: Sendable {
         entry.isPorted || entry.portedFrom != nil || (entry.originalOCN ?? claim.ocn) != claim.ocn
     }
 
-    /// What is wrong with the entry itself.
+    /// The validation error in the entry itself, if any.
     private var problem: FieldError? {
         if entry.state == .available {
             return FieldError(field: "state", value: "available", rule: "must be the state of a number in use")

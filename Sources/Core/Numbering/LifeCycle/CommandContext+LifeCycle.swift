@@ -30,7 +30,7 @@ extension CommandContext {
         }
     }
 
-    /// The row of the life cycle under which the caller may do this to a number.
+    /// Returns the record and the life cycle transition that allows the caller to perform the operation.
     private func permitted(
         _ operation: Operation,
         of current: NumberRecord?

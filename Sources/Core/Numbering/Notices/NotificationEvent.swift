@@ -7,30 +7,30 @@ public enum NotificationEvent: Hashable, Sendable {
     case addressInUse(carrier: String)
     /// A password reset was requested.
     case passwordReset(code: String, expires: Timestamp)
-    /// The password was changed, and every session is over.
+    /// The password was changed, which ended all sessions.
     case passwordChanged
     /// The password of a number's subscriber account was replaced by way of a code.
     case subscriberPasswordReset(number: TelephoneNumber)
-    /// Too many wrong passwords: logging in is locked until a time.
+    /// Login is locked until the given time because of too many wrong passwords.
     case wrongPasswords(until: Timestamp)
     /// A code that proves control of this email address or phone number.
     case accessCode(code: String, expires: Timestamp)
-    /// The porting PIN of a number was set, or cleared.
+    /// A number's port-out PIN was set or cleared.
     case pinChanged(number: TelephoneNumber, isSet: Bool)
-    /// One porting PIN was set for many numbers of a carrier's customer.
+    /// One port-out PIN was set for many numbers of a carrier's customer.
     case customerPINSet(customer: String, count: Int)
-    /// A carrier asked for a block, and waits for an answer.
+    /// A carrier requested a block and is waiting for a decision.
     case blockRequested(carrier: String, areaCode: String, purpose: String)
-    /// `outcome`: a sentence.
+    /// A block request was decided. The outcome is a complete sentence.
     case blockRequestAnswered(areaCode: String, outcome: String)
     /// A subscriber's contact was changed or removed.
     case contactChanged(number: TelephoneNumber, isSet: Bool)
-    /// A carrier asked for the number without a PIN.
+    /// A carrier requested a port of the number without a PIN.
     case portRequested(number: TelephoneNumber, gaining: String, deadline: Timestamp)
-    /// A port with the right PIN takes effect at a time, unless the subscriber stops it.
+    /// A port with the correct PIN completes at the given time, unless the subscriber stops it.
     case portPending(number: TelephoneNumber, gaining: String, completes: Timestamp)
     case portCompleted(number: TelephoneNumber, gaining: String, losing: String)
-    /// `reason`: a sentence.
+    /// A port was rejected. The reason is a complete sentence.
     case portRejected(number: TelephoneNumber, gaining: String, reason: String)
     case portStopped(number: TelephoneNumber, gaining: String)
     /// A carrier placed a port order. `due` is the due date in the numbers' local time.
@@ -39,9 +39,9 @@ public enum NotificationEvent: Hashable, Sendable {
     /// The order was rescheduled.
     case portOrderMoved(OrderedNumbers, gaining: String, due: String)
     case portOrderCompleted(OrderedNumbers, gaining: String, losing: String)
-    /// The numbers are not in the order any more. `reason`: a sentence.
+    /// The numbers were removed from their port order. The reason is a complete sentence.
     case portOrderStopped(OrderedNumbers, gaining: String, reason: String)
-    /// Too many wrong PINs: porting by PIN is locked until a time.
+    /// Porting by PIN is locked until the given time because of too many wrong PINs.
     case wrongPINs(number: TelephoneNumber, until: Timestamp)
     case portLockChanged(number: TelephoneNumber, isLocked: Bool)
     /// The number was released and cannot be assigned again before `until`.
@@ -51,7 +51,7 @@ public enum NotificationEvent: Hashable, Sendable {
     /// A test message that an administrator sends to check delivery.
     case test
 
-    /// The event's name in lists and in message ids.
+    /// The event's name in lists and in message IDs.
     public var name: String {
         switch self {
         case .invitation: "invitation"
@@ -84,7 +84,7 @@ public enum NotificationEvent: Hashable, Sendable {
         }
     }
 
-    /// The one-time code of the event; messages with one are secret.
+    /// The event's one-time code, if it has one. A message that contains a code is secret.
     public var code: String? {
         switch self {
         case .invitation(_, _, let code, _), .passwordReset(let code, _), .accessCode(let code, _): code
@@ -102,7 +102,7 @@ public enum NotificationEvent: Hashable, Sendable {
 }
 
 extension NotificationEvent: CustomStringConvertible, CustomReflectable {
-    /// The name alone: a code must not get into a log by accident.
+    /// Only the event's name, so that a code is never logged by accident.
     public var description: String { name }
 
     public var customMirror: Mirror { Mirror(self, children: []) }

@@ -30,13 +30,10 @@ public struct NumberNotice: Hashable, Sendable {
 }
 
 extension NumberRecord {
-    /// Returns the notices that this version causes. They depend only on the arguments, so all nodes create the same
-    /// messages with the same IDs.
+    /// Returns the notices that this version causes, with those about its port first. They depend only on the
+    /// arguments, so all nodes create the same messages with the same IDs.
     ///
-    /// - Parameters:
-    ///   - former: The version before; `nil` if no reachable node has it.
-    ///   - company: The name of an OCN's company.
-    /// - Returns: Those about its port first.
+    /// `former` is the previous version, or `nil` if no reachable node has it. `company` returns an OCN's company name.
     public func notices(after former: NumberRecord?, company: (OCN) -> String) -> [NumberNotice] {
         guard causesNotices else { return [] }
         return [completionNotice(after: former, company), portNotice(company), operationNotice].compactMap(\.self)

@@ -2,7 +2,7 @@
 public struct ChangePortOrder: Sendable {
     /// The action to take.
     public enum Step: Hashable, Sendable {
-        /// The losing carrier agrees.
+        /// The losing carrier approves the order.
         case approve
         /// The losing carrier rejects numbers. It needs a rejection cause before approval and a conflict cause
         /// afterward. If a PIN was submitted, the cause must be one that invalidates the PIN.
@@ -16,7 +16,7 @@ public struct ChangePortOrder: Sendable {
 
     public var context: CommandContext
     public var step: Step
-    /// `nil` for all that are in the order.
+    /// The affected numbers, or `nil` for all numbers in the order.
     public var numbers: [TelephoneNumber]?
     /// The carrier's remarks; `nil` keeps its earlier ones. A subscriber's are ignored.
     public var remarks: String?

@@ -1,20 +1,20 @@
 /// The state in a number's record that protects it against unauthorized ports.
 public struct PortProtection: Hashable, Sendable {
-    /// Wrong PINs, and the lock-out that follows from five of them.
+    /// The count of wrong PINs, and the lockout that follows five of them.
     public var attempts: AttemptCounter
-    /// When a PIN that was good was last replaced or cleared by somebody; `nil` when never. If a customer's user set the PIN,
-    /// it is no earlier than that user's last password reset.
+    /// When a valid PIN was last replaced or cleared, or `nil` if that never happened. If a customer's user set the
+    /// PIN, this is no earlier than that user's last password reset.
     public var pinChangedAt: Timestamp?
-    /// When the subscriber's contact was last changed; `nil` when never.
+    /// When the subscriber's contact was last changed, or `nil` if it never was.
     public var contactChangedAt: Timestamp?
-    /// When the subscriber's password was last replaced by way of a code, as that version's time; `nil` when never.
+    /// The time of the version that last reset the subscriber's password with a code, or `nil` if there was none.
     public var passwordResetAt: Timestamp?
 
     /// The initial state.
     public static let none = PortProtection(attempts: .none)
     /// The number of wrong PINs that triggers a lockout.
     public static let attemptsPerLock: UInt32 = 5
-    /// How long PIN porting is locked then, in milliseconds: an hour.
+    /// The duration of the lockout in milliseconds (one hour).
     public static let lock: Int64 = 3_600_000
 
     public init(attempts: AttemptCounter, pinChangedAt: Timestamp? = nil, contactChangedAt: Timestamp? = nil) {
@@ -28,7 +28,7 @@ public struct PortProtection: Hashable, Sendable {
         Int(Self.attemptsPerLock - attempts.failures % Self.attemptsPerLock)
     }
 
-    /// Counts a wrong PIN, and locks when it is one too many.
+    /// Counts a wrong PIN, and starts a lockout if the limit is reached.
     mutating func fail(at now: Timestamp) {
         attempts.failures = attempts.failures == .max ? 0 : attempts.failures + 1
         if attempts.failures.isMultiple(of: Self.attemptsPerLock) {
@@ -47,12 +47,12 @@ public struct PortAttempts: Hashable, Sendable {
     public var failures: UInt32
     /// Attempts started since then whose result is not known yet.
     public var underWay: UInt32
-    /// When the hour began.
+    /// The start of the current one-hour window.
     public var since: Timestamp
-    /// The end of the last lock-out; it may be past. `nil` when there was none.
+    /// The end of the latest lockout, which may be in the past, or `nil` if there was none.
     public var lockedUntil: Timestamp?
 
-    /// Wrong PINs of one carrier in an hour.
+    /// The number of wrong PINs that one carrier may submit in an hour.
     public static let limit: UInt32 = 20
     /// The length of the counting window and of a lockout, in milliseconds: one hour.
     public static let period: Int64 = 3_600_000

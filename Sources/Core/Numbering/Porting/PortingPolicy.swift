@@ -2,32 +2,33 @@
 ///
 /// Source: rules K1 to K3 and T1 to T4 of `docs/concepts/PORTING.md`.
 public struct PortingPolicy: Hashable, Sendable {
-    /// How long a PIN is good for, in days, 1...30.
+    /// How many days a PIN is valid, from 1 to 30.
     public var pinDays = 7
     /// Whether users can choose their own PIN. Off by default, because a node operator could brute-force a short PIN's
     /// hash.
     public var allowsChosenPINs = false
     /// The minimum hold period between a correct PIN and the port.
     public var cooling: Int64 = 0
-    /// The same when something asks for care: a chosen PIN, or a changed PIN or contact or a password reset within `carefulDays`.
+    /// The hold period for higher-risk ports, which are those with a chosen PIN, or with a PIN change, contact change
+    /// or password reset within `carefulDays`.
     public var carefulCooling: Int64 = 86_400_000
     /// How many days a change of PIN or contact, or a password reset, asks for care.
     public var carefulDays = 7
     /// What happens if the losing carrier does not respond.
     public var silence = PortSilence.approves
-    /// Business days that the losing carrier has to answer.
+    /// The number of business days that the losing carrier has to respond.
     public var responseDays = 1
-    /// Business days of a simple port. 47 CFR 52.35.
+    /// The porting interval for a simple port, in business days. Source: 47 CFR 52.35.
     public var simpleDays = 1
-    /// Business days of any other port. 47 CFR 52.35.
+    /// The porting interval for any other port, in business days. Source: 47 CFR 52.35.
     public var otherDays = 4
-    /// How long a conflict lasts until the gaining carrier may go on. NANC 375.
+    /// How many milliseconds a conflict must last before the gaining carrier may proceed. Source: NANC 375.
     public var conflictWait: Int64 = 21_600_000
-    /// How long a conflict may last, in days, until it ends the port.
+    /// The number of days after which an unresolved conflict ends the port.
     public var conflictDays = 30
-    /// How long a cancellation can be undone.
+    /// How long a cancellation can be undone, in milliseconds.
     public var restoreWindow: Int64 = 86_400_000
-    /// For how many days a rejected or expired port can be asked for again.
+    /// The number of days during which a rejected or expired port can be resubmitted.
     public var resubmissionDays = 30
     /// Non-business days in addition to weekends and federal holidays, such as "2026-12-24", in ascending order.
     public var holidays: [String] = []

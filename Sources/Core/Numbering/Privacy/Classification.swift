@@ -1,4 +1,5 @@
-// Who can see what of every record other than a number. All of it is in one file, so that it can be reviewed as a whole.
+// Defines who can see each field of every record other than a number. The rules are kept in one file so that they can
+// be reviewed together.
 
 extension AreaCodeRecord: ClassifiedRecord {
     public static let open = PropertyClass(

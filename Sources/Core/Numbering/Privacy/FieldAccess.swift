@@ -13,7 +13,7 @@ public enum FieldAccess: String, CaseIterable, Sendable {
     case managed
     /// The record's carrier alone.
     case own
-    /// The port's two carriers, the present carrier, the owner, system administrators and auditors.
+    /// The port's two carriers, the current carrier, the owner, system administrators and auditors.
     case portParties
     /// The port's two carriers and system administrators.
     case portCarriers

@@ -1,28 +1,29 @@
 /// A key that lets a program act with a role. The key itself is shown once and never stored.
 public struct APIKeyRecord: RegistryRecord {
-    /// Public part of the key, 4 to 32 of `a`-`z` and `0`-`9`.
+    /// The public part of the key, which has 4 to 32 lowercase letters and digits.
     public var id: String
     /// What the key is for, 1 to 100 characters.
     public var name: String
     public var role: Role
-    /// The carrier that the key acts for; `nil` for system administrators only.
+    /// The carrier that the key acts for, or `nil` if its role is not tied to a carrier.
     public var ocn: OCN?
-    /// Random, at least 16 bytes.
+    /// A random salt of at least 16 bytes.
     public var salt: [UInt8]
     /// SHA-256 of salt and secret, 32 bytes. The secret has 256 random bits, so a fast hash is enough.
     public var secretHash: [UInt8]
-    /// What the key may be used for, within its role: ascending, never empty.
+    /// The operations that the key may perform within its role. The list is sorted and never empty.
     public var scopes: [Operation]
     public var createdAt: Timestamp
-    /// `nil` when the key does not expire.
+    /// When the key expires, or `nil` if it does not.
     public var expiresAt: Timestamp?
-    /// `nil` while the key has not been revoked. A revoked key stays revoked.
+    /// When the key was revoked, or `nil` if it has not been. Revocation is permanent.
     public var revokedAt: Timestamp?
     /// The account that created the key, or `nil` if none did. The key works only while that account is entitled to it.
     public var owner: MailAddress?
     /// Updated at most once an hour; `nil` before the first use.
     public var lastUsedAt: Timestamp?
-    /// The id of the API key that made this one, then of that key's maker, and so on. The key works only while all of them do.
+    /// The IDs of the API key that created this one, of the key that created that one, and so on. This key works only
+    /// while all of them do.
     public var makers: [String] = []
     /// The scopes added since the first release that the key was deliberately not given. It may lack others because it is older.
     public var withheldScopes: [Operation] = []
@@ -31,7 +32,7 @@ public struct APIKeyRecord: RegistryRecord {
 
     /// The most keys that one key can descend from, all of which are checked at every request.
     public static let maximumMakerCount = 8
-    /// What a key's id follows where it appears as an actor.
+    /// The prefix of a key's ID when it appears as an actor.
     public static let actorPrefix = "key:"
 
     public init(

@@ -2,9 +2,9 @@
 ///
 /// Source: FCC 18-177 (84 FR 11226): at least 45 days, and at most 90 for residential or 365 for business (rule S4).
 public struct AgingPolicy: Hashable, Sendable {
-    /// 45...90.
+    /// The aging period for residential numbers, from 45 to 90 days.
     public let residentialDays: Int
-    /// 45...365.
+    /// The aging period for business numbers, from 45 to 365 days.
     public let businessDays: Int
 
     private static let residentialRange = 45...90

@@ -9,7 +9,7 @@ public struct OCNRecord: ClosableRecord {
     /// An inactive OCN keeps its numbers and can port them out, but cannot receive new ones. This is guaranteed once
     /// `closing` has finished.
     public var isActive: Bool
-    /// At most 10.
+    /// Up to 10 contacts.
     public var contacts: [Contact]
     public var routing: CarrierRouting
     /// The two-phase deactivation in progress, if any.

@@ -1,6 +1,8 @@
-/// Who made one version of a record, when, where and by which request. The same on every node.
+/// Records who created a version of a record, when, on which node, and with which request. It is the same on every
+/// node.
 public struct Provenance: Hashable, Sendable {
-    /// When the version was made, by the proposing node's clock; never before the version it follows.
+    /// When the version was created, by the proposing node's clock. It is never earlier than the previous version's
+    /// time.
     public var time: Timestamp
     /// The account's email address, or an API key in the form `"key:ab12"`.
     public var actor: String

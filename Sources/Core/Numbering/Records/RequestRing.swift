@@ -1,7 +1,7 @@
-/// A request as a record remembers it: its id, whose it is, and a digest of what it asked for.
+/// A request as a record stores it: its ID, its requester, and a digest of its content.
 ///
-/// Two clients of one requester can choose the same id for different requests. The digest tells such a collision from a
-/// retry, so that neither hears "done" for what the other did.
+/// Two clients of one requester can choose the same ID for different requests. The digest distinguishes such a
+/// collision from a retry, so that neither client receives the other's result.
 public struct RequestMark: Hashable, Sendable {
     public var id: RequestID
     /// `RequestDigest` of the operation, the holder it was made for, and its parameters.
@@ -14,7 +14,7 @@ public struct RequestMark: Hashable, Sendable {
         self.requester = requester
     }
 
-    /// Whether this is the request that a requester made under an id. Other requesters' ids are unrelated.
+    /// Whether this is the request that a requester made with an ID. Each requester has its own set of IDs.
     func has(_ id: RequestID, of requester: Requester) -> Bool {
         self.id == id && self.requester.matches(requester)
     }
@@ -38,18 +38,18 @@ public struct RequestRing: Hashable, Sendable {
     public static let capacity = 8
     /// The maximum number of requests kept.
     public static let maximumCount = 64
-    /// How long a request is remembered at least, in milliseconds, as far as there is room: 10 minutes.
+    /// The minimum time that a request is remembered if there is room, in milliseconds (10 minutes).
     public static let retention: Int64 = 600_000
 
     /// One request that took effect.
     public struct Entry: Hashable, Sendable {
         public var request: RequestMark
         public var operation: Operation
-        /// The version of the record that the request produced, from 1.
+        /// The version of the record that the request produced, starting at 1.
         public var version: UInt64
-        /// When, by the clock of `node`; the version's own time may be later.
+        /// The time of the request, by the clock of `node`. The version's own time may be later.
         public var time: Timestamp
-        /// The proposing node; 0 if it is not known.
+        /// The proposing node, or 0 if it is unknown.
         public var node: UInt16
         /// Whether the request only counted an attempt.
         public var isAttempt: Bool
@@ -71,7 +71,7 @@ public struct RequestRing: Hashable, Sendable {
         }
     }
 
-    /// Oldest first, at most `maximumCount`.
+    /// Up to `maximumCount` entries, oldest first.
     public private(set) var entries: [Entry]
 
     /// Keeps the last `maximumCount` of `entries`.
@@ -79,7 +79,7 @@ public struct RequestRing: Hashable, Sendable {
         self.entries = Array(entries.suffix(Self.maximumCount))
     }
 
-    /// Remembers a request, and forgets those that are too old or too many.
+    /// Adds a request, and drops entries that are too old or exceed the capacity.
     public mutating func append(_ entry: Entry) {
         let old = oldCount(at: entry.node, entry.time)
         entries.append(entry)
@@ -97,22 +97,22 @@ public struct RequestRing: Hashable, Sendable {
         }
     }
 
-    /// How many of the first entries are older than `retention`, as far as this node can tell by its own clock alone.
+    /// Returns how many leading entries are older than `retention`, judging only by this node's own clock.
     private func oldCount(at node: UInt16, _ now: Timestamp) -> Int {
         let last = entries.lastIndex { $0.node == node && $0.time.adding(milliseconds: Self.retention) <= now }
         return last.map { $0 + 1 } ?? 0
     }
 
-    /// A requester's request with this id, if it is still remembered. Without a requester, anybody's is found.
+    /// Returns a requester's request with this ID, if it is still remembered. An unknown requester matches any request.
     public func entry(for id: RequestID, of requester: Requester = .unknown) -> Entry? {
         entries.last { $0.request.has(id, of: requester) }
     }
 
-    /// Whether there is no room for another request without forgetting one that may still be repeated.
+    /// Checks whether adding a request would evict one that may still be retried.
     ///
     /// - Parameters:
-    ///   - now: The clock of the proposing node.
-    ///   - node: The proposing node. Where it has no request in the ring, the oldest entry's time is used.
+    ///   - now: The proposing node's current time.
+    ///   - node: The proposing node. If it has no request in the ring, the oldest entry's time is used.
     /// - Returns: The time until which the ring is full, or `nil` if it has room.
     public func crowdedUntil(_ now: Timestamp, at node: UInt16) -> Timestamp? {
         guard entries.count >= Self.maximumCount, !entries.contains(where: \.isAttempt), oldCount(at: node, now) == 0

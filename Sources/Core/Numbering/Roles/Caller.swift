@@ -6,13 +6,13 @@ public struct Caller: Hashable, Sendable {
     /// The name recorded in the history: an account's email address, an API key (`"key:ab12"`) or a subscriber's
     /// number.
     public var actor: String
-    /// The number a subscriber holds; `nil` for a subscriber who has none yet, and for the other roles.
+    /// The number that a subscriber holds. It is `nil` for other roles and for a subscriber who has no number yet.
     public var number: TelephoneNumber?
-    /// The operations the caller's API key is limited to; `nil` for no limit beyond the role's.
+    /// The operations that the caller's API key is limited to, or `nil` if only the role limits it.
     public var scopes: [Operation]?
     /// The logged-in account or the API key's owner; `nil` for subscribers and for keys without an owner.
     public var account: MailAddress?
-    /// The customer that the caller belongs to; `nil` for the other roles.
+    /// The customer that the caller belongs to, or `nil` if the role is not `.customer`.
     public var customer: CustomerID?
     @Boxed public var credential: Credential
 
@@ -37,7 +37,7 @@ public struct Caller: Hashable, Sendable {
     /// The carrier that the caller acts for, or `nil` if the caller is served by a carrier.
     public var carrier: OCN? { role.isServed ? nil : ocn }
 
-    /// Whether a number is the caller's, as its subscriber or its customer.
+    /// Whether the caller is the number's subscriber or customer.
     public func isServed(with record: NumberRecord) -> Bool {
         switch role {
         case .subscriber: number == record.number
@@ -54,8 +54,7 @@ public struct Caller: Hashable, Sendable {
         }
     }
 
-    /// On whose behalf the caller acts: the same for all keys and accounts of one carrier, or of one
-    /// customer.
+    /// The party that the caller acts for. It is the same for all keys and accounts of one carrier or one customer.
     public var principal: String {
         customer?.description ?? carrier?.description ?? actor
     }

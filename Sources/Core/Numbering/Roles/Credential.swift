@@ -1,8 +1,8 @@
 /// What is known about the API key or password behind a caller, beyond role and scopes.
 public struct Credential: Emptiable, Hashable, Sendable {
-    /// When the API key expires; `nil` for a key that does not, and for people.
+    /// When the API key expires. It is `nil` for a key that does not expire, and for logged-in users.
     public var expiresAt: Timestamp?
-    /// The ids of the API keys that this key descends from; see `APIKeyRecord.makers`.
+    /// The IDs of the API keys that this key descends from. See `APIKeyRecord.makers`.
     public var makers: [String] = []
     /// See `APIKeyRecord.withheldScopes`.
     public var withheldScopes: [Operation] = []
@@ -14,7 +14,7 @@ public struct Credential: Emptiable, Hashable, Sendable {
 }
 
 extension Caller {
-    /// The id of the caller's API key; `nil` for people.
+    /// The ID of the caller's API key, or `nil` for a logged-in user.
     var keyID: String? {
         actor.hasPrefix(APIKeyRecord.actorPrefix) && scopes != nil
             ? String(actor.dropFirst(APIKeyRecord.actorPrefix.count)) : nil
@@ -30,9 +30,11 @@ extension Caller {
         !hasScope(operation) && (operation.isInFirstRelease || credential.withheldScopes.contains(operation))
     }
 
-    /// Why the caller's API key may not let a person in under a role; `nil` when it may, and for people.
+    /// Returns the reason that the caller's API key may not grant a role to a person. Returns `nil` if it may, or if
+    /// the caller is not a key.
     ///
-    /// A person has every right of the role and does not expire, so a lesser key could use an account to exceed its own limits.
+    /// An account has every permission of its role and does not expire, so a restricted key could otherwise use one to
+    /// exceed its own limits.
     func refusalOfGranting(_ granted: Role) -> Refusal? {
         if let expiresAt = credential.expiresAt {
             return .keyExpires(at: expiresAt)

@@ -20,7 +20,7 @@ extension ReplicaDriver {
         }
     }
 
-    /// What a peer holds of a stretch; `nil` when it does not answer.
+    /// Returns a peer's summaries of a key range, or `nil` if the peer does not respond.
     func summaries(of node: NodeID, after: RegisterKey?, through: RegisterKey?, isInFull: Bool) async -> SummaryPage? {
         await summaryExchange.ask(node, timeout: Self.summaryPatience) { number in
             let pull = SummaryPull(number: number, after: after, through: through, isInFull: isInFull)
@@ -28,7 +28,7 @@ extension ReplicaDriver {
         }
     }
 
-    /// How a stretch differs from a peer's; `nil` when it does not answer.
+    /// Returns how a key range differs from a peer's, or `nil` if the peer does not respond.
     func differences(
         with node: NodeID,
         after: RegisterKey?,

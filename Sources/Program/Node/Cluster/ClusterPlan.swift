@@ -6,7 +6,7 @@ import Registry
 /// The nodes of a new cluster and their addresses.
 public struct ClusterPlan: Sendable {
     public struct Node: Sendable {
-        /// 1 to 63.
+        /// The node number, from 1 to 63.
         public var number: Int
         /// The DNS name or IP address at which peers and clients reach the node.
         public var host: String

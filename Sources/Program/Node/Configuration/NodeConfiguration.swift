@@ -30,7 +30,7 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
         public var node: Int
         /// The ID of the only data directory that may vote as this node, in 16 hexadecimal digits.
         public var store: String
-        /// `host:port`.
+        /// The peer address, as `host:port`.
         public var peer: String
         /// The URL that clients use.
         public var api: String

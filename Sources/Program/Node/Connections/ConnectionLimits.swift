@@ -4,12 +4,12 @@ import NIOCore
 package struct ConnectionLimits: Sendable {
     /// Open connections. One more evicts the connection that has kept the node waiting the longest.
     package var count: Int
-    /// From the start of the connection, or the first byte of a later request, to the end of the headers. It includes
-    /// the TLS handshake.
+    /// The timeout for receiving the headers, measured from the start of the connection or the first byte of a later
+    /// request. It includes the TLS handshake.
     package var headers = TimeAmount.seconds(10)
     /// How far a request body or a client's reading of a response may fall behind `minimumRate`.
     package var transfer = TimeAmount.seconds(10)
-    /// In bytes per second.
+    /// The minimum transfer rate, in bytes per second.
     package var minimumRate = 1_024
     /// Between requests. It is longer than the minute that clients and load balancers usually wait, so they close first.
     package var idle = TimeAmount.seconds(75)

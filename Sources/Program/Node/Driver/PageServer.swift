@@ -6,7 +6,7 @@ import Storage
 /// Serves peers' bulk requests for the feed, all registers or a history. It reads the disk on its own queue, so it does
 /// not block the replica.
 struct PageServer: Sendable {
-    /// A page's bounds.
+    /// The size limits of a page.
     private static let rows = 2_000
     /// The limit for a page without versions. A peer gets one page per round trip, which is slow under load. It must
     /// keep up, because rows that it reads late cost both nodes a disk lookup.

@@ -5,7 +5,7 @@ import Numbering
 package enum WallClock {
     package static var now: Timestamp { Timestamp(Date()) }
 
-    /// Since 1970.
+    /// The microseconds since 1970.
     static var microseconds: UInt64 { UInt64(max(0, Date().timeIntervalSince1970 * 1_000_000)) }
 }
 

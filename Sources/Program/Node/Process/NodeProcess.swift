@@ -53,7 +53,7 @@ package struct NodeProcess: Sendable {
         }
     }
 
-    /// This program.
+    /// The path of this program.
     package static var executable: String {
         (try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")) ?? CommandLine.arguments[0]
     }

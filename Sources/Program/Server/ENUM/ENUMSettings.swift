@@ -6,7 +6,7 @@ import Node
 struct ENUMSettings {
     let socket: String
     let zone: ENUMZone
-    /// Has a trailing dot.
+    /// The name server's host name, with a trailing dot.
     let nameServer: String
     let signingKey: String?
 

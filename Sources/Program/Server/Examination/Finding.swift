@@ -8,7 +8,7 @@ public struct Finding: Hashable, Sendable {
     }
 
     public let verdict: Verdict
-    /// A word or two.
+    /// The topic, in a word or two.
     public let subject: String
     public let text: String
     /// What to do, or `nil` if no action is needed.
