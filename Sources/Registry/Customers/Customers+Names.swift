@@ -16,7 +16,7 @@ extension Caller {
     }
 }
 
-/// Customers are named by id or by their carrier's reference; records have ids.
+/// Resolves customer names. Callers use an ID or the carrier's reference, while records store only IDs.
 extension Customers {
     /// Resolves a customer reference in the changes to a customer ID. `ocn` is the customer's carrier, if known.
     func naming(_ changes: NumberChanges, at ocn: OCN?) async throws(FieldError) -> NumberChanges {
@@ -29,7 +29,7 @@ extension Customers {
         switch name {
         case .id(let id):
             if let known = local(id), !known.record.isRemoved { return id }
-            // This node may not have heard of it yet.
+            // The local replica may not have the customer yet, so read from a quorum.
             if case .done(let entry?, _) = await records.latest(RegisterKeys.key(id), as: CustomerRecord.self),
                 !entry.record.isRemoved
             {

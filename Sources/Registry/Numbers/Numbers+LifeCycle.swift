@@ -1,7 +1,7 @@
 import Numbering
 import Wire
 
-/// The commands of a number's life besides allocation, update and release.
+/// The life cycle commands other than allocation, update and release.
 extension Numbers {
     // MARK: - Taking an available number
 
@@ -31,10 +31,9 @@ extension Numbers {
         }
     }
 
-    /// Takes an available number into administrative use.
+    /// Puts an available number into administrative use by the carrier `ocn`.
     ///
-    /// `ocn`: The carrier that uses it; `nil` for the caller's own, and for the registry's own use when the
-    ///   caller has none.
+    /// If `ocn` is `nil`, the number goes to the caller's carrier, or to the registry itself if the caller has none.
     public func setAdministrative(
         _ number: TelephoneNumber,
         for ocn: OCN?,
@@ -79,14 +78,14 @@ extension Numbers {
         await records.perform(.suspend, on: number, request)
     }
 
-    /// Puts a number back into its holder's service.
+    /// Returns a number to service for its holder.
     public func resume(_ number: TelephoneNumber, _ request: RegistryRequest) async -> Answer<Versioned<NumberRecord>> {
         await records.perform(.resume, on: number, request)
     }
 
-    /// Notes that a number was passed on to another carrier or a reseller.
+    /// Records that a number was delegated to another carrier or a reseller.
     ///
-    /// `delegate`: That carrier; `nil` leaves the field `alt_spid` as it is.
+    /// If `delegate` is `nil`, the field `alt_spid` is left unchanged.
     public func setIntermediate(
         _ number: TelephoneNumber,
         delegate: OCN?,
@@ -103,9 +102,7 @@ extension Numbers {
         }
     }
 
-    /// Sets locks on a number.
-    ///
-    /// `locks`: `nil` for the lock of the caller's role.
+    /// Sets locks on a number. If `locks` is `nil`, sets the lock that belongs to the caller's role.
     public func lock(
         _ number: TelephoneNumber,
         _ locks: NumberLocks?,
@@ -114,9 +111,7 @@ extension Numbers {
         await records.perform(.lock(locks), on: number, request)
     }
 
-    /// Lifts locks of a number.
-    ///
-    /// `locks`: `nil` for the lock of the caller's role.
+    /// Removes locks from a number. If `locks` is `nil`, removes the lock that belongs to the caller's role.
     public func unlock(
         _ number: TelephoneNumber,
         _ locks: NumberLocks?,

@@ -1,6 +1,6 @@
 import Numbering
 
-/// The filters of a list as names and texts, for a job that is kept.
+/// Converts a query's filters to and from names and text values, so that a job can store them.
 extension HoldingsQuery {
     var filters: [(name: String, value: String)] {
         let all: [(name: String, value: String?)] = [
@@ -12,7 +12,7 @@ extension HoldingsQuery {
         return all.compactMap { name, value in value.map { (name, $0) } }
     }
 
-    /// `nil` when there is one that this node does not know: without it, more numbers would match.
+    /// Restores a query. Returns `nil` if a filter is unknown, because ignoring it would match too many numbers.
     init?(filters: [[String]], limit: Int) {
         self.init(limit: limit)
         for filter in filters {

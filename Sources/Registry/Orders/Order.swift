@@ -31,7 +31,7 @@ public struct Order: Sendable {
         case numbers([TelephoneNumber])
         case range(first: TelephoneNumber, count: Int)
         case block(BlockPrefix)
-        /// The registry picks free ones. For allocation only.
+        /// The registry picks available numbers. This applies only to allocations.
         case matching(AvailableQuery, count: Int)
         /// Held numbers that match a list query. Only for jobs, and not for allocation.
         case holdings(HoldingsQuery)
@@ -39,11 +39,11 @@ public struct Order: Sendable {
 
     public var operation: Operation
     public var selection: Selection
-    /// The carrier that gets the numbers; `nil` for the caller's own.
+    /// The carrier that receives the numbers, or `nil` for the caller's carrier.
     public var ocn: OCN?
-    /// Values for the new records, and for those that are updated.
+    /// The field values for new or updated records.
     public var changes: NumberChanges
-    /// What is locked or unlocked; `nil` for the lock of the caller's role.
+    /// The locks to set or remove, or `nil` for the lock that belongs to the caller's role.
     public var locks: NumberLocks?
     /// Whether to report what would happen without writing anything.
     public var isDryRun: Bool
@@ -71,7 +71,7 @@ public struct Order: Sendable {
 /// How an order ended.
 public struct OrderReport: Sendable {
     public enum State: String, Sendable {
-        /// Carried out, as far as the results say.
+        /// The order was carried out. The results show the outcome for each number.
         case done
         /// Nothing was attempted, because this was a dry run or some numbers were unavailable.
         case notDone = "not-done"
@@ -80,7 +80,7 @@ public struct OrderReport: Sendable {
     }
 
     public var state: State
-    /// In the order of the numbers; each number once.
+    /// One result for each number, in the order of the numbers.
     public var results: [Result]
 
     /// The result for one number.
@@ -94,7 +94,7 @@ public struct OrderReport: Sendable {
     }
 
     public enum Outcome: Sendable {
-        /// The version that holds it; 0 in a dry run.
+        /// The change was written as this version, which is 0 in a dry run.
         case done(version: UInt64)
         case rejected(Refusal)
         /// The number was allocated and then released, so it is now aging.
@@ -106,7 +106,7 @@ public struct OrderReport: Sendable {
         case unavailable
     }
 
-    /// How many numbers ended like this.
+    /// Counts the numbers whose outcome satisfies a predicate.
     public func count(where isCounted: (Outcome) -> Bool) -> Int {
         results.count { isCounted($0.outcome) }
     }
@@ -115,9 +115,9 @@ public struct OrderReport: Sendable {
 /// Why an order as a whole was refused.
 public enum OrderError: Error, Hashable, Sendable {
     case refused(Refusal)
-    /// More numbers than one order may have.
+    /// The order has more numbers than allowed.
     case tooLarge(count: Int, limit: Int)
-    /// Neither done nor refused; ask again with the same request id.
+    /// The outcome is unknown. Retry with the same request ID.
     case unknown
     case unavailable
 }

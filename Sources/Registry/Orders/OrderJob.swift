@@ -14,7 +14,7 @@ public struct OrderJob: Equatable, Sendable {
         case working
         /// The job is releasing the numbers that it allocated.
         case undoing
-        /// Carried out, as far as the results say.
+        /// The job was carried out. The results show the outcome for each number.
         case done
         /// Nothing was attempted, because this was a dry run or some numbers were unavailable.
         case notDone = "not-done"
@@ -75,9 +75,9 @@ public struct OrderJob: Equatable, Sendable {
     // MARK: Progress
 
     public internal(set) var step: Step
-    /// Numbers wanted; less once there are no more. While they are still listed, the most that there can be.
+    /// The count of requested numbers, which is reduced if no more are available. During listing, it is an upper bound.
     public internal(set) var total: Int
-    /// Numbers looked at in this step.
+    /// The count of numbers processed in this step.
     public internal(set) var position = 0
     public internal(set) var counts = Counts()
     public internal(set) var isCancelled = false
@@ -138,15 +138,15 @@ public struct OrderJob: Equatable, Sendable {
         self.updatedAt = updatedAt
     }
 
-    /// The step with which the numbers are gone over first.
+    /// Returns the first step that iterates over the numbers.
     static func firstStep(_ isTrial: Bool) -> Step { isTrial ? .checking : .working }
 
-    /// Whether what was done is undone when not all of it can be done. A release can't be.
+    /// Whether a partial result is rolled back. Only allocations can be rolled back.
     var isUndone: Bool { isAllOrNothing && operation == .allocate }
 
     var request: RegistryRequest { RegistryRequest(id: requestID, caller: caller) }
 
-    /// The order for some of the numbers.
+    /// Returns the order for a subset of the job's numbers.
     func order(_ selection: Order.Selection) -> Order {
         var order = Order(operation: operation, selection: selection, ocn: ocn, changes: changes)
         order.locks = locks
@@ -172,7 +172,7 @@ public struct OrderJob: Equatable, Sendable {
         return own == other
     }
 
-    /// Whether a repeated request asks for the same.
+    /// Whether a retried request describes the same order.
     func isSameOrder(as other: OrderJob) -> Bool {
         operation == other.operation && hasSameSelection(as: other) && ocn == other.ocn && changes == other.changes
             && locks == other.locks && isDryRun == other.isDryRun && isAllOrNothing == other.isAllOrNothing
@@ -186,7 +186,7 @@ public struct OrderJob: Equatable, Sendable {
         return own.filters.elementsEqual(others.filters, by: ==)
     }
 
-    /// The given numbers of a part; empty for an order that picks them itself.
+    /// Returns part of the job's range of numbers, or an empty array if the job does not select a range.
     func numbers(from first: Int, count: Int) -> [TelephoneNumber] {
         guard case .range(let start) = selection else { return [] }
         return (first..<min(first + count, total)).compactMap { start.advanced(by: $0) }

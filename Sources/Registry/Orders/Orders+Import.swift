@@ -5,7 +5,7 @@ import Wire
 public struct NumberImportRow: Sendable {
     public var line: Int
     public var number: TelephoneNumber
-    /// `nil` for the caller's own.
+    /// The carrier, or `nil` for the caller's carrier.
     public var ocn: OCN?
     public var changes: NumberChanges
 
@@ -101,7 +101,7 @@ extension Orders {
         return .done(report, isRepetition: false)
     }
 
-    /// Allocates a number that is free, and updates one that the carrier has.
+    /// Returns a command that allocates the number if it is available, or updates it if the carrier already has it.
     private static func importCommand(_ allocate: AllocateNumber) -> Command<NumberRecord> {
         let update = UpdateNumber(
             context: allocate.context,
@@ -116,7 +116,7 @@ extension Orders {
             else {
                 return allocate.decide(current: current, version: version)
             }
-            // The record remembers what the request did at its first attempt, and that command's digest.
+            // A retry must repeat the command of the first attempt, because the record remembers that command's digest.
             let first = current.requests.entry(for: allocate.context.requestID, of: allocate.context.requester)
             if first?.operation == .allocateNumber {
                 return allocate.decide(current: current, version: version)

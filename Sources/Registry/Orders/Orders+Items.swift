@@ -4,7 +4,7 @@ import Wire
 
 /// What an order does to each of its numbers.
 extension Orders {
-    /// One number of an order: a command, or a refusal that needs none.
+    /// One number of an order, with its command, or with a refusal that makes the command unnecessary.
     struct Item {
         var number: TelephoneNumber
         var command: Command<NumberRecord>
@@ -106,7 +106,7 @@ extension Orders {
         return numbers.map { Item(number: $0, command: action.command(on: $0, context), exit: exit) }
     }
 
-    /// What the numbers have in common is looked up once, and kept once while they wait for their turn.
+    /// Builds the allocations. Data that the numbers share is looked up and stored only once.
     private func allocations(
         of list: [TelephoneNumber],
         to ocn: OCN,
@@ -161,7 +161,7 @@ extension Order {
         case .matching, .holdings, .numbers, .range, .block: break
         }
         switch operation {
-        // A release was never asked what it should do with them.
+        // A release ignores any fields.
         case .allocate, .release: break
         case .update where changes.edits.isEmpty:
             return FieldError(field: "fields", value: "", rule: "must name at least one field to change")

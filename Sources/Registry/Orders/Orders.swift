@@ -2,7 +2,7 @@ import Numbering
 import Paxos
 import Replication
 
-/// Orders: many numbers at once, while the caller waits or as a job, and lists that are imported.
+/// Handles bulk orders, which run synchronously or as jobs, and imports of lists.
 public final class Orders: Sendable {
     let records: Records
     let numbers: Numbers
@@ -58,7 +58,7 @@ public final class Orders: Sendable {
         return numbers.filter { seen.insert($0).inserted }
     }
 
-    /// Whom an allocation is for.
+    /// Returns the carrier that an allocation is for, if the caller may allocate to it.
     func holder(_ order: Order, _ request: RegistryRequest) throws(OrderError) -> OCN {
         guard let ocn = order.ocn ?? request.caller.ocn else { throw .refused(.field(.missingOCN)) }
         if let denial = records.denial(of: .allocateNumber, caller: request.caller, resource: .init(ocn: ocn)) {
@@ -136,7 +136,7 @@ public final class Orders: Sendable {
     /// Releases the numbers that an order allocated. They then age, as after any release.
     func undone(_ results: [OrderReport.Result], _ request: RegistryRequest) async -> [OrderReport.Result] {
         var request = request
-        // A request id stands for one change of a register; this is another one of the same request.
+        // A request ID can identify only one change to a record, so the rollback needs its own ID.
         request.id = RequestID(request.id.text.prefix(RequestID.maximumLength - 5) + ".undo") ?? request.id
         request.expectedVersion = nil
         let context = records.context(request)
@@ -154,9 +154,9 @@ public final class Orders: Sendable {
 
     // MARK: - Numbers that the registry picks
 
-    /// How often numbers that others took first are replaced.
+    /// The maximum number of rounds for replacing numbers that other callers allocated first.
     private static let pickingRounds = 5
-    /// How many pages of a search one order looks at.
+    /// The maximum number of search pages that one order reads.
     private static let pickingPages = 1_000
 
     func orderMatching(
@@ -201,7 +201,7 @@ public final class Orders: Sendable {
         }
         let hits = all.filter { !$0.outcome.isRejected }
         guard order.isAllOrNothing, hits.count < count || !hits.allSatisfy(\.outcome.isDone) else {
-            // Numbers that others took first were replaced, so they matter only where nothing else is left to say.
+            // Numbers that other callers allocated first were replaced, so report them only if nothing succeeded.
             return OrderReport(state: .done, results: hits.isEmpty ? all : hits)
         }
         return OrderReport(state: .undone, results: await undone(all, request))
@@ -214,7 +214,7 @@ public final class Orders: Sendable {
     ) async -> [TelephoneNumber] {
         var query = query
         var found: [TelephoneNumber] = []
-        // A search hands out a cursor when it has cost enough; an order goes on.
+        // A search returns a cursor when its budget runs out, but an order must keep searching.
         for _ in 0..<Self.pickingPages {
             var search = AvailableSearch(freeNumbers, query: query, now: records.now, limit: count - found.count)
             search.excluded = excluded
@@ -226,12 +226,13 @@ public final class Orders: Sendable {
         return found
     }
 
-    /// An order's plan, or that of one of its parts, as this node knows it.
+    /// Returns the plan of an order or of one of its parts, from the local replica.
     func knownPlan(_ request: RegistryRequest, part: Int) -> OrderPlan? {
         records.registers.local(OrderPlan.key(request, part: part)).flatMap { OrderPlan(content: $0.version.content) }
     }
 
-    /// Adds numbers to an order's plan, unless an earlier attempt of the request added its own: then those stand.
+    /// Adds numbers to an order's plan. If an earlier attempt of the request already extended it, those numbers are
+    /// kept.
     private func extend(
         _ plan: OrderPlan,
         isFirst: Bool,

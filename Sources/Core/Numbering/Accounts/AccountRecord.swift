@@ -8,7 +8,7 @@ public struct AccountRecord: LogInRecord {
     public var name: String
     /// Any role except `.subscriber`.
     public var role: Role
-    /// The carrier that the person acts for; `nil` only for system administrators.
+    /// The carrier that the person acts for, or `nil` for system administrators and auditors.
     public var ocn: OCN?
     /// The customer that the user belongs to, or `nil` if the role is not `.customer`.
     public var customer: CustomerID?

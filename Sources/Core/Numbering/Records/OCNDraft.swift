@@ -1,7 +1,7 @@
 /// Changes to an OCN. Properties that are `nil` are left unchanged.
 public struct OCNDraft: Hashable, Sendable {
     public var company: String?
-    /// `.some(nil)` clears it.
+    /// The new state. Use `.some(nil)` to clear it.
     public var state: String??
     public var companyType: CompanyType?
     public var isActive: Bool?
