@@ -1,8 +1,8 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-/// What to build: everything, or with `E164_SCOPE` only a part, for whoever waits for the answer of a few tests.
-/// `core` has no dependencies; `registry` is the core, the registry's rules and their tests.
+/// What to build: everything by default, or only a part with `E164_SCOPE`, to get the results of a few tests sooner.
+/// `core` has no dependencies. `registry` is the core, the registry's rules, and their tests.
 let scope: String? = Context.environment["E164_SCOPE"]
 
 /// With `E164_TESTS=NumberingTests,RegistryTests`, only those test targets are compiled.
@@ -14,7 +14,7 @@ let settings: [SwiftSetting] = [
     .enableUpcomingFeature("NonisolatedNonsendingByDefault"),
 ]
 
-/// Tests are compiled without optimisation: what they test is optimised, and they take a third of the time to build.
+/// Tests are compiled without optimization, which takes a third of the time. The code under test is optimized.
 let testSettings: [SwiftSetting] = settings + [.unsafeFlags(["-Onone"])]
 
 /// A module in the folder of its tier.
@@ -33,24 +33,24 @@ func module(
     )
 }
 
-/// The tests of a module. `isOptimised`: for those that compute for long themselves.
+/// The tests of a module. Set `isOptimised` for tests that do long computations themselves.
 func tests(_ name: String, isOptimised: Bool = false, _ dependencies: [Target.Dependency]) -> Target {
     .testTarget(name: name, dependencies: dependencies, swiftSettings: isOptimised ? settings : testSettings)
 }
 
-/// What several test targets use.
+/// A support module that several test targets share.
 func testSupport(_ name: String, _ dependencies: [Target.Dependency]) -> Target {
     .target(name: name, dependencies: dependencies, path: "Tests/\(name)", swiftSettings: testSettings)
 }
 
-/// A library of the system's.
+/// A system library.
 func library(_ name: String, pkgConfig: String? = nil, debian package: String) -> Target {
     .systemLibrary(name: name, path: "Sources/Adapters/\(name)", pkgConfig: pkgConfig, providers: [.apt([package])])
 }
 
 // MARK: - Packages
 
-/// At most one trait each: SwiftPM passes several in another order each time, and compiles the package anew.
+/// Use at most one trait each: SwiftPM passes several in a varying order, which rebuilds the package.
 let packages: [Package.Dependency] = [
     .package(url: "https://github.com/apple/swift-argument-parser", exact: "1.8.2"),
     .package(url: "https://github.com/apple/swift-asn1", exact: "1.7.4"),
@@ -117,7 +117,7 @@ let coreTests: [Target] = [
     tests("SimulationTests", isOptimised: true, ["Paxos", "Replication", "Numbering", "Simulation"]),
 ]
 
-// MARK: - Registry: who may do what, and how it is decided
+// MARK: - Registry: permissions and decisions
 
 let registry: [Target] = [
     module("Wire", in: "Adapters", ["Paxos", "Replication", "Numbering", crypto]),
@@ -126,7 +126,7 @@ let registry: [Target] = [
         dependencies: ["Formats", "Paxos", "Replication", "Numbering", "Wire", crypto, cryptoExtras, logging],
         swiftSettings: settings
     ),
-    // Registers in memory, for the tests of registry and API.
+    // In-memory registers for the registry and API tests.
     testSupport("RegistryTestSupport", ["Paxos", "Replication", "Numbering", "Wire", "Registry", crypto, logging]),
     tests(
         "RegistryTests",
@@ -134,7 +134,7 @@ let registry: [Target] = [
     ),
 ]
 
-// MARK: - Adapters: one outside thing each
+// MARK: - Adapters: one external system each
 
 let adapters: [Target] = [
     library("CRocksDB", debian: "librocksdb-dev"),
@@ -171,7 +171,7 @@ let adapters: [Target] = [
         exclude: ["DESIGN.md"]
     ),
     module("NumberCertificates", in: "Adapters", ["Numbering", x509, swiftASN1, crypto]),
-    // A server on loopback that answers what a test says, and remembers what it was asked.
+    // A loopback server that returns the responses that a test specifies and records the requests.
     testSupport("HTTPTestSupport", [hummingbird, hummingbirdCore, httpTypes, logging, nioCore, serviceLifecycle]),
     tests("WireTests", ["Wire", "Paxos", "Replication", "Numbering", protobuf]),
     tests("CompressionTests", ["Compression"]),
@@ -201,7 +201,7 @@ let adapters: [Target] = [
     tests("NumberCertificatesTests", ["NumberCertificates", "Numbering", "Replication", x509, swiftASN1, crypto]),
 ]
 
-// MARK: - Edge: what people and programs speak to
+// MARK: - Edge: the interfaces for people and programs
 
 let edge: [Target] = [
     module(
@@ -283,7 +283,7 @@ let program: [Target] = [
             nioHTTP1, asyncHTTPClient,
         ]
     ),
-    // Without registry and node: a change in those leaves it as it is, and it is compiled beside them.
+    // Independent of the registry and node: it compiles in parallel with them and is not rebuilt with them.
     module(
         "Commands",
         in: "Program",
@@ -339,11 +339,11 @@ let targets: [Target] =
     default: core + coreTests + registry + adapters + edge + program
     }
 
-/// The program, and what other packages can use. Nothing that a library needs may have unsafe flags: SwiftPM refuses those in
-/// packages that others depend on.
+/// The program, and the libraries that other packages can use. A library's dependencies must not have unsafe flags,
+/// because SwiftPM rejects those in packages that others depend on.
 let products: [Product] = [
     .executable(name: "e164", targets: ["e164"]),
-    // `Formats` has the JSON that answers are made of, `Numbering` the ids of requests.
+    // `Formats` provides the JSON types of responses, and `Numbering` provides request IDs.
     .library(name: "RegistryClient", targets: ["RegistryClient", "Formats", "Numbering"]),
 ]
 

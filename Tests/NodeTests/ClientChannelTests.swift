@@ -11,7 +11,7 @@ struct ClientChannelTests {
         inbound: NIOAsyncChannelInboundStream<ByteBuffer>, outbound: NIOAsyncChannelOutboundWriter<ByteBuffer>
     )
 
-    @Test("Requests that come at once are answered in their order")
+    @Test("Pipelined requests are answered in order")
     func pipelining() async throws {
         let text = try await conversation(echo) { client in
             try await client.outbound.write(
@@ -35,7 +35,7 @@ struct ClientChannelTests {
         #expect(Self.bodies(text) == ["/1 5", "/2 200000", "/3 0", "/4 0"])
     }
 
-    @Test("A body of the greatest size that is gathered, and one byte more", arguments: [65_536, 65_537])
+    @Test("A body at the buffering limit, and one that is a byte larger", arguments: [65_536, 65_537])
     func limit(size: Int) async throws {
         let text = try await conversation(echo) { client in
             let request = Self.post("/", String(repeating: "x", count: size))
@@ -47,7 +47,7 @@ struct ClientChannelTests {
         #expect(Self.bodies(text) == ["/ \(size)"])
     }
 
-    @Test("What is no HTTP is answered with 400, after the answers that are due")
+    @Test("Input that is not HTTP gets a 400 response, after any pending responses")
     func malformed() async throws {
         let text = try await conversation(echo) { client in
             try await client.outbound.write(ByteBuffer(string: Self.get("/1") + "no HTTP\r\n\r\n"))
@@ -56,7 +56,7 @@ struct ClientChannelTests {
         #expect(text.contains("HTTP/1.1 400 Bad Request\r\n"))
     }
 
-    @Test("Parts of an answer arrive as they are written")
+    @Test("Parts of a response arrive as they are written")
     func streaming() async throws {
         let (received, tell) = AsyncStream.makeStream(of: Void.self)
         let answer: ClientChannel.RequestHandler = { _, _ in
@@ -76,7 +76,7 @@ struct ClientChannelTests {
         #expect(text.contains("second"))
     }
 
-    @Test("An answer waits for a client that reads slowly, and ends with one that leaves")
+    @Test("A response waits for a slow client, and ends when the client disconnects")
     func slowAndGone() async throws {
         let (ends, ended) = AsyncStream.makeStream(of: Int.self)
         let answer: ClientChannel.RequestHandler = { _, _ in
@@ -97,7 +97,7 @@ struct ClientChannelTests {
         #expect(written < 1 << 28)
     }
 
-    @Test("An answer ends with a connection that closed while it still had room")
+    @Test("A response ends when its connection closes, even with buffer space left")
     func goneWithRoom() async throws {
         let (failures, failed) = AsyncStream.makeStream(of: Bool.self)
         let answer: ClientChannel.RequestHandler = { _, channel in
@@ -114,7 +114,7 @@ struct ClientChannelTests {
         #expect(await failures.first { _ in true } == true)
     }
 
-    @Test("No header of one request shows in the next")
+    @Test("Headers from one request do not leak into the next")
     func headers() async throws {
         let answer: ClientChannel.RequestHandler = { request, _ in
             let fields = request.headers.map { "\($0.name.canonicalName)=\($0.value)" }
@@ -139,7 +139,7 @@ struct ClientChannelTests {
     }
 
     @Test(
-        "The last answer arrives whole, and a header's text stays in its line",
+        "The last response arrives complete, and a header value cannot break out of its line",
         arguments: [0, 65_536, 65_537, 8 << 20]
     )
     func lastAnswer(size: Int) async throws {
@@ -155,7 +155,7 @@ struct ClientChannelTests {
         #expect(text.utf8.count == head.utf8.count + size)
     }
 
-    @Test("A server that stops answers what has begun, and then closes the connection")
+    @Test("A stopping server finishes the requests in progress, and then closes the connection")
     func stopping() async throws {
         let answer: ClientChannel.RequestHandler = { [echo] request, channel in
             channel.pipeline.fireUserInboundEventTriggered(ChannelShouldQuiesceEvent())
@@ -165,7 +165,7 @@ struct ClientChannelTests {
         #expect(Self.bodies(text) == ["/1 0"])
     }
 
-    @Test("A connection that takes nothing does not keep a server from stopping", .timeLimit(.minutes(1)))
+    @Test("A connection that reads nothing does not keep a server from stopping", .timeLimit(.minutes(1)))
     func stuck() async throws {
         final class Stuck: ChannelOutboundHandler, Sendable {
             typealias OutboundIn = IOData
@@ -181,7 +181,7 @@ struct ClientChannelTests {
         #expect(text.isEmpty)
     }
 
-    @Test("A crowd of connections that waits is taken in one turn", .timeLimit(.minutes(1)))
+    @Test("Many waiting connections are accepted in one event loop turn", .timeLimit(.minutes(1)))
     func crowd() async throws {
         final class Turns: ChannelInboundHandler, Sendable {
             typealias InboundIn = any Channel
@@ -215,7 +215,7 @@ struct ClientChannelTests {
         #expect(first == 50)
     }
 
-    // MARK: A server, and a client that writes what a test says
+    // MARK: A server, and a client that writes what a test specifies
 
     /// Answers with the path and the size of the request's body.
     private let echo: ClientChannel.RequestHandler = { request, _ in

@@ -143,10 +143,14 @@ struct AllocateNumberTests {
     func collision() throws {
         let record = try #require(Fixture.allocation().decide(current: nil, version: 0).written)
         let other = Fixture.allocation(Fixture.context("first", Fixture.carrier(Fixture.telnyx)), to: Fixture.telnyx)
-        #expect(other.decide(current: record, version: 1).refusal == .taken(holder: Fixture.verizon, since: Fixture.noon))
+        #expect(
+            other.decide(current: record, version: 1).refusal == .taken(holder: Fixture.verizon, since: Fixture.noon)
+        )
         var forgotten = record
         forgotten.requests = RequestRing()
-        #expect(other.decide(current: forgotten, version: 1).refusal == .taken(holder: Fixture.verizon, since: Fixture.noon))
+        #expect(
+            other.decide(current: forgotten, version: 1).refusal == .taken(holder: Fixture.verizon, since: Fixture.noon)
+        )
     }
 
     @Test("Two subscribers of the same registrar are treated as different callers")
@@ -159,7 +163,9 @@ struct AllocateNumberTests {
             Fixture.allocation(Fixture.context("1", first)).decide(current: nil, version: 0).written
         )
         let command = Fixture.allocation(Fixture.context("1", second))
-        #expect(command.decide(current: record, version: 1).refusal == .taken(holder: Fixture.verizon, since: Fixture.noon))
+        #expect(
+            command.decide(current: record, version: 1).refusal == .taken(holder: Fixture.verizon, since: Fixture.noon)
+        )
     }
 
     // MARK: - Rejections

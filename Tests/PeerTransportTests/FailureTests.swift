@@ -34,7 +34,7 @@ struct FailureTests {
         }
     }
 
-    @Test("While a peer is away, its outbox stays bounded, and what is lost is counted and reported")
+    @Test("While a peer is down, its outbox stays bounded, and lost messages are counted and reported")
     func boundedOutbox() async throws {
         let cluster = try TestCluster()
         var limits = PeerLimits.patient
@@ -50,7 +50,7 @@ struct FailureTests {
         #expect(nodes[1].log.messages == (0..<10).map { TestCodec.message($0) })
     }
 
-    @Test("What waited for too long is not sent when the peer comes back")
+    @Test("Messages that waited too long are not sent when the peer comes back")
     func staleOutbox() async throws {
         let cluster = try TestCluster()
         var limits = PeerLimits.patient
@@ -65,7 +65,7 @@ struct FailureTests {
         #expect(nodes[1].log.messages == [TestCodec.message(2)])
     }
 
-    @Test("A message too long for any frame is dropped alone")
+    @Test("A message too long for any frame is dropped without affecting others")
     func tooLong() async throws {
         let cluster = try TestCluster()
         var limits = PeerLimits.patient
@@ -117,7 +117,7 @@ struct FailureTests {
         }
     }
 
-    @Test("Bytes that are not HTTP, or not TLS, end the connection alone")
+    @Test("Bytes that are not HTTP or not TLS end only their own connection")
     func noise() async throws {
         let cluster = try TestCluster()
         let nodes = try pair(cluster)
@@ -206,7 +206,7 @@ struct FailureTests {
         }
     }
 
-    @Test("A write that the peer doesn't take closes the link")
+    @Test("A write that the peer does not read closes the link")
     func stalledWrite() async throws {
         let cluster = try TestCluster()
         var limits = PeerLimits.patient
@@ -217,7 +217,7 @@ struct FailureTests {
         try await one.running {
             await one.log.wait(for: .linkUp(NodeID(2)))
             let key = String(repeating: "k", count: 250)
-            // More than the kernel's buffers of both ends take.
+            // More than the kernel buffers on both ends can hold.
             one.transport.send((0..<65_000).map { TestCodec.message($0, key: key) }, to: NodeID(2))
             await one.log.wait { events in
                 events.contains { if case .linkDown(NodeID(2), _) = $0 { true } else { false } }

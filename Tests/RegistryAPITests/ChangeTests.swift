@@ -16,7 +16,7 @@ struct ChangeTests {
         return settings
     }
 
-    @Test("Accounts, sessions and keys are told without anything that opens them")
+    @Test("Changes to accounts, sessions, and keys contain no credentials")
     func people() async throws {
         let api = try await APIFixture()
         let administrator = api.core.administratorToken
@@ -39,7 +39,7 @@ struct ChangeTests {
         #expect(!carrier.text.contains("jane@a.example"))
     }
 
-    @Test("A page tells the latest version of each record, without what the caller may not see")
+    @Test("A page has the latest version of each record, without the fields that the caller cannot see")
     func page() async throws {
         let api = try await APIFixture()
         let start = try await api.ask(.get, "/v1/changes?after=latest", as: api.core.telnyxToken)
@@ -61,13 +61,13 @@ struct ChangeTests {
         #expect(try await api.ask(.get, "/v1/changes?after=x", as: api.core.verizonToken).status == 422)
     }
 
-    @Test("A stream sends what was, what comes, and heartbeats with the cursor")
+    @Test("A stream sends past changes, new changes, and heartbeats with the cursor")
     func stream() async throws {
         let api = try await APIFixture(streams: Self.brief())
         _ = try await api.ask(.post, "/v1/numbers/+12122200001/allocate", as: api.core.verizonToken)
         let headers: HTTPFields = [.accept: "text/event-stream"]
         async let pending = api.ask(.get, "/v1/changes?kind=number", as: api.core.verizonToken, headers: headers)
-        // Whether it comes before or after the stream's first look, it is told once.
+        // The change is sent once, whether it happens before or after the stream's first poll.
         _ = try await api.ask(.post, "/v1/numbers/+12122200002/allocate", as: api.core.verizonToken)
         let reply = try await pending
         #expect(reply.headers[.contentType] == "text/event-stream")
@@ -85,7 +85,7 @@ struct ChangeTests {
         #expect(resumed.text.split(separator: "\n\n").filter { $0.contains("event: number") }.count == 1)
     }
 
-    @Test("A node serves so many streams and no more")
+    @Test("The number of streams per node is limited")
     func slots() async throws {
         var settings = Self.brief()
         settings.maximumCount = 0

@@ -82,7 +82,8 @@ struct IdempotencyTests {
             let other = try await api.ask(.post, path, as: telnyx, body, key: "make")
             #expect(other.status == first.status && other[member] != made, "\(path)")
         }
-        let changed = #"{"operation": "allocate", "matching": {"areaCode": "212", "count": 3}, "fields": {"cnam": "X"}}"#
+        let changed =
+            #"{"operation": "allocate", "matching": {"areaCode": "212", "count": 3}, "fields": {"cnam": "X"}}"#
         #expect(try await api.ask(.post, "/v1/orders", as: verizon, changed, key: "make").code == "request-id-reused")
     }
 

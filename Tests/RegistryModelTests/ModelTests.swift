@@ -25,10 +25,10 @@ struct ModelTests {
         repeat {
             let world = try await World(seed: seed)
             do {
- try await world.run(steps: Self.steps)
- } catch {
- Issue.record(error, "The world with E164_TEST_SEED=\(seed) stopped early.")
- }
+                try await world.run(steps: Self.steps)
+            } catch {
+                Issue.record(error, "The world with E164_TEST_SEED=\(seed) stopped early.")
+            }
             coverage.merge(world.coverage)
             violations.merge(world.violations) { first, _ in first }
             seed += 1

@@ -10,7 +10,7 @@ import Server
 import Testing
 
 struct ENUMServerTests {
-    /// Nobody has a number.
+    /// A directory with no numbers in use.
     private struct NoNumbers: ENUMDirectory {
         var isReady: Bool { true }
 
@@ -21,21 +21,21 @@ struct ENUMServerTests {
         func hasNumbers(beginningWith digits: TelephoneNumber) -> Bool { false }
     }
 
-    @Test("It takes the place of a socket that was left behind, and answers line by line, however they come")
+    @Test("The server replaces a stale socket, and answers line by line however the input is split")
     func lines() async throws {
         let path = FileManager.default.temporaryDirectory.path + "/e164-\(UUID().uuidString.prefix(8)).sock"
         defer { unlink(path) }
         let zone = try #require(ENUMZone("e164.arpa"))
         let backend = RemoteBackend(zone: zone, nameServer: "ns.", signingKey: nil, directory: NoNumbers())
         let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
-        // As a node leaves it that is killed: closed, and still there.
+        // Leave the socket as a killed node would: closed, but not removed.
         try leaveSocket(at: path)
         let (opened, opening) = AsyncStream.makeStream(of: Void.self)
         let server = ENUMServer(socket: path, backend: backend, connections: ConnectionTable(), logger: logger) {
             opening.finish()
         }
         let running = Task {
-            // Else a server that can't open its socket would keep the test waiting.
+            // Otherwise, a server that cannot open its socket would keep the test waiting.
             defer { opening.finish() }
             try await server.run()
         }
@@ -58,7 +58,7 @@ struct ENUMServerTests {
                 text += String(buffer: part)
             }
             #expect(text == #"{"result":true}"# + "\n" + #"{"result":true}"# + "\n")
-            // More than any question has: it hangs up.
+            // The server closes the connection on input that is longer than any query.
             try? await outbound.write(ByteBuffer(repeating: UInt8(ascii: "x"), count: 100_000))
             while (try? await answers.next()) != nil {}
         }

@@ -12,7 +12,7 @@ import Testing
 struct WhoisServerTests {
     private struct NotANumber: Error {}
 
-    @Test("A line gets its answer and the connection ends, whoever sends more than a line is answered once")
+    @Test("A query line is answered and the connection is closed, even if the client sends more lines")
     func questions() async throws {
         let (task, port) = try await start(ConnectionTable())
         for question in ["+12122200199\r\n", "+12122200199\nsecond\n"] {

@@ -43,14 +43,14 @@ struct CrashTests {
         return held
     }
 
-    @Test("Everything reported durable is there")
+    @Test("Everything reported as durable survives")
     func keepsAll() throws {
         #expect(try held(at: crashed(after: 20), of: 20) == 20)
     }
 
     /// The first stays open, so that the settled position can't speak for the others.
     @Test(
-        "After a crash, marks that were never written are to be settled anew, and no others",
+        "After a crash, only the marks that were never written have to be settled again",
         arguments: [(limit: 0, lost: [1]), (limit: 5, lost: [1]), (limit: 6, lost: [1, 2, 3, 4, 5, 6, 7])]
     )
     func marks(limit: Int, lost: [UInt64]) throws {
@@ -63,7 +63,7 @@ struct CrashTests {
         #expect(copy.store.recover().unsettled.map(\.feedSequence) == lost)
         #expect(driver.store.chosenVersion(Self.key(3))?.isPending == false)
         driver.close()
-        // A clean end leaves nothing to do but what is really open.
+        // After a clean shutdown, only the registers that are really open remain to be settled.
         let again = try StoreDriver(in: directory)
         #expect(again.store.recover().unsettled.map(\.feedSequence) == [1])
         again.close()
@@ -83,7 +83,7 @@ struct CrashTests {
         #expect(try held(at: path, of: 20) == 20)
     }
 
-    @Test("A torn last record is forgotten, the rest is there", arguments: [1, 2, 20, 60])
+    @Test("A torn last record is discarded, and the rest survives", arguments: [1, 2, 20, 60])
     func toleratesTornTail(cut: Int) throws {
         let path = try crashed(after: 10)
         let log = try #require(TemporaryDirectory.files(in: path + "/rocksdb", suffix: ".log").last)
@@ -117,7 +117,7 @@ struct CrashTests {
         return starts
     }
 
-    /// Flips a bit in the content of a register, where it lies in a table.
+    /// Flips a bit in a register's content inside a table file.
     private func damageRegisters(at path: String) throws {
         let content = Array("mark 0".utf8)
         for table in try TemporaryDirectory.files(in: path + "/rocksdb", suffix: ".sst") {
@@ -129,7 +129,7 @@ struct CrashTests {
         Issue.record("no table holds the register")
     }
 
-    @Test("A damaged table stops the process at the read, it is never an absent row")
+    @Test("A damaged table stops the process on read, and is never treated as a missing row")
     func stopsAtDamagedBlock() async throws {
         let path = try crashed(after: 10)
         // Opening moves the log's rows into tables.
@@ -169,7 +169,7 @@ struct CrashTests {
         let result = await #expect(processExitsWith: .exitCode(70), observing: [\.standardErrorContent]) {
             [path = path as String, canMark = canMark as Bool] in
             let driver = try StoreDriver(at: path)
-            // A directory in the place of the marker's temporary file.
+            // Put a directory where the marker's temporary file would go.
             if !canMark { mkdir(path + "/failed.new", 0o700) }
             signal(SIGXFSZ, SIG_IGN)
             var limit = rlimit(rlim_cur: 64 << 10, rlim_max: 64 << 10)
@@ -182,7 +182,7 @@ struct CrashTests {
         #expect(try (Store.failure(at: path) != nil) == canMark)
     }
 
-    @Test("The injected closure hears of a failure first")
+    @Test("The injected closure is notified of a failure first")
     func callsOnFatal() async throws {
         let path = try crashed(after: 1)
         #expect(try held(at: path, of: 1) == 1)
@@ -196,7 +196,7 @@ struct CrashTests {
         }
     }
 
-    @Test("A queue that nobody heeds stops the process")
+    @Test("Ignoring a full queue stops the process")
     func stopsAtOverflow() async throws {
         let path = directory.path + "/store"
         try Store.format(at: path, StoreDriver.identity)

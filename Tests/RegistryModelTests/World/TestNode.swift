@@ -85,8 +85,8 @@ final class TestNode {
     func settle(since start: Timestamp) async throws -> Effects {
         let (registry, registers) = (fixture.registry, fixture.registers)
         let deadline = ContinuousClock.now + .seconds(30)
- while await !registers.scanIndex(prefix: Self.unfinishedJobs, after: nil, limit: 1).isEmpty {
- try #require(ContinuousClock.now < deadline, "A bulk job never finished.")
+        while await !registers.scanIndex(prefix: Self.unfinishedJobs, after: nil, limit: 1).isEmpty {
+            try #require(ContinuousClock.now < deadline, "A bulk job never finished.")
             await registry.orders.resumeJobs()
             // A job runs in a task of its own, and nothing signals its end.
             try await Task.sleep(for: .milliseconds(1))
@@ -118,9 +118,9 @@ final class TestNode {
         }
         seenOutboxCount = entries.count
         for batch in await fixture.registry.messages.notices(since: start, seen: seenNoticeRows) {
- seenNoticeRows.insert(batch.row)
- messages += batch.notices.map { SentMessage($0.event, to: $0.address.text) }
- }
+            seenNoticeRows.insert(batch.row)
+            messages += batch.notices.map { SentMessage($0.event, to: $0.address.text) }
+        }
         return messages
     }
 

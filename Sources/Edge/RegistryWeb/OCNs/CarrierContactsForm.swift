@@ -28,7 +28,9 @@ enum CarrierContactsForm {
     private static func recipients(_ record: OCNRecord, namingManagers: Bool, _ records: Records) -> String? {
         let addresses = records.desk(of: record.ocn).map(\.mail.text).joined(separator: ", ")
         guard !addresses.isEmpty else { return nil }
-        if record.contacts.contains(where: { MailAddress($0.mail) != nil }) { return "Port notices go to \(addresses)." }
+        if record.contacts.contains(where: { MailAddress($0.mail) != nil }) {
+            return "Port notices go to \(addresses)."
+        }
         return "No contact has an email address, so port notices go to the carrier's OCN managers"
             + (namingManagers ? ": \(addresses)." : ".")
     }
