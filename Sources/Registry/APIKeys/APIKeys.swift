@@ -7,7 +7,7 @@ public struct APIKeyDraft: Hashable, Sendable {
     public var name: String
     public var role: Role
     public var ocn: OCN?
-    /// The key's scopes, or `nil` for everything that the role and the caller's own scopes permit.
+    /// The key's scopes, or `nil` for everything that the role and the caller's own scopes permit, except `eraseData`.
     public var scopes: [Numbering.Operation]?
     /// The expiration time, or `nil` to inherit that of the caller's own API key, which may never expire.
     public var expiresAt: Timestamp?
@@ -69,7 +69,7 @@ public final class APIKeys: Sendable {
     }
 
     private func widestScopes(_ role: Role, caller: Caller) -> [Numbering.Operation] {
-        Numbering.Operation.allCases.filter { $0.isScope(of: role) && caller.hasScope($0) }
+        Numbering.Operation.allCases.filter { $0.isDefaultScope(of: role) && caller.hasScope($0) }
     }
 
     /// Updates a key's name, scopes or expiration. `nil` leaves a value unchanged, and `.some(nil)` removes

@@ -16,6 +16,7 @@ extension Orders {
         let known: OrderJob
         switch await records.registers.propose(key, change, timeout: records.limits.commandTimeout) {
         case .chosen(let accepted), .unchanged(.some(let accepted)):
+            if accepted.version.content == OrderJob.erasedContent { throw .refused(.requestIDReused(.allocateNumber)) }
             guard let found = OrderJob(content: accepted.version.content) else { throw .unavailable }
             known = found
         case .unchanged(nil), .unknown: throw .unknown
@@ -89,7 +90,7 @@ extension Orders {
         case .unchanged(nil): version = nil
         case .unknown, .refused: version = records.registers.local(key)?.version
         }
-        guard let version else { return .rejected(.notFound) }
+        guard let version, version.content != OrderJob.erasedContent else { return .rejected(.notFound) }
         guard let job = OrderJob(content: version.content) else { return .unreadable }
         if let denial = Self.denial(of: job, to: caller) { return .rejected(denial) }
         tend(key, job)
@@ -110,6 +111,7 @@ extension Orders {
         }
         switch await records.registers.propose(key, change, timeout: records.limits.commandTimeout) {
         case .chosen(let accepted), .unchanged(.some(let accepted)):
+            if accepted.version.content == OrderJob.erasedContent { return .rejected(.notFound) }
             guard let job = OrderJob(content: accepted.version.content) else { return .unreadable }
             if let denial = Self.denial(of: job, to: caller) { return .rejected(denial) }
             tend(key, job)

@@ -92,7 +92,7 @@ public struct PutAPIKey: Sendable {
         }
         // A caller that is older than a scope had no choice about it.
         return Operation.allCases.filter { scope in
-            !scope.isInFirstRelease && scope.isScope(of: role) && !scopes.contains(scope)
+            !scope.isInFirstRelease && scope.isDefaultScope(of: role) && !scopes.contains(scope)
                 && (context.caller.hasScope(scope) || context.caller.wasDenied(scope))
         }
     }
