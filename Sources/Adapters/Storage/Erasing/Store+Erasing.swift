@@ -4,7 +4,7 @@ public import Replication
 /// Removes data from a store: first from its rows, then from its files. All of it blocks on the disk.
 ///
 /// The store does not know what is personal. Its caller decides, and these writes need no sync because the caller repeats
-/// them until `markPurged` is on disk. See "Erasure" in `Sources/Adapters/Storage/DESIGN.md`.
+/// them until `markPurged` is on disk. See `docs/guides/ERASURE.md`.
 extension Store {
     /// History rows in one batch.
     private static let rewriteBatch = 256
