@@ -4,26 +4,27 @@ public import NIOCore
 public struct PeerLimits: Hashable, Sendable {
     /// The maximum number of messages queued for one peer. Further messages are dropped, which the protocol allows.
     public var outboxMessages = 65_536
-    /// Messages in one frame. Bounds how long the receiver waits before it can decode anything.
+    /// The maximum number of messages in a frame. This bounds how long the receiver waits before it can decode
+    /// anything.
     public var frameMessages = 8192
-    /// Bytes in one frame, without its length. A longer one ends the session.
+    /// The maximum size of a frame in bytes, excluding its length prefix. A longer frame ends the session.
     public var frameBytes = 16 << 20
-    /// Connections without a session that the listener keeps at once. One more evicts the oldest.
+    /// The maximum number of connections without a session. Accepting another one evicts the oldest.
     public var inboundConnections = 256
-    /// From the start of a connection to the end of the hello, on both sides.
+    /// The timeout from the start of a connection to the end of the hello, on both sides.
     public var hello = TimeAmount.seconds(5)
-    /// The receiver closes a session without a byte for this long. Heartbeats come far more often.
+    /// The receiver closes a session that sends nothing for this long. Heartbeats are far more frequent.
     public var silence = TimeAmount.seconds(3)
     /// The sender closes a link if a write, or its acknowledgment by the peer's kernel, takes longer than this.
     public var write = TimeAmount.seconds(5)
-    /// What queued for longer than this while the link was down is dropped when it comes up.
+    /// When a link comes up, messages that have been queued for longer than this are dropped.
     public var staleOutbox = TimeAmount.seconds(2)
-    /// The first wait before another connection; doubles up to `longestBackOff`.
+    /// The initial delay before reconnecting, which doubles up to `longestBackOff`.
     public var shortestBackOff = TimeAmount.milliseconds(50)
     public var longestBackOff = TimeAmount.seconds(1)
-    /// An unchanged reason is logged again after this.
+    /// The interval after which an unchanged reason is logged again.
     public var repeatedLog = TimeAmount.minutes(1)
-    /// A shutdown waits this long for connections to close.
+    /// How long a shutdown waits for connections to close.
     public var shutdown = TimeAmount.seconds(1)
 
     public init() {}

@@ -8,9 +8,9 @@ import Synchronization
 
 /// Carries batches of messages between the nodes of a cluster, over HTTPS with mutual TLS.
 ///
-/// Each node keeps one long request open to each other node and streams its messages through it; answers travel on the
-/// other node's own stream. Messages may be lost, when a connection breaks or an outbox is full, but within one
-/// connection they keep their order.
+/// Each node keeps one long request open to every other node and streams its messages through it. Replies travel on the
+/// other node's own stream. Messages may be lost when a connection breaks or an outbox is full, but those sent on one
+/// connection arrive in order.
 public final class PeerTransport: Service {
     private enum Phase {
         case made
@@ -21,7 +21,7 @@ public final class PeerTransport: Service {
     /// The links to the current membership's peers.
     private struct Links {
         var links: [NodeID: PeerLink] = [:]
-        /// Links that are made from now on are started at once.
+        /// Whether new links are started immediately.
         var isRunning = false
     }
 
@@ -37,10 +37,10 @@ public final class PeerTransport: Service {
     private let codec: PeerCodec
     private let phase = Mutex(Phase.made)
 
-    /// Reads the certificates; opens nothing yet.
+    /// Creates a transport and reads its certificates, without opening any connection.
     ///
-    /// `isKnownStore` says whether a store may speak for a node, as far as the configuration knows. It is asked at each
-    /// hello, on an event loop. Whatever it says, a node's first store since the start remains the only one.
+    /// `isKnownStore` returns whether the configuration allows a store to represent a node. It is called on an event
+    /// loop for each hello. Regardless of its result, only the first store seen for a node since startup is accepted.
     /// Everything runs on `group`, which the transport does not shut down.
     public init(
         configuration: PeerTransportConfiguration,
@@ -132,7 +132,8 @@ public final class PeerTransport: Service {
 
     // MARK: - Messages
 
-    /// Queues messages for a peer and returns at once, from any thread. They are sent in this order, or not at all.
+    /// Queues messages for a peer and returns immediately. It is safe to call from any thread. Messages may be dropped,
+    /// but are never reordered.
     public func send(_ messages: [PeerMessage], to node: NodeID) {
         guard !messages.isEmpty else { return }
         guard let link = links.withLock({ $0.links[node] }) else {
@@ -144,7 +145,7 @@ public final class PeerTransport: Service {
 
     // MARK: - Operation
 
-    /// Every peer, in the order of their numbers.
+    /// The status of every peer, sorted by node number.
     public var status: [PeerStatus] {
         links.withLock { Array($0.links.values) }.map(\.status).sorted { $0.node < $1.node }
     }
@@ -163,7 +164,7 @@ public final class PeerTransport: Service {
         logger.info("certificates reloaded", metadata: ["certificate.end": "\(certificate.notAfter)"])
     }
 
-    /// Dials a peer at another address from the next connection on.
+    /// Changes a peer's address, starting with the next connection.
     public func move(_ node: NodeID, to address: PeerAddress) {
         directory[node]?.moved(to: address)
     }
@@ -172,7 +173,7 @@ public final class PeerTransport: Service {
 
     /// Starts listening without connecting to any peer yet. `run` does this too.
     ///
-    /// - Returns: The port, which the system chose if the configuration says 0.
+    /// - Returns: The port. If the configured port is 0, this is the one that the system chose.
     @discardableResult
     public func bind() async throws -> Int {
         if case .listening(let channel) = phase.withLock({ $0 }) { return channel.localAddress?.port ?? 0 }
@@ -182,7 +183,7 @@ public final class PeerTransport: Service {
         return channel.localAddress?.port ?? 0
     }
 
-    /// Runs until the shutdown or the task's cancellation. Once only.
+    /// Runs until shutdown or task cancellation. Call it only once.
     public func run() async throws {
         try await bind()
         let links = links.withLock { links in
@@ -193,12 +194,12 @@ public final class PeerTransport: Service {
         do {
             try await gracefulShutdown()
         } catch is CancellationError {
-            // A hard stop is stopped in the same way: it takes no longer than `PeerLimits.shutdown`.
+            // Treat cancellation like a graceful shutdown, which takes no longer than `PeerLimits.shutdown`.
         }
         await stop()
     }
 
-    /// Takes no more connections and closes those that are open.
+    /// Stops accepting connections and closes the open ones.
     private func stop() async {
         let before = phase.withLock { phase in
             defer { phase = .stopped }

@@ -1,10 +1,10 @@
 import Glibc
 public import Replication
 
-/// A node's durable memory: registers, feed, history and indexes in one RocksDB database.
+/// A node's durable storage, which keeps registers, the feed, history and indexes in one RocksDB database.
 ///
-/// Writes go through `enqueue` and are reported by `start`'s closure. Reads are synchronous, may come from any thread,
-/// and may block on the disk, so they don't belong on a thread of the cooperative pool. See `DESIGN.md`.
+/// Writes go through `enqueue`, and their completion is reported to the closure passed to `start`. Reads are
+/// synchronous and thread-safe, but may block on the disk, so do not run them on the cooperative pool. See `DESIGN.md`.
 public final class Store: StoreReader, Sendable {
     public let identity: StoreIdentity
     public let options: StoreOptions
@@ -79,16 +79,17 @@ public final class Store: StoreReader, Sendable {
     /// Sets the callback for durable commits. Call it once, before the first write.
     ///
     /// - Parameter onDurable: Called on the storage thread after each batch, with the commit sequence of its last
-    ///   write; by `enqueue` itself where that leaves nothing to write. Must return soon and must not close the store.
+    ///   write. If there is nothing to write, `enqueue` calls it directly. It must return quickly and must not close
+    ///   the store.
     public func start(onDurable: @escaping @Sendable (_ through: UInt64) -> Void) {
         queue.start(onDurable)
     }
 
-    /// Queues the writes of a step, in their order; returns at once.
+    /// Queues the writes of one step in order, and returns immediately.
     ///
-    /// One thread at a time, so that the order is that of the steps. No writes at all are fine: then only `through`
-    /// is reported, after everything before. `through` is the commit sequence of the last of these writes, counted
-    /// since the start of the process.
+    /// Call it from one thread at a time, so that writes keep the order of their steps. `through` is the commit
+    /// sequence of the last write, counted from the start of the process. If `writes` is empty, `through` is still
+    /// reported once all earlier writes are done.
     public func enqueue(_ writes: [StoreWrite], through: UInt64) {
         queue.enqueue(writes, through: through)
     }
@@ -120,7 +121,7 @@ public final class Store: StoreReader, Sendable {
         onFatal(.writeFailed(path, cause: error.text, isMarked: layout.markFailed(error.text)))
     }
 
-    /// Writes that are not yet on disk.
+    /// The number of writes that are not yet on disk.
     public var queuedWrites: Int { queue.count }
 
     /// Whether the queue is below its limit, so that the node may accept new work.
@@ -128,7 +129,7 @@ public final class Store: StoreReader, Sendable {
     /// Work that was already accepted must still be written. At four times the limit, the process stops.
     public var hasRoom: Bool { queuedWrites < options.queueLimit }
 
-    /// Whether new work should be refused because little space is left (safety rule 23). Cheap to ask.
+    /// Whether new work should be refused because little space is left (safety rule 23). This check is inexpensive.
     public var isDiskNearlyFull: Bool { space.isNearlyFull }
 
     /// What was written since the store was opened.
@@ -146,8 +147,8 @@ public final class Store: StoreReader, Sendable {
 
     // MARK: - Reading
 
-    /// Runs a read. A row that can't be read stops the process: it is never reported absent or older (safety rules 20
-    /// and 22).
+    /// Runs a read. An unreadable row stops the process, so it is never reported as missing or replaced by an older
+    /// value (safety rules 20 and 22).
     func reading<Result>(_ body: (OpenDatabase) throws -> Result) -> Result {
         RocksDBCounters.switchOff()
         do {

@@ -9,12 +9,12 @@ public struct StoreOptions: Hashable, Sendable {
     public var writeBuffersBytes: Int
     /// The number of queued writes at which the node should reject new work. See `Store.hasRoom`.
     public var queueLimit: Int
-    /// How many acceptances may be known to be chosen without a row that says so; after a crash they are settled again.
+    /// The maximum number of chosen acceptances that are marked only in memory. After a crash, they are settled again.
     public var markLimit: Int
     /// How many of the newest feed positions are also kept in memory: enough for the time between a peer's pulls at
     /// full load.
     public var feedTail: Int
-    /// Free space below which the disk counts as nearly full, in bytes.
+    /// The amount of free space, in bytes, below which the disk counts as nearly full.
     public var diskReserveBytes: UInt64
     /// How many table files stay open, or `nil` for all. The others are reopened when they are read.
     public var openFileLimit: Int?

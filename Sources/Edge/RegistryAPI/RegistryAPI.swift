@@ -92,15 +92,13 @@ public enum RegistryAPI {
             + ReportController(records: registry.records, reports: registry.reports).routes
             + ChangeController(
                 changes: registry.changes,
-                sessions: registry.sessions,
                 writer: ChangeWriter(records: registry.records, numbers: registry.numbers),
                 configuration: configuration
             ).routes
             + SnapshotController(
                 changes: registry.changes,
                 writer: ChangeWriter(records: registry.records, numbers: registry.numbers),
-                callRoutes: registry.routes,
-                configuration: configuration
+                callRoutes: registry.routes
             ).routes
         let tables =
             BlockController(records: registry.records, blocks: registry.blocks).routes

@@ -5,7 +5,7 @@ import NIOSSL
 
 /// Accepts connections from peers.
 struct PeerListener: Sendable {
-    /// Connections that the kernel holds for us.
+    /// The number of pending connections that the kernel queues.
     private static let backlog: CInt = 128
     /// A hello has ten short headers.
     private static let longestHeader = 1024

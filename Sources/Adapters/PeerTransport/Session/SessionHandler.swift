@@ -10,11 +10,11 @@ import Replication
 enum SessionOrder: Sendable {
     /// The node is shutting down.
     case stop
-    /// The peer's newer session has taken over.
+    /// A newer session from the same peer has replaced this one.
     case replaced
 }
 
-/// One connection from a peer: TLS, hello, then frames, which are decoded here and handed on at once.
+/// Handles a connection from a peer: TLS, the hello, and then frames, which it decodes and delivers immediately.
 ///
 /// ```
 /// waiting --hello accepted--> streaming --end, silence or a bad frame--> ended
@@ -22,7 +22,7 @@ enum SessionOrder: Sendable {
 ///    +---- hello refused, TLS failed, too slow ----------------------------+
 /// ```
 ///
-/// A plain handler on its channel's event loop: no task, and no hop before the receiver.
+/// It runs on its channel's event loop, and calls the receiver without a task or a thread hop.
 final class SessionHandler: ChannelInboundHandler {
     typealias InboundIn = HTTPServerRequestPart
     typealias OutboundOut = HTTPServerResponsePart
@@ -212,7 +212,7 @@ final class SessionHandler: ChannelInboundHandler {
         context.close(promise: nil)
     }
 
-    /// The peer hears the reason if it still listens.
+    /// Ends a session, and sends the reason to the peer if the connection is still open.
     private func end(
         _ session: SessionTable.Session,
         _ reason: String,

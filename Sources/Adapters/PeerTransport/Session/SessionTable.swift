@@ -6,7 +6,7 @@ import Synchronization
 
 /// Tracks each peer's inbound connection: at most one per peer, and always for the same store.
 final class SessionTable: Sendable {
-    /// One accepted hello. Compared by identity: a replaced session doesn't end its successor.
+    /// An accepted session. Sessions are compared by identity, so that a replaced session cannot end its successor.
     final class Session: Sendable {
         let node: NodeID
         let store: StoreID
@@ -22,9 +22,9 @@ final class SessionTable: Sendable {
 
     private struct Content {
         var sessions: [NodeID: Session] = [:]
-        /// The store that spoke for a node first (rule 12).
+        /// The first store seen for each node (rule 12).
         var pins: [NodeID: StoreID] = [:]
-        /// Everything that is connected, with and without a session.
+        /// All connected channels, with or without a session.
         var channels: [ObjectIdentifier: any Channel] = [:]
         /// Connections that never had a session, oldest first.
         var unverified: [any Channel] = []
@@ -87,7 +87,7 @@ final class SessionTable: Sendable {
 
     var dropped: (timedOut: Int, evicted: Int) { content.withLock { $0.dropped } }
 
-    /// Takes no more connections, and says which are open.
+    /// Stops accepting connections, and returns the open ones.
     func stop() -> [any Channel] {
         content.withLock { content in
             content.isStopping = true
@@ -97,7 +97,8 @@ final class SessionTable: Sendable {
 
     // MARK: - Sessions
 
-    /// - Returns: The new session and the one that it replaces, which the caller tells.
+    /// Starts a session for a hello. Returns the new session and the one that it replaces, which the caller must
+    /// notify.
     func admit(
         _ hello: Hello,
         on channel: any Channel
@@ -128,7 +129,7 @@ final class SessionTable: Sendable {
         receiver.received(messages, from: session.node, store: session.store)
     }
 
-    /// Called once for each session. No event if another has replaced it.
+    /// Called once for each session. Emits no event if the session has been replaced.
     func ended(_ session: Session) {
         events.withLock { _ in
             let isCurrent = content.withLock { content in

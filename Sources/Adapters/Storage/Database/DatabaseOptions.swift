@@ -1,18 +1,20 @@
 import CRocksDB
 
-/// RocksDB's settings, with the reason for each. Lives while the database is being opened; RocksDB copies it.
+/// RocksDB's settings, with the reason for each. They are needed only while opening the database, because RocksDB
+/// copies them.
 struct DatabaseOptions: ~Copyable {
     /// For the database and for column families without special settings.
     let general: OpaquePointer
-    /// For `register`: with a filter, and files of one kind of key.
+    /// The options for `register`, which has a Bloom filter and keeps one kind of key per file.
     let register: OpaquePointer
-    /// For `feed`: with a smaller first level.
+    /// The options for `feed`, which has a smaller first level.
     let feed: OpaquePointer
 
-    /// With `creating`, a new database is made; otherwise a missing one is an error, and so is a missing column family.
+    /// Builds the options. If `creating` is true, a new database is created. Otherwise, a missing database or column
+    /// family is an error.
     ///
-    /// One LRU cache for all column families bounds what reads use. Indexes and filters live in it too, in its part
-    /// for high priority, so memory does not grow with the number of records.
+    /// One LRU cache for all column families bounds the memory used by reads. Indexes and filters are kept in its
+    /// high-priority pool, so memory does not grow with the number of records.
     init(
         _ options: StoreOptions,
         cache: OpaquePointer,
@@ -38,11 +40,12 @@ struct DatabaseOptions: ~Copyable {
 
         let general = try DatabaseOptions.copy(plain, with: [Self.noResume, Self.boundedMerges])
         let register = try DatabaseOptions.copy(general, with: [Self.filesOfOneKind])
-        // `meta` and `feed` are read where rows exist, `history` and `index` by scans: no filters there. Registers are
-        // asked for when they don't exist (every first allocation), which a filter answers without a disk read.
+        // Only `register` needs a filter. Every first allocation looks up a register that does not exist, which a
+        // filter answers without a disk read. Reads of `meta` and `feed` hit existing rows, and `history` and `index`
+        // are scanned.
         DatabaseOptions.setTable(general, cache: cache, filterBitsPerKey: nil)
         DatabaseOptions.setTable(register, cache: cache, filterBitsPerKey: 10)
-        // The same for what is still in memory: a sixteenth of the write buffer spares most walks through its list.
+        // Filter the memtable too. Spending a sixteenth of the write buffer avoids most searches of its skip list.
         rocksdb_options_set_memtable_whole_key_filtering(register, 1)
         rocksdb_options_set_memtable_prefix_bloom_size_ratio(register, 1.0 / 16)
         guard let feed = rocksdb_options_create_copy(general) else { throw DatabaseError("out of memory") }
@@ -73,26 +76,27 @@ struct DatabaseOptions: ~Copyable {
         // A torn last record is normal after a crash and was never acknowledged. RocksDB's default would also stop
         // silently at a bad record in the middle and drop healthy commits after it (safety rule 19).
         rocksdb_options_set_wal_recovery_mode(options, Int32(rocksdb_tolerate_corrupted_tail_records_recovery))
-        // Damage found in the background stops all writes, instead of being noticed much later (safety rule 20).
+        // Stop all writes as soon as background work finds corruption, rather than noticing it much later (safety rule
+        // 20).
         rocksdb_options_set_paranoid_checks(options, 1)
-        // A reused log file could end in old, well-formed records; the recovery mode above needs fresh ones.
+        // A recycled log file could end in old, well-formed records, so the recovery mode above requires fresh files.
         rocksdb_options_set_recycle_log_file_num(options, 0)
     }
 
     private static func setMemory(_ options: OpaquePointer, _ store: StoreOptions) {
-        // Fewer, larger files on level 0. Three, so that writing goes on while one is flushed.
+        // Large buffers produce fewer files on level 0. With three buffers, writing continues while one is flushed.
         rocksdb_options_set_write_buffer_size(options, store.writeBufferBytes)
         rocksdb_options_set_max_write_buffer_number(options, 3)
-        // One bound over all column families, because an idle node keeps what its buffers once held.
+        // Limit the total across all column families, because an idle node keeps the memory that its buffers once used.
         rocksdb_options_set_db_write_buffer_size(options, store.writeBuffersBytes)
-        // One thread writes; inserting from several would only cost.
+        // Only one thread writes, so supporting concurrent inserts would only add overhead.
         rocksdb_options_set_allow_concurrent_memtable_write(options, 0)
     }
 
     private static func setDisk(_ options: OpaquePointer) {
-        // One flush and one compaction at a time: two cores serve requests as well.
+        // Allow one flush and one compaction at a time, because the same two cores also serve requests.
         rocksdb_options_set_max_background_jobs(options, 2)
-        // Levels sized from the last one: about 1.1 times the data on disk instead of up to twice.
+        // Size the levels from the last one, so that disk use is about 1.1 times the data instead of up to twice.
         rocksdb_options_set_level_compaction_dynamic_level_bytes(options, 1)
         // The first level matches the size of level 0 and has small files. New rows are spread across all keys, so each
         // compaction rewrites that level. At RocksDB's default of 256 MB, that is the whole index of ten million
@@ -105,22 +109,23 @@ struct DatabaseOptions: ~Copyable {
         // overlaps no other move down without being rewritten. That applies to the feed and to imports and copies in
         // number order.
         rocksdb_options_set_compression(options, Int32(rocksdb_lz4_compression))
-        // The system writes files out as they grow, so that the sync at the end of one does not hold up the log's.
+        // Write files out incrementally, so that the final sync of a file does not delay the log's syncs.
         rocksdb_options_set_bytes_per_sync(options, 1 << 20)
-        // The system may read ahead: the records of one page of a search lie near each other, and each would wait for the disk.
+        // Allow read-ahead. The records for one page of a search are close together, and each would otherwise wait for
+        // the disk.
         rocksdb_options_set_advise_random_on_open(options, 0)
         // Limits the write-ahead log, so a restart replays at most this much, at about 70 MB per second.
         rocksdb_options_set_max_total_wal_size(options, 64 << 20)
-        // Forked children (there should be none) must not keep the files.
+        // Child processes, although there should be none, must not inherit the files.
         rocksdb_options_set_is_fd_close_on_exec(options, 1)
     }
 
     private static func setDiagnosis(_ options: OpaquePointer) {
-        // RocksDB's own LOG files: warnings only, at most 4 of 4 MB.
+        // Limit RocksDB's own LOG files to warnings, and to four files of 4 MB.
         rocksdb_options_set_info_log_level(options, 2)
         rocksdb_options_set_max_log_file_size(options, 4 << 20)
         rocksdb_options_set_keep_log_file_num(options, 4)
-        // No periodic statistics into log and memory.
+        // Disable periodic statistics, both in the log and in memory.
         rocksdb_options_set_stats_dump_period_sec(options, 0)
         rocksdb_options_set_stats_persist_period_sec(options, 0)
     }
@@ -140,10 +145,10 @@ struct DatabaseOptions: ~Copyable {
             Int32(rocksdb_block_based_table_index_type_two_level_index_search)
         )
         rocksdb_block_based_options_set_partition_filters(table, 1)
-        // About 12 records a block: twice RocksDB's default, half the index.
+        // Use twice RocksDB's default block size, which holds about 12 records and halves the index.
         rocksdb_block_based_options_set_block_size(table, 8 << 10)
         rocksdb_block_based_options_set_format_version(table, 5)
-        // XXH3: as Debian builds it, RocksDB computes CRC32C without the processor's instruction for it.
+        // Use XXH3, because Debian's build of RocksDB computes CRC32C without hardware acceleration.
         rocksdb_block_based_options_set_checksum(table, 4)
         if let filterBitsPerKey {
             // 1% of reads of absent keys go to disk unnecessarily. The table takes ownership of the policy.

@@ -1,4 +1,4 @@
-/// Where things are in a store's directory.
+/// The paths in a store's directory.
 struct StoreLayout: Sendable {
     /// The directory itself.
     let path: String
@@ -6,7 +6,7 @@ struct StoreLayout: Sendable {
     /// Identifies the store's owner. Written last when formatting, so a directory without it is not a store.
     var identityFile: String { path + "/identity" }
 
-    /// How far the database got, see `TailWitness`.
+    /// The file that records how far the database has progressed. See `TailWitness`.
     var witnessFile: String { path + "/witness" }
 
     /// Created after a failed write, and contains the reason (safety rule 22).
@@ -25,9 +25,9 @@ struct StoreLayout: Sendable {
 
     private static let openingBytes: UInt64 = 1 << 20
 
-    /// Leaves the mark that keeps the store from being opened again. Best effort: the disk may be what failed.
+    /// Tries to write the marker that prevents the store from being opened again. This can fail if the disk has failed.
     ///
-    /// - Returns: Whether the marker is on the disk.
+    /// - Returns: Whether the marker was written.
     @discardableResult
     func markFailed(_ reason: String) -> Bool {
         (try? DurableFile.write(reason + "\n", to: failureMarker)) != nil

@@ -27,7 +27,7 @@ public enum AuthorisationTable {
         }
     }
 
-    /// The table.
+    /// Looks up a role's permission for an operation.
     public static func permission(for operation: Operation, role: Role) -> Permission {
         let row = permissions(for: operation)
         return switch role {
@@ -192,15 +192,15 @@ public enum Permission: String, CaseIterable, Sendable {
     case denied
     /// Any resource, regardless of its holder.
     case any
-    /// What the caller's OCN holds or is to hold.
+    /// Resources that the caller's carrier holds or is about to receive.
     case ownOCN
     /// The caller's own number.
     case ownNumber
     /// The caller's own account.
     case ownAccount
-    /// For the registrar that serves the caller, as long as the caller has no number.
+    /// A first number from the caller's registrar, allowed only while the caller has no number.
     case firstNumber
-    /// What belongs to the caller's customer.
+    /// Resources that belong to the caller's customer.
     case ownCustomer
 
     /// The customer's equivalent of this subscriber permission.
@@ -217,13 +217,13 @@ public enum Permission: String, CaseIterable, Sendable {
 public enum AuthorisationError: Error, Hashable, Sendable {
     /// The role is never allowed to perform the operation.
     case roleNotPermitted(Role, Operation)
-    /// The API key is not meant for the operation.
+    /// The operation is outside the API key's scopes.
     case outsideScopes(Operation)
-    /// It belongs to another carrier, or to none.
+    /// The resource belongs to another carrier, or to none.
     case otherOCN
-    /// It is not the subscriber's number, nor one of the customer's.
+    /// The number does not belong to the subscriber or customer.
     case otherNumber
-    /// It is not the caller's account.
+    /// The account is not the caller's.
     case otherAccount
     /// The subscriber has a number already.
     case quotaReached

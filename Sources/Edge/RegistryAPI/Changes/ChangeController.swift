@@ -8,7 +8,6 @@ import Registry
 /// `/v1/changes`: what changed, page by page or as server-sent events.
 struct ChangeController: Sendable {
     let changes: Changes
-    let sessions: Sessions
     let writer: ChangeWriter
     let configuration: APIConfiguration
 

@@ -14,7 +14,6 @@ struct SnapshotController: Sendable {
     let changes: Changes
     let writer: ChangeWriter
     let callRoutes: Routes
-    let configuration: APIConfiguration
 
     var routes: [Route] {
         [

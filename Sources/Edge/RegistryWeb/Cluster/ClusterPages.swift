@@ -8,7 +8,6 @@ import Replication
 
 /// `/cluster`: a live view of nodes, heartbeats, lag and quorum from this node.
 struct ClusterPages: Sendable {
-    let sessions: Sessions
     let changes: Changes
 
     var routes: [PageRoute] {

@@ -89,7 +89,7 @@ public enum RegistryWeb {
             IdentityProviderPages(page: ocns).routes,
             AreaCodePages(areaCodes: registry.areaCodes).routes,
             TakeOverPages(orders: registry.orders).routes,
-            ClusterPages(sessions: registry.sessions, changes: registry.changes).routes,
+            ClusterPages(changes: registry.changes).routes,
             MessagePages(messages: registry.messages).routes,
             OutboxPages(messages: registry.messages).routes,
             ExperimentPages(numbers: registry.numbers, freeNumbers: registry.freeNumbers).routes,

@@ -4,10 +4,11 @@ import NIOCore
 import NIOHTTP1
 import NIOHTTPTypesHTTP1
 
-/// Writes an answer's body into a client's connection.
+/// Writes a response body to a client's connection.
 struct ChannelBodyWriter: ResponseBodyWriter {
     let channel: any Channel
-    /// The body's length is known, so its parts leave together. Otherwise each goes out at once: someone may be waiting for it.
+    /// Whether the body's length is known, in which case its parts are flushed together. Otherwise each part is flushed
+    /// immediately, because the client may be waiting for it.
     let isWhole: Bool
 
     mutating func write(_ buffer: ByteBuffer) async throws {
@@ -20,7 +21,7 @@ struct ChannelBodyWriter: ResponseBodyWriter {
 
     /// A stream waits for each write. Other responses wait only for a client that reads more slowly than the node writes.
     private func write(_ part: HTTPServerResponsePart, isLast: Bool) async throws {
-        // One that is closed may still count as writable, and only a write that is waited for says that it failed.
+        // A closed channel can still appear writable, and only an awaited write reports the failure.
         // A stream may be written from another thread, which learns too late that the channel is no longer writable.
         guard isWhole, channel.isActive, channel.isWritable else {
             return try await withTaskCancellationHandler {

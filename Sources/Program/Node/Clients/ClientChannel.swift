@@ -7,13 +7,13 @@ import NIOHTTPTypesHTTP1
 
 /// Serves the requests of a client's connection, on the event loop that owns its socket.
 ///
-/// Hummingbird's own channel hands every part of a request and of its answer from the connection to a task and back, for bodies
-/// of any size. Nearly all requests here are short, and arrive whole: they are answered at once. From the first long body on, a
-/// connection is Hummingbird's. Handlers must not block for long.
+/// To support bodies of any size, Hummingbird's own channel passes every part of a request and response between the
+/// connection and a task. Nearly all requests here are short and arrive whole, so this channel answers them directly.
+/// At the first long body, it hands the connection over to Hummingbird. Handlers must not block for long.
 package struct ClientChannel: ServerChildChannel {
     package typealias RequestHandler = @Sendable (Request, any Channel) async -> Response
 
-    /// A connection as its task sees it.
+    /// The state of a connection that its task uses.
     package struct Value: ServerChildChannelValue {
         package let channel: any Channel
         let requests: NIOLoopBound<RequestCollector>
@@ -53,7 +53,8 @@ package struct ClientChannel: ServerChildChannel {
     package func setup(channel: any Channel, logger: Logger) -> EventLoopFuture<Value> {
         channel.eventLoop.makeCompletedFuture {
             let pipeline = channel.pipeline.syncOperations
-            // Requests come one after another, errors are answered by the task, and HTTPTypes has checked the headers.
+            // Requests are handled one at a time, the task responds to errors, and HTTPTypes has already validated the
+            // headers.
             try pipeline.configureHTTPServerPipeline(
                 withPipeliningAssistance: false,
                 withErrorHandling: false,
@@ -104,7 +105,7 @@ package struct ClientChannel: ServerChildChannel {
                 break requests
             }
         }
-        // The client reads the last answer in peace, and closes its side.
+        // Let the client read the last response and close its side of the connection.
         connection.requests.value.finish()
         try await channel.closeFuture.get()
     }

@@ -6,9 +6,9 @@ import NIOHTTP1
 import NIOHTTPTypes
 import NIOHTTPTypesHTTP1
 
-/// Gathers the parts of short requests, and hands over one whole request after another to the connection's task.
+/// Collects the parts of short requests, and passes complete requests to the connection's task one at a time.
 ///
-/// Lives on the connection's event loop, as the task does.
+/// Like the task, it runs on the connection's event loop.
 final class RequestCollector: ChannelDuplexHandler {
     typealias InboundIn = HTTPServerRequestPart
     typealias InboundOut = HTTPServerRequestPart
@@ -16,35 +16,36 @@ final class RequestCollector: ChannelDuplexHandler {
 
     enum Arrival {
         case request(Request)
-        /// A request with a body that is long, or of unknown length: `handOver` comes next.
+        /// The request's body is long or of unknown length, so the task must call `handOver` next.
         case long
         case malformed
-        /// The client sends nothing more; or the server stops, and every request that has begun is answered.
+        /// The client has finished sending, or the server is stopping and has answered every request that had started.
         case end
     }
 
-    /// Up to here a body is gathered in memory.
+    /// The maximum size of a body that is collected in memory.
     private static let longest = 1 << 16
-    /// How long a server that stops waits for a last answer to leave. To a client that never ends its TLS handshake nothing does.
+    /// How long a stopping server waits for the last response to be sent. Without this timeout, it would wait forever
+    /// on a client that never completes its TLS handshake.
     private static let patience = TimeAmount.seconds(1)
 
     private let watch: ConnectionWatch
     private var context: ChannelHandlerContext?
-    /// Whole answers go out below the HTTP encoder: they are bytes already.
+    /// The context for writing complete responses. They bypass the HTTP encoder because they are already encoded.
     private var encoder: ChannelHandlerContext?
     private var heads = RequestHeads()
-    /// What has arrived and wasn't asked for yet.
+    /// The parts that have arrived but have not been consumed yet.
     private var parts = CircularBuffer<HTTPServerRequestPart>()
     private var head: HTTPRequest?
     private var body = ByteBuffer()
     private var waiting: CheckedContinuation<Arrival, Never>?
-    /// Set when nothing more will come.
+    /// The final arrival, set once no more input will come.
     private var ending: Arrival?
     private var isHandedOver = false
     private var owesRead = false
     private var isStopping = false
     private var isFinished = false
-    /// The socket has taken the last answer.
+    /// Whether the socket has accepted the last response.
     private var isSent = false
 
     init(encoder: ChannelHandlerContext, watch: ConnectionWatch) {
@@ -57,27 +58,28 @@ final class RequestCollector: ChannelDuplexHandler {
         }
     }
 
-    /// The next request; waits for it.
+    /// Waits for the next request.
     static func next(_ collector: NIOLoopBound<RequestCollector>) async -> Arrival {
         if let arrival = collector.value.take() { return arrival }
         return await withCheckedContinuation { collector.value.waiting = $0 }
     }
 
-    /// It leaves when the event loop has made the other answers that are due: the code that makes them, and then the kernel's,
-    /// stays in the processor's cache from one to the next.
+    /// Sends an encoded response. The flush is deferred until the event loop has produced its other pending responses,
+    /// so that first the response code and then the kernel's code stay in the processor's cache.
     func send(_ answer: ByteBuffer) {
         encoder?.write(NIOAny(answer), promise: nil)
         watch.sentResponse()
         encoder?.eventLoop.assumeIsolated().execute { self.encoder?.flush() }
     }
 
-    /// The last answer is given: what else comes is dropped, and a server that stops does not wait for the client to leave.
+    /// Marks the last response as written. Further input is dropped, and a stopping server does not wait for the client
+    /// to disconnect.
     func finish() {
         isFinished = true
         watch.finish()
         parts.removeAll()
         readOn()
-        // Behind all that was written: closing would drop what the socket has not taken yet.
+        // Close only after all earlier writes, because closing would drop data that the socket has not accepted yet.
         encoder?.writeAndFlush(NIOAny(ByteBuffer())).assumeIsolated().whenComplete { _ in
             self.isSent = true
             self.context?.close(mode: self.isStopping ? .all : .output, promise: nil)
@@ -91,7 +93,7 @@ final class RequestCollector: ChannelDuplexHandler {
         }
     }
 
-    /// Leaves this and all further requests of the connection to Hummingbird's way of reading them.
+    /// Hands this request and all later ones on the connection over to Hummingbird.
     func handOver(
         _ channel: any Channel,
         _ logger: Logger
@@ -142,7 +144,7 @@ final class RequestCollector: ChannelDuplexHandler {
         return Int(length).map { $0 <= longest } ?? false
     }
 
-    /// A client that sends further requests before it has its answers is read no further meanwhile.
+    /// Resumes reading, unless pipelined requests are still waiting to be handled.
     private func readOn() {
         guard owesRead, parts.isEmpty || isHandedOver else { return }
         owesRead = false

@@ -2,22 +2,23 @@ import HTTPTypes
 import NIOHTTP1
 import NIOHTTPTypesHTTP1
 
-/// Turns the heads of one connection's requests into those that routes take.
+/// Converts the request heads of one connection into the type that routes use.
 ///
-/// A client sends nearly the same headers each time. What is as in the request before is not checked and converted again.
+/// A client sends nearly the same headers each time, so those that match the previous request are not validated and
+/// converted again.
 struct RequestHeads {
     private struct Header {
         let name: String
         let value: String
-        /// `nil` for a name that is none.
+        /// The converted header, or `nil` if its name is invalid.
         let field: HTTPField?
     }
 
     private var known: [Header] = []
 
-    /// - Throws: What is wrong with the method.
+    /// Converts a request head, and throws if its method is invalid.
     mutating func request(_ head: HTTPRequestHead) throws -> HTTPRequest {
-        // Whole addresses, as proxies may send them, are the library's to take apart.
+        // Let the library parse absolute URLs, which proxies may send.
         guard head.uri.utf8.first == UInt8(ascii: "/") else {
             return try HTTPRequest(head, secure: false, splitCookie: false)
         }

@@ -4,12 +4,13 @@ import NIOCore
 import ServiceLifecycle
 
 extension ServerChildChannel {
-    /// A server that accepts waiting connections in large batches.
+    /// Returns a server that accepts waiting connections in large batches.
     ///
-    /// It shares its thread with clients, and NIO takes four a turn. At a busy node the last of some hundreds that come together,
-    /// as from a peer that failed, would wait for as many turns: a third of a second.
+    /// The listener shares its thread with clients, and by default NIO accepts four connections per turn of the event
+    /// loop. If hundreds arrive together at a busy node, as when a peer fails, the last would wait a third of a second.
     ///
-    /// Evictions happen on other threads, so accepting pauses when it is a batch ahead of them. That bounds the descriptors.
+    /// Evictions happen on other threads, so accepting pauses when it is a batch ahead of them. That bounds the
+    /// descriptors.
     package func listening(
         at address: BindAddress,
         limits: ConnectionLimits,
@@ -25,7 +26,7 @@ extension ServerChildChannel {
         return server(
             configuration: configuration,
             onServerRunning: { listener in
-                // Fails only when it is closed already.
+                // This fails only if the listener is already closed.
                 try? await listener.setOption(.maxMessagesPerRead, value: UInt(limits.headroom)).get()
                 onOpen(listener)
             },

@@ -2,18 +2,19 @@ import HTTPTypes
 import HummingbirdCore
 import NIOCore
 
-/// A short answer of known length as the bytes that leave: head and body in one piece, for one write into the socket and one
-/// record of TLS.
+/// Encodes a short response of known length. The head and body share one buffer, so they take one socket write and one
+/// TLS record.
 ///
-/// Source: RFC 9112, sections 4 and 5. HTTPTypes has checked names, values and reason.
+/// Source: RFC 9112, sections 4 and 5. HTTPTypes has already validated the names, values and reason phrase.
 final class WholeAnswer: ResponseBodyWriter {
     private static let longest = 1 << 16
-    /// Room for the usual head.
+    /// The capacity reserved for a typical head.
     private static let headBytes = 384
 
     private(set) var bytes: ByteBuffer
 
-    /// With the head; `nil` for an answer that is long, or whose length HTTP says otherwise than by its header.
+    /// Encodes the response's head. Returns `nil` if the response is long, or if `Content-Length` does not determine
+    /// its length.
     init?(_ response: Response) {
         let code = response.status.code
         guard let length = response.body.contentLength, length <= Self.longest, code >= 200, code != 204, code != 304,
