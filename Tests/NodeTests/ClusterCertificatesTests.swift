@@ -52,7 +52,7 @@ struct ClusterCertificatesTests {
         let (folder, certificates) = try make()
         let later = Self.date(inDays: 4_000)
         let error = #expect(throws: ConfigurationError.self) { try certificates.renewNodes(now: later) }
-        #expect(error?.description.contains("--authority") ?? false)
+        #expect(error?.description.contains("--root-ca") ?? false)
         #expect(try certificates.renewAuthority(now: later).count == 4)
         _ = try certificates.renewNodes(now: later)
         #expect(try Self.days(certificates) == [7_650, 4_730, 4_730, 4_730])

@@ -151,7 +151,7 @@ struct DiskFaultTests {
         #expect(try await cluster.call(.GET, 1, "/v1/numbers/\(Self.number(0, 1))").status == 200)
         let status = try await cluster.run(["cluster", "status"], at: [1])
         #expect(status.status == 69 && status.text.contains("reads only"), "\(status.text)")
-        #expect(status.text.contains("changes need 2 nodes that can store them, and there are 1"), "\(status.text)")
+        #expect(status.text.contains("changes need 2 nodes that can store them, but only 1 can"), "\(status.text)")
         for node in 2...3 { cluster.end(.room, at: node) }
         try await cluster.waitUntilReady(1)
         #expect(try await Self.claim(Self.number(0, 1), at: 1, cluster).status == 201)

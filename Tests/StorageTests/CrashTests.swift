@@ -102,7 +102,7 @@ struct CrashTests {
         let error = #expect(throws: StoreError.self) { try held(at: path, of: 10) }
         #expect(error?.code == .corrupted)
         #expect(error?.message.contains("the store is damaged") == true)
-        #expect(error?.message.contains("must not vote") == true)
+        #expect(error?.message.contains("must not rejoin") == true)
     }
 
     /// Where RocksDB's log records begin: 4 bytes checksum, 2 bytes length, 1 byte type, then the payload.

@@ -180,6 +180,6 @@ struct OpeningTests {
         }
         let error = refusal()
         #expect(error?.code == .corrupted)
-        #expect(error?.message.contains("must not vote") == true)
+        #expect(error?.message.contains("must not rejoin") == true)
     }
 }

@@ -6,10 +6,10 @@ extension StoreError {
         StoreError(
             .missing,
             """
-            \(path): this node has no store: \(what). A node never starts on an empty directory, because \
-            it would forget its earlier votes. If the disk is not mounted or the path is wrong, correct \
-            that. A new node needs its directory formatted first. If the data is lost, this node can't rejoin \
-            under its old identity: replace it with a new one.
+            \(path): this node has no store: \(what). A node never starts on an empty directory, because it would \
+            lose writes that it has acknowledged. If the disk is not mounted or the path is wrong, correct that. A \
+            new node needs its directory formatted first. If the data is lost, this node can't rejoin under its old \
+            identity: replace it with a new one.
             """
         )
     }
@@ -97,9 +97,9 @@ extension StoreError {
         StoreError(
             .corrupted,
             """
-            \(path): the store is damaged: \(cause). It stays closed, because a node that lost part of its votes must \
-            not vote. Don't repair it. Check the disk, keep the directory for inspection, and replace this node with a \
-            new one.
+            \(path): the store is damaged: \(cause). It can't be opened, because a node that has lost data must not \
+            rejoin the cluster. Don't repair it. Check the disk, keep the directory for inspection, and replace this \
+            node with a new one.
             """
         )
     }
@@ -129,8 +129,8 @@ extension StoreError {
         StoreError(
             .corrupted,
             """
-            \(path): reading the store failed: \(cause). The node stops, because it can't tell what it voted for. \
-            Check the disk; if the error persists, replace this node with a new one.
+            \(path): reading the store failed: \(cause). The node stops, because it can't tell which writes it \
+            acknowledged. Check the disk; if the error persists, replace this node with a new one.
             """
         )
     }

@@ -44,7 +44,7 @@ extension NodeService {
                 metadata: ["feed.position": "\(recovered.feedSequence)", "feed.seen": "\(lost.feedSequence)"]
             )
         } else if recovered.isQuarantined {
-            logger.critical("this store has forgotten votes: the node stays in quarantine and must be replaced")
+            logger.critical("this store has lost writes: the node stays in quarantine and must be replaced")
         }
         return (store, recovered)
     }

@@ -50,7 +50,7 @@ public struct NodeService {
         logger[metadataKey: "node.id"] = "\(configuration.nodeID)"
         ThreadPolicy.preferThroughput()
         if !ThreadPolicy.mayRaisePriorities {
-            logger.info("disk threads run at normal priority: this user may not raise it (see LimitNICE= in systemd)")
+            logger.info("disk threads run at normal priority: no permission to raise it (see LimitNICE= in systemd)")
         }
         for warning in StartupWarnings.current() { logger.warning("\(warning)") }
         do {

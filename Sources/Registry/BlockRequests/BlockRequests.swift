@@ -42,7 +42,7 @@ public final class BlockRequests: Sendable {
         let hash = SHA256.hash(data: Array("block request \(ocn) \(request.id)".utf8))
         let id = BlockRequestID(bits: hash.prefix(8).reduce(0) { $0 << 8 | UInt64($1) })
         if await open(of: ocn).count(where: { $0.record.id != id }) >= Self.openLimit {
-            let rule = "must wait; this carrier already has \(Self.openLimit) open requests"
+            let rule = "cannot be requested yet; this carrier already has \(Self.openLimit) open requests"
             return .rejected(.field(FieldError(field: "areaCode", value: "\(draft.areaCode)", rule: rule)))
         }
         let areaCode = AreaCode(nanp: draft.areaCode)

@@ -53,7 +53,13 @@ extension Orders {
         guard total <= records.limits.jobSize else { throw .tooLarge(count: total, limit: records.limits.jobSize) }
         if case .range(let first) = selection, first.advanced(by: total - 1) == nil {
             throw .refused(
-                .field(FieldError(field: "range", value: "\(first)", rule: "must not extend past the last number"))
+                .field(
+                    FieldError(
+                        field: "range",
+                        value: "\(first)",
+                        rule: "must not extend past the highest valid telephone number"
+                    )
+                )
             )
         }
         switch order.operation {

@@ -106,7 +106,7 @@ public final class PortOrders: Sendable {
         if case .write(let order) = place.decide(current: nil, version: 0),
             order.content(over: nil).count > Self.byteLimit
         {
-            let rule = "are too scattered for one order; split them into several orders with the same due date"
+            let rule = "span too many ranges for one order; split them into several orders with the same due date"
             return .rejected(.field(FieldError(field: "numbers", value: "\(place.numbers.count)", rule: rule)))
         }
         switch await records.run(key, place.decide) {

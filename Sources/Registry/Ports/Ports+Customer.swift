@@ -125,7 +125,7 @@ extension Ports {
         var all: [TelephoneNumber] = []
         let scan = await scanNumbers(of: id, caller) { all.append($0.number) }
         guard case .done(false, _) = scan else { return scan.map { _ in all } }
-        let rule = "exceed the \(records.limits.customerPINSize) that one action can change; select fewer at a time"
+        let rule = "exceed the limit of \(records.limits.customerPINSize) per action; select fewer at a time"
         return .rejected(.field(FieldError(field: "numbers", value: "", rule: rule)))
     }
 

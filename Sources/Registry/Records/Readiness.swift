@@ -21,7 +21,7 @@ public struct Readiness: Hashable, Sendable {
             return "this node was removed from the cluster"
         }
         guard member.isVoter else {
-            return "this node has no vote yet: run e164 cluster promote \(status.node)"
+            return "this node is not a voter yet: run e164 cluster promote \(status.node)"
         }
         guard status.isQuorumReachable else { return "too few nodes can be reached" }
         switch status.storeTrouble {
@@ -29,7 +29,7 @@ public struct Readiness: Hashable, Sendable {
         case .silent: return "this node's disk is not responding"
         case nil:
             return """
-                changes need \(status.quorumSize) nodes that can store them, and there are \(status.storingVoters): \
+                changes need \(status.quorumSize) nodes that can store them, but only \(status.storingVoters) can: \
                 check the other nodes' disks
                 """
         }

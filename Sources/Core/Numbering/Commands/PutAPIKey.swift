@@ -189,7 +189,7 @@ public struct PutAPIKey: Sendable {
     private func refusalOfLifetime(_ current: APIKeyRecord?) -> Refusal? {
         if current == nil, makers.count > APIKeyRecord.maximumMakerCount {
             let rule =
-                "cannot be made by an API key that descends from \(APIKeyRecord.maximumMakerCount) others; log in instead"
+                "would exceed the limit of \(APIKeyRecord.maximumMakerCount) parent API keys; log in instead"
             return field("key", "", rule)
         }
         guard let limit = context.caller.credential.expiresAt else {

@@ -151,7 +151,7 @@ public struct PutAccount: Sendable {
         }
         // Otherwise the last administrator could lock themselves out.
         if context.caller.account == mail, isDisabled || role != current.role {
-            return field("mail", mail.text, "is your own; you cannot change your own role or status")
+            return field("mail", mail.text, "is your own account; you cannot change your own role or status")
         }
         return nil
     }

@@ -25,7 +25,7 @@ public struct AddPasskey: Sendable {
         }
         guard !current.passkeys.contains(where: { $0.id == passkey.id }) else { return .refuse(.exists) }
         guard current.passkeys.count < Passkey.limit else {
-            let rule = "must be one of \(Passkey.limit) passkeys at most; remove an existing passkey first"
+            let rule = "would exceed the limit of \(Passkey.limit) passkeys; remove an existing passkey first"
             return .refuse(.field(FieldError(field: "name", value: passkey.name, rule: rule)))
         }
         var record = current

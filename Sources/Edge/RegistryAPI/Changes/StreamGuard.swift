@@ -43,7 +43,7 @@ package struct StreamGuard: Sendable {
             }
         guard let slot = slots.take(kind, for: access?.caller, limit: settings.limit(of: kind)) else {
             let name = kind == eventKind ? "event streams" : kind.rawValue
-            throw Problem(.overloaded, "this node has no room for more of your \(name); close one, or use another node")
+            throw Problem(.overloaded, "this node has reached its limit on \(name); close one, or use another node")
         }
         let body = response.body
         var guarded = response

@@ -75,7 +75,7 @@ public struct CertificateTerm: Hashable, Sendable {
     private var remedy: String {
         switch use {
         case .node: "Renew \(file) on the machine that has ca.key: e164 cluster certificate renew DIRECTORY"
-        case .authority: "Renew it on the machine that has ca.key: e164 cluster certificate renew DIRECTORY --authority"
+        case .authority: "Renew it on the machine that has ca.key: e164 cluster certificate renew DIRECTORY --root-ca"
         case .api: "Renew \(file) with its issuer"
         case .carrier: "Add a new one: e164 ocn certificate add \(file) FILE"
         }

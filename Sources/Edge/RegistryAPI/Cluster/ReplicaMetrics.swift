@@ -21,7 +21,7 @@ enum ReplicaMetrics {
         gauge("e164_replica_quorum_size", "Voters needed to commit a write.", status.quorumSize)
         gauge(
             "e164_replica_quarantined",
-            "1 when the store has lost votes and the node must be replaced.",
+            "1 when the store has lost writes and the node must be replaced.",
             status.standing == .quarantined ? 1 : 0
         )
         gauge("e164_replica_epoch", "Number of the membership configuration.", status.epoch)

@@ -87,7 +87,7 @@ struct CustomerProtectionController: Sendable {
         try body.finish()
         let answer = await ports.stopPorts(of: id, portID: port, command)
         if case .rejected(.notFound) = answer {
-            throw Problem(.noSuchResource, "none of your numbers has this port; check the ID, or whether it completed")
+            throw Problem(.noSuchResource, "none of your numbers has this port; the ID is wrong or the port has ended")
         }
         return try response(answer, command)
     }

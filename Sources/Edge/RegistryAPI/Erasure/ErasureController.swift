@@ -17,7 +17,11 @@ struct ErasureController: Sendable {
             ),
             route("/v1/customers/{id}/erase", "Erase a removed customer and its closed accounts", customer),
             route("/v1/port-orders/{id}/erase", "Erase the subscriber's details in a finished port order", portOrder),
-            route("/v1/accounts/{mail}/erase", "Erase a disabled account, and its address in other records", account),
+            route(
+                "/v1/accounts/{mail}/erase",
+                "Erase a disabled account, and its email address in other records",
+                account
+            ),
         ]
     }
 

@@ -80,7 +80,7 @@ extension APISchemas {
             {"type": "object", "required": ["id", "counts", "failures"], "properties": {
                 "id": {"type": "string", "description": "The request's idempotency key."},
                 "counts": {"type": "object", "additionalProperties": \(count)},
-                "failures": {"type": "array", "description": "The numbers that are not done, each with the reason.",
+                "failures": {"type": "array", "description": "The numbers that did not succeed, with reasons.",
                     "items": {"type": "object", "required": ["number", "outcome"]}}}}
             """
         ),

@@ -9,12 +9,12 @@ extension APISchemas {
             "properties": {
                 "erased": {"type": "array", "items": \(erasureSubject),
                     "description": "The kinds of data that were erased. Empty if nothing was left to erase."},
-                "versions": {"type": "integer", "description": "How many versions of the record lost data."},
+                "versions": {"type": "integer", "description": "The number of versions from which data was erased."},
                 "remainingVersions": {"type": "integer",
                     "description": "How many versions still have erasable data that belongs to another carrier."},
                 "accounts": {"type": "integer", "description": "How many accounts were erased along with a customer."},
                 "otherRecords": {"type": "integer",
-                    "description": "How many other records lost an erased account's email address."}}}
+                    "description": "The number of other records from which the account's email address was erased."}}}
             """
         )
     ]
@@ -23,7 +23,7 @@ extension APISchemas {
     static let erasureInHistory = """
         "erased": {"type": "array", "items": \(erasureSubject),
             "description": "What was erased from this version. It keeps its original hash."},
-        "erases": {"type": "array", "description": "The erasures that this version ordered.",
+        "erases": {"type": "array", "description": "The erasures requested in this version.",
             "items": {"type": "object", "required": ["data", "throughVersion", "ocn"], "properties": {
                 "data": \(erasureSubject), "throughVersion": \(version), "ocn": \(optionalText)}}}
         """

@@ -143,8 +143,8 @@ extension Problem {
             self.init(
                 .forbidden,
                 """
-                This API key expires at \(time), so it cannot give a person access. Log in, or use a key that does \
-                not expire.
+                This API key expires at \(time), so it cannot be used to grant a user access. Log in, or use a key \
+                that does not expire.
                 """
             )
         case .addressInUse:
@@ -159,8 +159,8 @@ extension Problem {
             self.init(
                 .forbidden,
                 """
-                This node cannot send the code, and shows it only for an unused account and never to a limited API \
-                key. Ask the node's operator to set up email and SMS.
+                This node cannot send the code. It can return the code only for an unused account, and never to a \
+                limited API key. Ask the node's operator to set up email and SMS.
                 """
             )
         }
@@ -237,10 +237,10 @@ extension Problem {
     private static func sentence(_ error: AuthorisationError) -> String {
         switch error {
         case .roleNotPermitted(let role, let operation):
-            "The role \(role.rawValue) does not include \(operation.rawValue)."
+            "The role \(role.rawValue) does not allow \(operation.rawValue)."
         case .otherAccount: "This account belongs to another person."
         case .outsideScopes(.eraseData):
-            "The API key's scopes do not include eraseData, which a key gets only on request. Log in with an account and "
+            "The API key's scopes do not include eraseData, which must be granted explicitly. Log in and "
                 + "erase directly, or create a key with `e164 key add --name NAME --scope eraseData`."
         case .outsideScopes(let operation): "The API key's scopes do not include \(operation.rawValue)."
         case .otherOCN: "The record does not belong to your carrier."

@@ -108,7 +108,7 @@ extension ProblemCode {
             another node.
             """
         case .noStorage:
-            "Their disks are full or unresponsive, so nothing was written. Reads still work; retry the write later."
+            "Too many nodes have full or unresponsive disks, so nothing was written. Reads still work. Retry later."
         case .stopping: "Nothing was written. Retry on another node."
         case .notReady: "This node cannot serve the request yet. Retry on another node."
         case .unknownOutcome: "The request may have taken effect. Retry it on any node with the same Idempotency-Key."

@@ -57,8 +57,8 @@ struct BenchPortOrder: AsyncParsableCommand {
             }
             _ = try await measure("check") { try await client.placePortOrder(order.setting("dryRun", true)) }
             let placed = try await measure("order") { try await client.placePortOrder(order) }
-            guard let id = placed["some of the numbers could not be added to the port order"]?.text else {
-                throw UsageProblem("not all of the numbers could be ordered")
+            guard let id = placed["id"]?.text else {
+                throw UsageProblem("some of the numbers could not be added to the port order")
             }
             _ = try await measure("approve") { try await client.portOrder(id, .approve) }
             let left = (ISO8601DateFormatter().date(from: dueAt) ?? Date()).timeIntervalSinceNow

@@ -29,13 +29,13 @@ struct SearchLoad {
         held("... in an area code") { sample, random in [("areaCode", areaCode(sample, &random))] },
         held("... in a block") { sample, random in [("block", block(sample, &random))] },
         held("... that age") { _, _ in [("state", "aging")] },
-        held("... that age, in an area code") { sample, random in
+        held("... aging, in an area code") { sample, random in
             [("state", "aging"), ("areaCode", areaCode(sample, &random))]
         },
         held("... of a type") { _, _ in [("type", "landline")] },
         held("... with a word") { _, random in [("q", ["PIZZA", "smi", "Jane Doe"][Int(random.next() % 3)])] },
         held("... with digits") { _, random in [("q", "\(1_000 + random.next() % 9_000)")] },
-        Question(name: "everybody's in an area code") { sample, random in
+        Question(name: "all carriers, in an area code") { sample, random in
             ("/v1/numbers", [("areaCode", areaCode(sample, &random))])
         },
         Question(name: "everybody's that age") { sample, random in

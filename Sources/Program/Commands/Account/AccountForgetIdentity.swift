@@ -7,7 +7,7 @@ struct AccountForgetIdentity: AsyncParsableCommand {
         commandName: "forget-identity",
         abstract: "Unlink an account from its single sign-on identity and end all its sessions.",
         discussion: """
-            An account is linked to the first identity that the provider logs in with it. Unlink it when the \
+            An account is linked to an identity at its first single sign-on login. Unlink it when the \
             provider's ID for the user has changed, for example after the provider was reinstalled. The next login \
             links the account again.
 

@@ -7,8 +7,8 @@ struct AreaClose: AsyncParsableCommand {
         commandName: "close",
         abstract: "Close an area code to new allocations.",
         discussion: """
-            The status is closing until every node confirms that it has no allocation in progress in the area code. \
-            Then it becomes closed.
+            The status stays "closing" until every node confirms that it has no allocation in progress in the area \
+            code. Then it becomes "closed".
 
             Example:
               e164 area close 212

@@ -95,7 +95,8 @@ struct ErasePortOrder: AsyncParsableCommand {
         commandName: "port-order",
         abstract: "Erase the subscriber's details in a finished port order.",
         discussion: """
-            The carriers, numbers, dates and outcome stay. Either carrier of the order can erase it, for both.
+            The carriers, numbers, dates and outcome stay. Either carrier can erase the details, and the erasure \
+            applies to both.
 
             Example:
               e164 erase port-order 019c1426-5a7b-7c3d-8e9f-0a1b2c3d4e5f
@@ -132,6 +133,6 @@ struct EraseAccount: AsyncParsableCommand {
     @OptionGroup var options: EraseOptions
 
     func run() async throws {
-        try await options.run(.account(mail), "the account \(mail), and its address in every record that it changed")
+        try await options.run(.account(mail), "the account \(mail), and its email address in every record it changed")
     }
 }

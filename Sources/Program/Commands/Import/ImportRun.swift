@@ -41,7 +41,7 @@ struct ImportRun: Sendable {
 
     /// Help text about resuming and exit status, shared by all import commands.
     static let discussion = """
-        Requests are sent concurrently to all nodes, so a node failure only slows the import down. Progress is saved \
+        Requests are spread across all nodes, so a node failure only slows the import down. Progress is saved \
         next to the file: run the same command again to resume. Importing the same file twice changes nothing.
 
         The exit status is 0 if every row was processed, even if some were rejected. It is 1 if no row was accepted, \

@@ -7,7 +7,7 @@ struct NumberRoute: AsyncParsableCommand {
         commandName: "route",
         abstract: "Show the carrier and location routing number (LRN) for calls to a number.",
         discussion: """
-            The answer comes from one node and is the same one that its switches get. A number's own LRN takes \
+            The result comes from one node and matches what that node returns to switches. A number's own LRN takes \
             precedence over its block's, and the block's over the carrier's. If no carrier is shown, the number is \
             unassigned.
 

@@ -7,8 +7,8 @@ struct OCNDeactivate: AsyncParsableCommand {
         commandName: "deactivate",
         abstract: "Deactivate an OCN. It keeps its numbers but can't receive new ones.",
         discussion: """
-            The status is closing until every node confirms that it has no allocation in progress for the OCN. Then \
-            it becomes inactive. Port-outs continue to work.
+            The status stays "closing" until every node confirms that it has no allocation in progress for the OCN. \
+            Then it becomes "inactive". Port-outs continue to work.
 
             Example:
               e164 ocn deactivate 9104

@@ -73,8 +73,8 @@ struct OCNEdit: AsyncParsableCommand {
         commandName: "edit",
         abstract: "Update an OCN.",
         discussion: """
-            A carrier sets its own routing. Its OCN managers set its contacts, in a command that changes nothing else. \
-            The other options are for system administrators.
+            A carrier sets its own routing. Its OCN managers can set its contacts, but must do so in a separate \
+            command. The other options are for system administrators.
 
             Examples:
               e164 ocn edit 9104 --status inactive

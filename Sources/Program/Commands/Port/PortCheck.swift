@@ -6,7 +6,7 @@ import RegistryClient
 struct PortCheck: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "check",
-        abstract: "Check whether a number is portable, and why not.",
+        abstract: "Check whether a number is portable and, if not, why.",
         discussion: """
             Changes nothing. The exit status is 1 if the number is not portable.
 

@@ -65,7 +65,7 @@ package final class RegisterAudit: ClusterAudit {
             # HELP e164_audit_repaired_total Differences repaired by a quorum read.
             # TYPE e164_audit_repaired_total counter
             e164_audit_repaired_total \(repaired)
-            # HELP e164_audit_conflicts Records with two values under one ballot. Must be 0.
+            # HELP e164_audit_conflicts Records with conflicting committed values. Must be 0.
             # TYPE e164_audit_conflicts gauge
             e164_audit_conflicts \(conflicts)
 

@@ -66,7 +66,7 @@ struct BackupPass {
             }
             if let conflict = found.first(where: { $0.kind == .conflict }) {
                 throw BackupError(
-                    "\(conflict.key) has two values under one ballot, here and at node \(neighbour): "
+                    "\(conflict.key) has conflicting values on this node and node \(neighbour): "
                         + "run e164 cluster verify"
                 )
             }
@@ -154,6 +154,6 @@ extension ReplicaDriver {
             if case .unchanged(let accepted) = await submitRead(key, timeout: .seconds(5)) { return accepted }
             try await Task.sleep(for: .milliseconds(200))
         }
-        throw BackupError("no majority of the nodes is reachable; try again when more nodes are up")
+        throw BackupError("can't reach a majority of the nodes; try again when more nodes are up")
     }
 }

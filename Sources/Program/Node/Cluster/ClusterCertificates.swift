@@ -62,7 +62,7 @@ public struct ClusterCertificates {
         let authority = try authority()
         guard authority.notAfter > now else {
             throw ConfigurationError(
-                "the cluster's CA certificate has expired: pass --authority to renew it too"
+                "the cluster's CA certificate has expired: pass --root-ca to renew it too"
             )
         }
         let files = files.isEmpty ? nodeFiles : files
@@ -108,7 +108,7 @@ public struct ClusterCertificates {
     private func authority() throws -> ClusterAuthority {
         guard FileManager.default.isReadableFile(atPath: keyFile) else {
             throw ConfigurationError(
-                "\(keyFile) can't be read: look where you ran `e164 cluster create`. If lost, use --authority --new-key"
+                "\(keyFile) can't be read. `e164 cluster create` wrote it. If it is lost, use --root-ca --new-key"
             )
         }
         return try ClusterAuthority(certificatePEM: read(authorityFile), privateKeyPEM: read(keyFile))

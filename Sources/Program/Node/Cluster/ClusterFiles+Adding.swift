@@ -127,7 +127,7 @@ extension ClusterFiles {
         guard !FileManager.default.fileExists(atPath: target) else { return }
         guard let text = try? String(contentsOfFile: "\(source)/\(file)", encoding: .utf8) else {
             throw ConfigurationError(
-                "\(source)/node.yaml refers to \(file), which the new node needs but which can't be read"
+                "can't read \(file), which \(source)/node.yaml refers to. The new node needs this file"
             )
         }
         let parent = URL(fileURLWithPath: target).deletingLastPathComponent().path

@@ -36,7 +36,7 @@ extension NodeConfiguration {
         guard epoch > 0, epoch <= Int(UInt32.max) else { throw ConfigurationError("'epoch' must be 1 or more") }
         guard BootstrapKey(firstKey) != nil else { throw ConfigurationError("'firstKey' is not id:salt:hash") }
         guard firstAccount.map({ BootstrapAccount($0) != nil }) ?? true else {
-            throw ConfigurationError("'firstAccount' is not an email address and a password hash")
+            throw ConfigurationError("'firstAccount' must contain an email address and a password hash")
         }
         guard Logger.Level(rawValue: logLevel) != nil else {
             throw ConfigurationError("'logLevel' must be trace, debug, info, notice, warning, error or critical")
@@ -62,12 +62,14 @@ extension NodeConfiguration {
                 throw ConfigurationError("a member's node number must be 1 to 63, not \(member.node)")
             }
             guard UInt64(member.store, radix: 16) != nil else {
-                throw ConfigurationError("'\(member.store)', the store of member \(member.node), is not hexadecimal")
+                throw ConfigurationError(
+                    "the store ID of member \(member.node) must be hexadecimal, not '\(member.store)'"
+                )
             }
             _ = try PeerAddress(parsing: member.peer)
         }
         guard Set(members.map(\.node)).count == members.count, Set(members.map(\.store)).count == members.count else {
-            throw ConfigurationError("each member needs a unique node number and store")
+            throw ConfigurationError("each member needs a unique node number and store ID")
         }
         guard members.contains(where: { $0.learner != true }) else { throw ConfigurationError("no member is a voter") }
         for member in members where (member.peer + member.api).contains(where: \.isWhitespace) {
@@ -83,8 +85,8 @@ extension NodeConfiguration {
         guard hasCertificate || api.plainHTTP == true || NodeConfiguration.isLoopback(api.host) else {
             throw ConfigurationError(
                 """
-                'api' needs 'certificate' and 'privateKey': plain HTTP is for loopback only. Where a proxy speaks HTTPS in front \
-                of the node, 'api.plainHTTP: true' allows it
+                'api' needs 'certificate' and 'privateKey': plain HTTP is for loopback only. If a proxy terminates \
+                HTTPS in front of the node, set 'api.plainHTTP: true'
                 """
             )
         }
@@ -105,7 +107,7 @@ extension NodeConfiguration {
             members: try members.map { member in
                 guard let store = UInt64(member.store, radix: 16) else {
                     throw ConfigurationError(
-                        "'\(member.store)', the store of member \(member.node), is not hexadecimal"
+                        "the store ID of member \(member.node) must be hexadecimal, not '\(member.store)'"
                     )
                 }
                 return Membership.Member(

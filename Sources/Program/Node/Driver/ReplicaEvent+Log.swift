@@ -9,7 +9,7 @@ extension ReplicaEvent {
         case .quorumReachable:
             logger.notice("a majority of the nodes is reachable: changes are possible")
         case .quorumLost:
-            logger.warning("no majority of the nodes is reachable: changes are rejected and reads are local only")
+            logger.warning("can't reach a majority of the nodes: changes are rejected and reads are local only")
         case .storageLost:
             logger.error(
                 "too few nodes can store changes: their disks are full or unresponsive. Only reads are possible"
@@ -23,9 +23,10 @@ extension ReplicaEvent {
         case .quarantined(let has, let had):
             logger.critical(
                 """
-                this node's store has forgotten votes or promises that others saw: it was restored from a copy or lost \
-                its last writes. The node is in quarantine permanently: it still replicates and serves data, but does \
-                not vote. Replace it with a new node and an empty data directory. Never start a node from a backup.
+                this node's store is missing writes that it acknowledged to other nodes: it was restored from a copy \
+                or lost its most recent writes. The node is in quarantine permanently: it still replicates and \
+                serves data, but does not vote. Replace it with a new node and an empty data directory. Never start \
+                a node from a backup.
                 """,
                 metadata: [
                     "feed.position": "\(has.feedSequence)", "feed.seen": "\(had.feedSequence)",
@@ -35,7 +36,7 @@ extension ReplicaEvent {
         case .runsTwice(let peer, let store):
             logger.critical(
                 """
-                two processes run as one node, with one store: its data directory was copied to another machine and \
+                two processes run as one node: the node's data directory was copied to another machine and \
                 started there. Stop and delete the copy immediately. If both vote, a number can be assigned twice.
                 """,
                 metadata: ["peer.id": "\(peer)", "peer.store": "\(store)"]
@@ -63,7 +64,7 @@ extension ReplicaEvent {
             logger.error(
                 """
                 this node's clock is off: correct it, preferably with NTP. Until then, it uses its peers' time and \
-                leaves them to complete due ports and to release numbers whose reservation or aging period has ended
+                relies on them to complete due ports and to end expired reservations and aging periods
                 """,
                 metadata: ["clock.offset.seconds": "\(offset)"]
             )

@@ -61,8 +61,8 @@ final class APICertificate: Sendable {
         } catch {
             throw ConfigurationError(
                 """
-                'api.certificate' (\(certificateFile)) and 'api.privateKey' (\(keyFile)) can't be used: both must be there, \
-                readable, in PEM, and belong together
+                'api.certificate' (\(certificateFile)) and 'api.privateKey' (\(keyFile)) can't be used: both must be \
+                readable PEM files, and the key must match the certificate
                 """
             )
         }

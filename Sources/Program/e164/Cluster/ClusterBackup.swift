@@ -15,7 +15,7 @@ struct ClusterBackup: AsyncParsableCommand {
             all secrets. Copy it to another machine. Sessions and cluster membership are not included.
 
             Use a backup with `e164 cluster restore` if the whole cluster is lost. Never restore a single node from a \
-            backup, because it would forget its votes. Use `e164 cluster replace` instead.
+            backup, because it would lose writes that it has acknowledged. Use `e164 cluster replace` instead.
 
             Examples:
               e164 cluster backup

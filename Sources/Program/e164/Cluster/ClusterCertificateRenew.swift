@@ -15,7 +15,7 @@ struct ClusterCertificateRenew: ParsableCommand {
             back.
 
             --root-ca also renews the certificate authority (CA). Copy the new ca.pem to every node, and to clients \
-            before the old one expires. Both are valid until then.
+            before the old one expires. Both certificates are valid until then.
 
             --root-ca --new-key creates a new CA. Use it if ca.key is lost or compromised. Copy ca.pem to every node \
             and client, then renew the nodes. When all nodes have new certificates, run with --root-ca again to stop \

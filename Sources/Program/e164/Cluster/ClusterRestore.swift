@@ -11,12 +11,13 @@ struct ClusterRestore: ParsableCommand {
         abstract: "Create a new cluster from a backup.",
         discussion: """
             Use this when the old cluster is lost. Like `e164 cluster create`, it creates a cluster with its own ID, \
-            CA and nodes, so old votes don't count and old nodes are rejected. All changes after the backup are lost, \
+            CA and nodes, so nodes from the old cluster can't join. All changes after the backup are lost, \
             including revocations of keys and accounts. Make sure the old cluster is no longer running, or the two \
             clusters will allocate the same numbers twice.
 
             You can't restore a single node. A node with an older copy of its store stays in quarantine because it \
-            has forgotten votes. Use `e164 cluster replace` to add a new node, which copies all data from its peers.
+            is missing writes that it acknowledged. Use `e164 cluster replace` to add a new node, which copies all \
+            data from its peers.
 
             The whole backup is verified before anything is created. Use --check to only verify it.
 

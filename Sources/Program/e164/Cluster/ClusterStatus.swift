@@ -133,7 +133,7 @@ private struct View {
         let hours = (abs(offset) + 1_800_000) / 3_600_000
         let time = hours < 2 ? "\(abs(offset) / 1_000) s" : hours < 48 ? "\(hours) h" : "\((hours + 12) / 24) days"
         // With only two clocks, there is no way to tell which one is wrong.
-        guard isOff else { return "\(owner) clock or another one is off by \(time)" }
+        guard isOff else { return "\(owner) clock or another node's is off by \(time)" }
         return "\(owner) clock is \(time) \(offset < 0 ? "behind" : "ahead")"
     }
 

@@ -9,10 +9,10 @@ struct ClusterVerify: AsyncParsableCommand {
         commandName: "verify",
         abstract: "Compare the nodes' data record by record, and repair differences.",
         discussion: """
-            One node compares digests of its records with every other member. A difference that lasts several seconds \
-            is reported and repaired with a quorum read. Two different values under one ballot should be impossible, \
-            so they raise an alarm and are left untouched. Nodes also run this check (anti-entropy) slowly and \
-            continuously in the background.
+            One node compares digests of its records with those of every other member. A difference that lasts \
+            several seconds is reported and repaired with a quorum read. Conflicting values for the same write \
+            should be impossible, so they raise an alarm and are not repaired. Nodes also run this check \
+            (anti-entropy) slowly and continuously in the background.
 
             The exit status is 0 if all members were compared and no differences remain, and 1 otherwise.
 
@@ -76,7 +76,7 @@ struct ClusterVerify: AsyncParsableCommand {
             """
         )
         if count("conflicts") > 0 {
-            Terminal.complain("ALARM: \(count("conflicts")) records have two values under one ballot")
+            Terminal.complain("ALARM: \(count("conflicts")) records have conflicting values")
         }
         if !missing.isEmpty { Terminal.complain("not compared: nodes \(missing.joined(separator: ", "))") }
         guard missing.isEmpty, count("repaired") == count("differences") else { throw ExitStatus.refused.code }

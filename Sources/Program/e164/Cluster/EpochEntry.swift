@@ -12,8 +12,8 @@ extension RegistryClient {
         guard await isInEffect(membership, within: .seconds(60)) else {
             Terminal.complain(
                 """
-                Epoch \(epoch) is decided, but a majority of its nodes has not entered it yet. Don't stop any node \
-                until `e164 cluster status` shows that epoch on a majority.
+                The membership change (epoch \(epoch)) is committed, but has not yet taken effect on a majority of \
+                the nodes. Don't stop any node until `e164 cluster status` shows that epoch on a majority.
                 """
             )
             throw ExitStatus.unavailable.code

@@ -18,7 +18,7 @@ enum ClusterExamination {
             "Free up disk space. The node recovers automatically."
         ),
         (
-            "e164_replica_quarantined", { $0 == 1 }, "has lost votes and is permanently quarantined",
+            "e164_replica_quarantined", { $0 == 1 }, "has lost data and is permanently quarantined",
             "Replace it: e164 cluster replace"
         ),
         (

@@ -122,7 +122,7 @@ struct SimulateCommand: ParsableCommand {
         for (register, operation) in violations {
             print(
                 "\(register): a \(operation.isWrite ? "write" : "read") of version \(operation.version) began at "
-                    + "\(operation.invoked) us, after a later version was answered"
+                    + "\(operation.invoked) us, after a later version was returned"
             )
         }
         let count = history.operations.values.reduce(0) { $0 + $1.count }
