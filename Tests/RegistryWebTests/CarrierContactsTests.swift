@@ -21,7 +21,7 @@ struct CarrierContactsTests {
     func recipients() async throws {
         #expect(try await page(.ocnManager).contains("OCN managers: ocnmanager@test.example."))
         #expect(try await page(.carrier).contains("OCN managers."))
-        #expect(try await page(.systemAdministrator, "073H").contains("Nobody gets this carrier's port notices"))
+        #expect(try await page(.systemAdministrator, "073H").contains("No one receives this carrier's port notices"))
         #expect(try await web.post("/ocns/9104/contacts", as: .ocnManager, desk).status == 303)
         for visitor in WebFixture.Visitor.allCases {
             let text = try await page(visitor)

@@ -18,7 +18,7 @@ public struct RemoteBackend: Sendable {
     let signingKey: String?
     let directory: any ENUMDirectory
 
-    /// The TTL of answers about numbers, in seconds. Resolvers may not see a port for this long.
+    /// The TTL of answers about numbers, in seconds. Resolvers can take this long to see a port.
     public static let lifetime = 10
 
     /// The TTL of the SOA and NS records, in seconds.

@@ -111,7 +111,7 @@ public struct Proposer: Hashable, Sendable {
         return send(ballot, version, isSettling: false)
     }
 
-    /// Starts at phase 2, building on a version that this node got chosen.
+    /// Starts at phase 2, building on a chosen version that this node proposed.
     ///
     /// The quorum that accepted `own` has implicitly promised the next ballot (`Ballot.next`), and would report `own`
     /// in that promise, so phase 1 is unnecessary.

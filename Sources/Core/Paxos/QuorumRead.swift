@@ -12,7 +12,7 @@ public struct QuorumRead: Hashable, Sendable {
         case wait
         /// A quorum agrees on this chosen version. `nil` means the register is empty.
         case agreed(Accepted?)
-        /// The read cannot prove a version chosen. A full Paxos round must settle the register.
+        /// The read cannot prove that any version is chosen. A full Paxos round must settle the register.
         case disagreed
         /// A safety rule has been violated. The node must stop.
         case violated(SafetyViolation)

@@ -8,7 +8,7 @@ import Paxos
 ///     the time is certain  ->  its own clock is not skewed, and a majority of clocks are at most `bound` behind it
 ///
 /// A node processes expirations only while its time is certain. Any two majorities intersect, so as long as a majority
-/// of clocks are correct, at least one correct clock backs every expiration. Uniqueness never depends on clocks.
+/// of clocks are correct, at least one correct clock confirms every expiration. Uniqueness never depends on clocks.
 public struct ClockComparison: Hashable, Sendable {
     /// The maximum tolerated clock skew in microseconds (10 seconds).
     public static let bound: Int64 = 10_000_000
@@ -30,7 +30,8 @@ public struct ClockComparison: Hashable, Sendable {
     private let node: NodeID
     private var own: Int64?
     private var others: [NodeID: Lead] = [:]
-    /// Peers running a release that does not report its clock. They count as agreeing when a majority needs them.
+    /// Peers running a release that does not report its clock. They are assumed to agree if they are needed to form a
+    /// majority.
     private var silent = NodeSet()
     private var hasNews = false
     /// The nodes whose clocks are skewed.

@@ -47,7 +47,7 @@ extension Replica {
     /// Seals all earlier epochs after learning that `membership` is chosen. This node never votes in them again.
     mutating func learn(_ membership: Membership) {
         guard membership.epoch > latestMembership.epoch else { return }
-        // A node that is still waiting for witnesses must not change its bound. It raises it when it may vote.
+        // A node that is still waiting for witnesses must not change its bound. It raises the bound once it can vote.
         if standing != .waiting { raiseBound() }
         write(.seal(membership))
         succession = Succession(membership: membership)

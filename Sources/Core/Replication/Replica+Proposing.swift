@@ -59,8 +59,8 @@ extension Replica {
     ///
     /// No lease is involved, because the local acceptor's state is sufficient evidence. If it holds the version, knows
     /// that it is chosen and has promised nothing since, then the next step is unused: the local acceptor handles each
-    /// of this node's ACCEPTs as it is sent, so even a failed attempt would have left a trace. After a restart, the
-    /// floor is above the ballot. With a full disk, the acceptor drops ACCEPTs and could not detect a reuse, so the
+    /// of this node's ACCEPTs as it is sent, so even a failed attempt would have changed its state. After a restart,
+    /// the floor is above the ballot. With a full disk, the acceptor drops ACCEPTs and could not detect a reuse, so the
     /// shortcut is disabled.
     ///
     /// This applies only to numbers. Two-phase deactivation relies on a fresh round for each confirmation
@@ -82,8 +82,8 @@ extension Replica {
     }
 
     /// Turns a request into a quorum read if it is a no-op on the locally settled version. The typical case is an
-    /// attempt to allocate a number that is already assigned. A read takes no promise away from the node that is
-    /// changing the number, so it causes no contention.
+    /// attempt to allocate a number that is already assigned. A read does not preempt the node that is changing the
+    /// number, so it causes no contention.
     ///
     /// - Returns: Whether a read was started. A "taken" result still requires a quorum to agree on a ballot (rule 9).
     private mutating func startReading(_ key: RegisterKey) -> Bool {
@@ -101,7 +101,7 @@ extension Replica {
         return true
     }
 
-    /// Returns the ballot of the register's latest version that this node knows of without a store lookup.
+    /// Returns the register's latest ballot that is known without a store lookup.
     private mutating func latestBallot(_ key: RegisterKey) -> Ballot? {
         recent[key] ?? live.with(key) { $0.acceptor.accepted?.ballot } ?? nil
     }
@@ -226,7 +226,7 @@ extension Replica {
 
     /// Whether peers can learn of this version a few milliseconds late without harm.
     ///
-    /// That holds only for a number's first version. Commands depend on the other kinds of registers, switches depend
+    /// This is true only for a number's first version. Commands depend on the other kinds of registers, switches depend
     /// on changes to existing numbers, and nodes in a fair queue are waiting for the announcement.
     private func isRoutine(_ key: RegisterKey, _ version: Version) -> Bool {
         key.isNumber && version.number == 1 && lines.isEmpty

@@ -114,7 +114,7 @@ extension Replica {
         loseRange(range, ballot)
     }
 
-    /// Gives up a range request that no quorum answered in time.
+    /// Abandons a range request if a quorum did not reply in time.
     mutating func rangeTimedOut(_ range: RegisterRange, _ ballot: Ballot) {
         guard rights.isAsking(range, ballot) else { return }
         loseRange(range, ballot)

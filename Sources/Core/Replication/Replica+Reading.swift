@@ -51,7 +51,7 @@ extension Replica {
     }
 
     mutating func answerRead(_ key: RegisterKey, _ round: UInt64, _ epoch: UInt32, from node: NodeID) {
-        // A read reply vouches for the node's votes, so a node that may not vote must not reply.
+        // A read reply reports the node's votes, so only a node that is allowed to vote can reply.
         guard votes, epoch == configuration.epoch else { return }
         let register = register(key)
         send(.readReply(key, round, epoch: epoch, register.acceptor.accepted), to: node, after: register.commit)

@@ -64,7 +64,8 @@ extension Replica {
         peer.lastSentAt = heartbeat.sentAt
         peer.lastHeard = now
         peer.canStore = heartbeat.canStore
-        // Reply to a restarted peer right away. It cannot vote until it learns what was witnessed of its store.
+        // Reply to a restarted peer right away. It cannot vote until it learns which witness its peers have seen for
+        // its store.
         let isNewRun = peer.run != heartbeat.run
         peer.run = heartbeat.run
         if isNewRun { nextHeartbeat = nil }
@@ -153,8 +154,8 @@ extension Replica {
         from node: NodeID
     ) {
         guard var peer = peers[node], peer.store == store else { return }
-        // Ignore delayed and duplicate pages, which must not move the cursor back. Also ignore a page that starts after
-        // the cursor: it was requested before a crash that lost earlier pages, and would leave a gap.
+        // Ignore delayed and duplicate pages, which must not move the cursor backward. Also ignore a page that starts
+        // after the cursor: it was requested before a crash that lost earlier pages, and would leave a gap.
         guard peer.pullSince != nil, after <= peer.cursor, next >= peer.cursor else { return }
         peer.pullSince = nil
         let missing = compare(entries)
@@ -196,7 +197,7 @@ extension Replica {
     ///
     /// - Returns: The number of entries that were missing.
     private mutating func compare(_ entries: [FeedEntry]) -> Int {
-        // Collect the entries that memory cannot confirm, and look them up in a single batch.
+        // Collect the entries that cannot be confirmed from memory, and look them up in a single batch.
         var doubtful: [FeedEntry] = []
         for entry in entries where !passesOver(entry) {
             if let held = rememberedBallot(entry.key), held >= entry.ballot {

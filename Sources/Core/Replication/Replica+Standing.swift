@@ -24,7 +24,7 @@ extension Replica {
         if let witness = heartbeat.witness { noteWitness(witness, of: heartbeat.store) }
         for (store, witness) in heartbeat.seen where store != configuration.store { noteWitness(witness, of: store) }
         if let seen = heartbeat.seen[configuration.store], durableWitness.isBehind(seen) { return quarantine(seen) }
-        // A reply to an earlier run may predate writes that this run must have.
+        // Ignore replies to an earlier run, because they may predate writes that the store has since lost.
         guard standing == .waiting, heartbeat.answeredRun == run, heartbeat.witness != nil else { return }
         witnessed.insert(node)
         // This node counts toward the quorum if it is a voter.

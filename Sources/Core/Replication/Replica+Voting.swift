@@ -92,7 +92,8 @@ extension Replica {
         live[key] = register
     }
 
-    /// Whether `version` could descend from `chosen`. If there is a gap between them, this cannot be disproved.
+    /// Whether `version` could descend from `chosen`. Returns `true` if there is a gap between them, because the chain
+    /// cannot be checked.
     private func descends(_ version: Version, from chosen: Version) -> Bool {
         if version.number > chosen.number + 1 { return true }
         return version == chosen || version.follows(chosen)

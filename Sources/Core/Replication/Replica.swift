@@ -61,7 +61,7 @@ public struct Replica: ~Copyable {
     var succession: Succession?
     /// Buffered requests for the epoch that this node is about to activate.
     var early: [(message: PeerMessage, node: NodeID)] = []
-    /// Registers that were unsettled when this node started or became a voter, and still are. Local reads do not show
+    /// Registers that have been unsettled since this node started or became a voter. Local reads do not show
     /// their latest versions, so the node must not serve requests until this set is empty.
     var openAtEntry: Set<RegisterKey> = []
 

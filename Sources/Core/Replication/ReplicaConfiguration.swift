@@ -75,15 +75,15 @@ public struct ReplicaLimits: Hashable, Sendable {
     /// The capacity of `RecentBallots`, at about 100 bytes per entry. It should hold about two pull intervals of
     /// changes at full load, because each peer's replication log lists every change again.
     public var recent = 1 << 16
-    /// The number of requests for first versions in one range at which this node asks for a range promise.
+    /// This node asks for a range promise after this many requests for first versions in one range.
     public var rangeThreshold = 4
     /// The maximum number of range promises kept, both as acceptor and as proposer. `SettledRanges` keeps one eighth as
     /// many entries.
     public var ranges = 1 << 14
     /// The maximum number of contended registers with a fair queue. Use 0 to disable fair queuing.
     public var lines = 1_024
-    /// How far the settled prefix may advance before it is persisted ahead of schedule. If the store learns of it too
-    /// late, it has to write log entries a second time.
+    /// How far the settled prefix may advance before it is persisted ahead of schedule. If it is persisted too late,
+    /// the store has to write log entries a second time.
     public var unwrittenSettled: UInt64 = 1_024
     /// The maximum number of log positions checked for overdue acceptances in one tick.
     public var settlingPerTick = 512

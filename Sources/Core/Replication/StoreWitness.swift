@@ -1,7 +1,7 @@
 /// Two monotonically increasing numbers that summarize a store's durable votes and promises.
 ///
-/// Every vote has a log position, and every promise is covered by the round bound. A store that restarts with lower
-/// numbers than a peer has seen has lost data and must not vote (safety rule 15).
+/// Every vote has a log position, and every promise is covered by the round bound. If a store restarts with lower
+/// numbers than a peer has seen, it has lost data and must not vote (safety rule 15).
 public struct StoreWitness: Hashable, Sendable {
     /// The last durable position in the replication log.
     public let feedSequence: UInt64

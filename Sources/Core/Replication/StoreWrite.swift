@@ -13,7 +13,8 @@ public enum StoreWrite: Hashable, Sendable {
     ///   - settledBase: The previous version, if this node holds it. It is added to the history.
     case accept(RegisterKey, StoredRegister, replacing: UInt64, settledBase: Version?)
 
-    /// Marks the acceptance at this log position as chosen. Needs no sync, because a lost mark is rediscovered.
+    /// Marks the acceptance at this log position as chosen. Needs no sync, because the register is settled again if the
+    /// mark is lost.
     ///
     /// - Parameter previous: The previous chosen version, if known. Its index rows are deleted unless the new version
     ///   shares them.

@@ -132,7 +132,7 @@ public struct SimulationOptions: Hashable, Sendable {
             && (plantedBug == nil || plantedBug == .cloneUnnoticed)
     }
     /// Wall clock faults are not combined with monotonic clock jumps, which make clock comparisons meaningless, or with
-    /// membership changes, where a new voter could put the wrong clocks in the majority.
+    /// membership changes, where a new voter could put the faulty clocks in the majority.
     var hasWallClocks: Bool {
         wallClockInterval > 0 && !hasOperators && !hasRogues && !plannedFaults.contains(.clockJump)
             && (plantedBug == nil || plantedBug == .clocksUnheard)
@@ -160,7 +160,7 @@ public struct SimulationOptions: Hashable, Sendable {
         drawTiming(&random)
         if random.chance(0.4) { limits.promises = random.pick([1, 2, 8]) }
         if random.chance(0.2) { limits.settlingPerTick = random.pick([1, 4]) }
-        // One entry per register. A table for 65,536 would be allocated and cleared every time a node starts.
+        // Keep the cache small. A 65,536-entry table would be allocated and cleared every time a node starts.
         limits.recent = 256
         limits.rangeThreshold = random.pick([1, 1, 2, 4, .max])
         timing.rangePause = random.pick([10_000, 100_000, 1_000_000])
@@ -180,7 +180,7 @@ public struct SimulationOptions: Hashable, Sendable {
         drawWallClocks(seed)
         drawTurns(seed)
         drawEconomies(seed)
-        // If all nodes start settling within a round trip of each other, they duel forever.
+        // If all nodes start settling within a round trip of each other, they preempt each other forever.
         timing.settle = max(timing.settle, delay * 8)
     }
 
@@ -192,7 +192,8 @@ public struct SimulationOptions: Hashable, Sendable {
         startsAlone = random.chance(0.3)
     }
 
-    /// Uses a separate random stream. Fair queuing is often left off, because it reduces the duels that expose bugs.
+    /// Uses a separate random stream. Fair queuing is often left off, because it reduces the contention that exposes
+    /// bugs.
     private mutating func drawTurns(_ seed: UInt64) {
         var random = SplitMix64(seed: seed ^ 0x70125)
         limits.lines = random.pick([0, 0, 1, 256])

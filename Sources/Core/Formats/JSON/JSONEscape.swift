@@ -8,7 +8,7 @@ public enum JSONEscape {
         byte < 0x20 || byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "\\")
     }
 
-    /// Returns the escape sequence for a byte for which `isNeeded` is true.
+    /// Returns a byte's escape sequence. `isNeeded` must be true for the byte.
     public static func sequence(_ byte: UInt8) -> [UInt8] {
         let backslash = UInt8(ascii: "\\")
         return switch byte {

@@ -1,6 +1,6 @@
 /// A JSON value that preserves the order of object members and the exact spelling of numbers.
 ///
-/// This lets a client display a node's response faithfully, including members that the client is too old to know.
+/// This lets a client display a node's response faithfully, including members that an older client does not recognize.
 public enum JSONValue: Hashable, Sendable {
     case null
     case bool(Bool)
@@ -78,7 +78,7 @@ public enum JSONValue: Hashable, Sendable {
 }
 
 extension JSONValue {
-    /// Parses a single JSON value, which only whitespace may follow. Allows 64 levels of nesting, which is enough for
+    /// Parses a single JSON value, optionally followed by whitespace. Allows 64 levels of nesting, which is enough for
     /// any response from a node.
     public init(parsing bytes: [UInt8]) throws(JSONError) {
         self = try JSONParser.parse(bytes, maximumDepth: 64)

@@ -2,9 +2,9 @@
 ///
 /// Production code is unaware of these bugs. The exhaustive check injects them into its model of a node (`ModelVoter`,
 /// `ModelOperation`). The simulator injects them into a replica's environment: a rogue proposer next to it, a disk that
-/// lies, or a restart that omits some state. Each bug either shipped in another implementation or is one line away from
-/// the correct code. `PlantedBugTests` and `ExhaustiveMutationTests` record which check finds which bug, and how
-/// quickly.
+/// misreports its state, or a restart that omits some state. Each bug either shipped in another implementation or is
+/// one line away from the correct code. `PlantedBugTests` and `ExhaustiveMutationTests` record which check finds which
+/// bug, and how quickly.
 public enum PlantedBug: String, Hashable, Sendable, CaseIterable {
     // MARK: Proposers
 
@@ -31,7 +31,7 @@ public enum PlantedBug: String, Hashable, Sendable, CaseIterable {
     case ownVersionTrusted
     /// Rule 29: a change is built on a version found in phase 1 that has not been settled.
     case unsettledBase
-    /// A voter catches up below its promise to a version that is not known to be chosen.
+    /// A voter adopts a version below its promised ballot, although that version is not known to be chosen.
     case unprovenAdopted
 
     // MARK: Voters

@@ -4,7 +4,7 @@ import Replication
 /// A proposer with one planted bug that replaces a node's own proposer. It handles client requests and sends production
 /// messages to the voters on the other nodes.
 ///
-/// Without a bug it is slow but correct, and a control run confirms that the checks don't flag the rogue itself. Its
+/// Without a bug it is slow but correct, and a control run confirms that it then passes all checks. Its
 /// ballots use a separate node number, so they never collide with those of the replica on the same node.
 struct RogueProposer {
     /// A request in progress. Each register has at most one.
@@ -56,7 +56,7 @@ struct RogueProposer {
         number = NodeID(bug == .ballotsWithoutNode ? apart : apart + node.rawValue)
     }
 
-    /// Simulates a node crash, which only the round survives.
+    /// Simulates a node crash. Only the round number is preserved.
     mutating func restart() {
         contests = [:]
         reads = [:]
@@ -132,7 +132,7 @@ struct RogueProposer {
     /// no-op.
     private func pretend(_ ballot: Ballot, promisedOn base: Version?, _ contest: Contest) -> (Proposer, Version)? {
         guard let version = RogueProposer.successor(of: base, contest) else { return nil }
-        // The proposer only compares ballots, so any one below its own will do.
+        // The proposer only compares ballots, so any ballot below its own works.
         let held = base.map { Accepted(ballot: Ballot(epoch: 1, round: 0, rawNode: 1), version: $0) }
         var proposer = Proposer(quorum: quorum)
         proposer.start(ballot)

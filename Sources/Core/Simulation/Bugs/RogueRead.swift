@@ -14,7 +14,7 @@ struct RogueRead {
 extension RogueProposer {
     mutating func startRead(_ request: UInt64, _ key: RegisterKey, _ deadline: Moment) {
         round += 1
-        // Keep clear of the numbers that the replica uses for its own reads.
+        // Avoid the IDs that the replica uses for its own reads.
         let name = round + 1 << 60
         reads[name] = RogueRead(request: request, key: key, deadline: deadline)
         broadcast(.read(key, name, epoch: 1))

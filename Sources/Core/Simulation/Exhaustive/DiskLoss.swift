@@ -4,13 +4,13 @@ import Replication
 /// A fault in which a voter's disk loses data.
 public struct DiskLoss: Hashable, Sendable {
     public enum Return: Hashable, Sendable {
-        /// The disk is empty. The node finds no store and does not start. Once reformatted, it is a store that no peer
-        /// knows.
+        /// The disk is empty. The node finds no store and does not start. After reformatting, it has a new store ID
+        /// that no peer recognizes.
         case empty
         /// The disk is restored to an earlier state. If it lost anything, enough peers have seen the lost state.
         case restored
-        /// The disk is restored to an earlier state, and possibly no peer has seen a later one. No protocol can detect
-        /// this.
+        /// The disk is restored to an earlier state, and its peers may not have seen a later one. No protocol can
+        /// detect this.
         case restoredUnheard
     }
 

@@ -106,8 +106,8 @@ extension EpochCheck {
         add(next, from: number, .comeBack(ids[place]))
     }
 
-    /// Whether, in every epoch from the copy's onward, the nodes that have seen nothing newer than the copy are too few
-    /// to form a quorum.
+    /// Whether every quorum, in the copy's epoch and all later ones, includes a node that has seen a state newer than
+    /// the copy.
     private func willBeTold(_ state: EpochState, _ copy: ForgetfulStore.Copy, _ heard: NodeSet) -> Bool {
         (copy.sealed...UInt32(model.voters.count)).allSatisfy { epoch in
             let quorum = model.quorum(epoch)

@@ -213,8 +213,8 @@ public struct EpochCheck {
         }
     }
 
-    /// Handles a complete quorum of promises. Explores both the case where the proposer knows from elsewhere that the
-    /// version it found is chosen and the case where it doesn't.
+    /// Handles a complete quorum of promises. The proposer may or may not already know that the version it found is
+    /// chosen, and both cases are explored.
     private mutating func propose(
         _ state: EpochState,
         _ number: Int,

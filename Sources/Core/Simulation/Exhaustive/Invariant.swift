@@ -8,15 +8,15 @@ public enum Invariant: String, Hashable, Sendable {
     case monotone
     /// I3: of any two chosen versions, one descends from the other.
     case oneChain
-    /// I4: whatever is proposed or accepted above a chosen ballot descends from its version.
+    /// I4: any version proposed or accepted above a chosen ballot descends from the chosen version.
     case chosenForEver
-    /// I6: whatever a reply promises or reveals would survive a crash at the moment it is sent.
+    /// I6: any promise or state in a reply would survive a crash at the moment it is sent.
     case durableBeforeSend
     /// Rule 29: the base of a chosen version, and of any version added to a history, was itself chosen.
     case baseWasChosen
     /// A response returns a version that a quorum accepted.
     case answerWasChosen
-    /// No two responses contradict each other: one's version descends from the other's.
+    /// Responses are consistent: of any two returned versions, one descends from the other.
     case answersAgree
     /// I11: a response is at least as new as every response given before its operation began.
     case answerIsFresh

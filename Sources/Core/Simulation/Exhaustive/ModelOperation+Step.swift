@@ -174,7 +174,7 @@ extension ModelOperation {
         case .takenFromMaximum: return answer(found, model, &catalog)
         case .unsettledBase:
             guard change(model)(found) != nil else { return nil }
-            // The proposer only compares ballots, so any one below its own will do.
+            // The proposer only compares ballots, so any ballot below its own works.
             let base = Accepted(ballot: Ballot(epoch: 1, round: 0, rawNode: 1), version: found)
             return propose(ballot, on: base, model, &catalog)
         default: return nil

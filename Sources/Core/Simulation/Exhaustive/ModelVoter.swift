@@ -64,7 +64,7 @@ enum VoterInput: Hashable {
     /// Pending writes will not become durable before the voter crashes.
     case doom
     case crash
-    /// Bookkeeping: this operation no longer waits for anything that was sent before.
+    /// Bookkeeping: this operation is no longer waiting for any earlier reply.
     case forgetReplies(operation: UInt32)
     /// Bookkeeping: this proposal is chosen already, or never will be.
     case forgetVote(proposal: UInt32)

@@ -11,7 +11,7 @@ extension RegisterSpace {
         guard model.crashes > 0 else { return }
         let isUnsynced = voterFacts[Int(state[voter])].isUnsynced
         if model.reductions.contains(.promptSyncs) {
-            // Doomed voters may already account for all the remaining crashes.
+            // All remaining crashes may already be reserved for voters that have unsynced writes.
             if isUnsynced || mayDoom(in: state) { expandCrash(voter, of: state) }
         } else {
             if isUnsynced { expand(state, voter, .sync) }

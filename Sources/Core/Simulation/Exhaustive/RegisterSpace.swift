@@ -10,9 +10,9 @@ import Paxos
 struct RegisterSpace {
     /// Cached facts about a voter state.
     struct VoterFacts {
-        /// No ballot below it will ever get a vote, not even after a crash.
+        /// The voter will never vote for a lower ballot, even after a crash.
         let promised: ModelCatalog.Rank
-        /// No ballot at or below it will ever be newly accepted, not even after a crash.
+        /// The voter will never newly accept this ballot or a lower one, even after a crash.
         let accepted: ModelCatalog.Rank
         let acceptedProposal: UInt32
         let residents: UInt32

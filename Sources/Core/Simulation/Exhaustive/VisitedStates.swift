@@ -1,4 +1,4 @@
-/// Every state seen, with the one it was first reached from.
+/// All visited states, each with its parent in the search.
 ///
 /// Stores complete states, not fingerprints, so a hash collision can't hide a state.
 struct VisitedStates {

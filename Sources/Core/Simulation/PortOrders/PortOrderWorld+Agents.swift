@@ -111,7 +111,7 @@ extension PortOrderWorld {
                 ChangePortOrder(
                     context: context(Self.carrier(isLosing ? Self.losing : Self.gaining)),
                     step: step,
-                    // Mostly affect only some numbers, because an action on the whole order usually ends the
+                    // Usually select only some of the numbers, because an action on the whole order usually ends the
                     // interesting part of a run.
                     numbers: isWhole ? nil : step == .approve ? some : some ?? [random.pick(numbers).number],
                     policy: Self.policy,
@@ -201,7 +201,7 @@ extension PortOrderWorld {
 
     private mutating func write(_ decision: Decision<NumberRecord>, to index: Int) {
         guard case .write(let next) = decision else { return }
-        // A number that is no longer bound has been settled by its order, whatever else the same write did to it.
+        // Once a number is unbound, its order determined the outcome, even if the same write made other changes.
         if numbers[index].boundOrder != nil, next.boundOrder == nil {
             let isHandedOver = next.port?.gaining == Self.third
             let hasMoved = next.portedFrom == (isHandedOver ? Self.gaining : Self.losing)

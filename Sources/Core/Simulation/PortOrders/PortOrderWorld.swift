@@ -4,9 +4,9 @@ import Replication
 /// Simulates the lifecycle of one port order using the production commands. Nodes, porting desks and subscribers act
 /// concurrently, with skewed clocks, lost responses, and commands that take effect long after they were sent.
 ///
-/// Registers are assumed to behave as the rest of the simulator verifies: a command is applied atomically to the latest
-/// version at some time after it was sent, or never. An agent that reads the order acts on what it read, however stale
-/// that has become. The seed determines the whole run.
+/// The model assumes what the rest of the simulator verifies: a command is either never applied, or applied atomically
+/// to the latest version at some time after it was sent. An agent that reads the order acts on what it read, however
+/// stale that has become. The seed determines the whole run.
 public struct PortOrderWorld {
     /// A known bug, injected to prove that the check detects it.
     public enum Bug: String, CaseIterable, Sendable {
@@ -119,7 +119,7 @@ public struct PortOrderWorld {
             now = now.adding(milliseconds: pause)
             if let order, order.state == .approved, random.chance(0.05) { now = max(now, order.closesAt) }
             if !agents.isEmpty, random.chance(0.75) { step(random.draw(below: agents.count)) } else { begin() }
-            // An agent dies partway through its work.
+            // An agent crashes partway through its work.
             if !agents.isEmpty, random.chance(0.02) { agents.remove(at: random.draw(below: agents.count)) }
             if let violation = violation() { return violation }
         }

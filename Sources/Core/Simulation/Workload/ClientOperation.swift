@@ -11,7 +11,7 @@ struct ClientOperation {
         case saw(version: UInt64)
         /// The client gave up without learning the outcome.
         case unknown
-        /// No attempt can have taken effect.
+        /// None of the attempts took effect.
         case refused
     }
 

@@ -27,7 +27,7 @@ final class SimulatedDisk: StoreReader {
     private let acknowledgesBeforeSync: Bool
     /// Planted bug: no register in a range is reported as touched.
     private let forgetsTouched: Bool
-    /// The witness of the synced state that was lost when an older copy replaced it.
+    /// The witness that the store had before it was replaced by an older copy.
     private(set) var forgotten = StoreWitness.none
     /// A register whose row is unreadable. The node must not use the result of reading it.
     var unreadable: Int?

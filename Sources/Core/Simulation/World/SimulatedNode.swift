@@ -50,10 +50,10 @@ struct SimulatedNode {
     var inquiries: Set<UInt64> = []
     /// The anti-entropy reads in progress, as a map from request number to register.
     var repairs: [UInt64: Int] = [:]
-    /// Only for `PlantedBug.unknownTakenForRefused`: requests that ended here without a certain answer.
+    /// Only for `PlantedBug.unknownTakenForRefused`: requests that ended here with an unknown outcome.
     var takenForRefused: Set<Int> = []
-    /// The epoch before which the node has sealed all others. `writtenSeal` is the latest written, and `safeSeal` the
-    /// latest durable.
+    /// The node has sealed every epoch before this one. `writtenSeal` is the latest value written, and `safeSeal` is
+    /// the latest durable value.
     var writtenSeal: UInt32 = 0
     var safeSeal: UInt32 = 0
     /// The last epoch in which the node replied as a voter.

@@ -73,7 +73,7 @@ extension World {
     }
 
     /// Checks that a heartbeat reports only durable state (I7), both for the sender's store and for the stores it has
-    /// seen. A peer that believed more would quarantine a healthy store after its next crash.
+    /// seen. Otherwise, a healthy store could be quarantined after its next crash.
     private mutating func checkWitnesses(_ heartbeat: Heartbeat, _ node: Int) {
         if let said = heartbeat.witness { checkWitness(said, of: node, by: node) }
         for other in nodes.indices {

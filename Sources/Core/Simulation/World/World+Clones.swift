@@ -1,8 +1,8 @@
 import Paxos
 import Replication
 
-/// Of two machines with the same store, the one that currently does not have the node's address. It is frozen and
-/// neither sends nor receives anything, like a process that no peer connects to.
+/// The inactive one of two machines that share a store. It does not have the node's address, so it is frozen and
+/// neither sends nor receives messages.
 final class SimulatedTwin {
     var machine: SimulatedNode
     var votes: [VoteChecker]
@@ -25,7 +25,7 @@ extension World {
 
     /// Starts a clone if the protocol can tolerate it. Every peer must have seen a state newer than the clone's, so
     /// that it can tell the clone from the original. The clone also counts toward the limit on stores that have lost
-    /// data, because a clone and a freshly restored store would vouch for each other.
+    /// data, because a clone and a freshly restored store could mask each other's data loss.
     mutating func startClone(_ node: Int, _ image: DiskImage) {
         guard !isHealing, nodes[node].isUp, canForget(node), isKnownToBeOld(image, node),
             !nodes.contains(where: { $0.twin != nil })

@@ -67,7 +67,7 @@ extension World {
 
     // MARK: - Disks
 
-    /// Crashes a node that failed to read a row, because it can't know how it voted, and schedules a restart.
+    /// Crashes a node that failed to read a row, because it can no longer tell how it voted, and schedules a restart.
     ///
     /// - Returns: Whether the node stopped.
     mutating func noteFailedRead(_ node: Int) -> Bool {
@@ -79,7 +79,7 @@ extension World {
         return true
     }
 
-    /// Stops a node whose sync fails. Its store is never reopened, because the disk may hold less than reads return.
+    /// Stops a node whose sync fails. Its store is never reopened, because reads could return data that is not on disk.
     ///
     /// - Returns: Whether the sync failed.
     mutating func failSync(_ node: Int) -> Bool {

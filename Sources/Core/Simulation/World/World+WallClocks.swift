@@ -35,7 +35,7 @@ extension World {
         record(.noted("has its wall clock set", nodes[node].id))
     }
 
-    /// Checks I17: a node would not process an expiration early by more than the allowed bound.
+    /// Checks I17: no node would process an expiration earlier than the allowed clock skew permits.
     mutating func checkTime(_ node: Int) {
         guard let time = nodes[node].replica?.core.time, time.isCertain else { return }
         let limit = SimulatedClock.trueReading(at: now, ahead: ClockComparison.bound + World.inaccuracy * 2)
@@ -51,7 +51,8 @@ extension World {
         violate(Violation("I17", "\(nodes[speaker].id) wrongly reports that \(nodes[node].id)'s clock is skewed"))
     }
 
-    /// Describes a clock that the nodes have not yet judged correctly. Applies only when all nodes are up.
+    /// Describes a clock whose skew status the nodes have not yet detected correctly. Applies only when all nodes are
+    /// up.
     func wallClockUnrest() -> String? {
         guard options.hasWallClocks, nodes.allSatisfy(\.isUp) else { return nil }
         for node in nodes.indices {

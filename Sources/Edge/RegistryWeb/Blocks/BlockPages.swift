@@ -27,7 +27,7 @@ struct BlockPages: Sendable {
         let query = visit.query
         let isCarrier = visit.caller?.ocn != nil && query["all"] == nil && query["ocn"] == nil
         var wanted = BlockQuery(limit: 50)
-        // The form below has an OCN of its own.
+        // The grant form on this page has its own OCN field.
         wanted.ocn =
             isCarrier ? visit.caller?.ocn : try query.read("ocn", "must be four digits or letters") { OCN(written: $0) }
         if visit.request.method == .post { wanted.ocn = visit.caller?.ocn }
@@ -179,7 +179,7 @@ struct BlockPages: Sendable {
                 let state = standing?.state ?? .available
                 let tail = digit + Self.threeDigits(offset)
                 let name = "(\(area.prefix(3))) \(area.suffix(3))-\(tail)"
-                // The numbering plan bars this number for every caller.
+                // The numbering plan prohibits allocating this number.
                 if standing == nil, !(assignable?.contains(first + UInt64(offset)) ?? false) {
                     barred += 1
                     return ["isBarred": true, "title": name + " not assignable"]

@@ -8,7 +8,7 @@ public protocol Experiment: Sendable {
     /// Whether this node is disconnected from its peers.
     var isCut: Bool { get }
 
-    /// The retained messages that this node sent about a number, oldest first.
+    /// The recorded messages that this node sent about a number, oldest first.
     func trace(of number: TelephoneNumber) -> [TracedMessage]
 
     /// Sends an HTTP request to another node and returns the response's status and body.

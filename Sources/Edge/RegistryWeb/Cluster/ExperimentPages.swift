@@ -244,7 +244,8 @@ struct ExperimentPages: Sendable {
         if node == own {
             experiment.setCut(isCut)
         } else {
-            // Post like the visitor's browser would. The session and its form token are valid on every node.
+            // Send the same POST as the visitor's browser would. The session and its form token are valid on every
+            // node.
             var headers = headers(visit)
             headers["Content-Type"] = "application/x-www-form-urlencoded"
             let body = "token=\(visit.formToken)&node=\(node)&cut=\(isCut ? 1 : 0)"

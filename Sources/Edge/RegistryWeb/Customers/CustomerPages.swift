@@ -12,7 +12,7 @@ struct CustomerPages: Sendable {
     let people: CustomerPeoplePages
 
     private static let pageSize = 50
-    /// The maximum count of numbers on a customer's page. The number list shows the rest.
+    /// The maximum number of rows on a customer's page. The number list shows the rest.
     private static let shownNumbers = 25
 
     var routes: [PageRoute] {
@@ -32,7 +32,7 @@ struct CustomerPages: Sendable {
         ] + people.routes { visit, problem in try await show(visit, problem: problem) }
     }
 
-    /// The customer in the path.
+    /// The customer ID from the URL path.
     static func id(_ visit: PageRequest, _ customers: Customers) async throws -> CustomerID {
         let name = CustomerName(try visit.parameter("id"))
         guard let id = await customers.find(name, caller: try visit.person()) else { throw Explanation.notFound }

@@ -131,7 +131,7 @@ struct OwnNumbersPages: Sendable {
         }
     }
 
-    /// Returns to the list with a notice if every number is done, and otherwise shows the numbers that are not.
+    /// Returns to the list with a notice if the action succeeded for every number. Otherwise, shows the failures.
     private func report(
         _ results: [OrderReport.Result],
         _ visit: PageRequest,

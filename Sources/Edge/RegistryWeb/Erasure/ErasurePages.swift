@@ -28,11 +28,11 @@ struct ErasurePages: Sendable {
 
         var kept: String {
             switch self {
-            case .number: "The current subscriber's data stays, and so do the number's carriers, states and dates."
-            case .customer: "The customer's ID stays. Erase its former numbers separately."
-            case .portOrder: "The carriers, numbers, dates and outcome stay."
+            case .number: "The current subscriber's data is kept, along with the number's carriers, statuses and dates."
+            case .customer: "The customer's ID is kept. Erase its former numbers separately."
+            case .portOrder: "The carriers, numbers, dates and outcome are kept."
             case .account:
-                "The account's API keys are revoked. Its address stays on disk as the key of an empty record."
+                "The account's API keys are revoked. Its email address remains on disk as a record ID."
             }
         }
     }
@@ -143,7 +143,7 @@ extension ErasureRule.Subject {
 }
 
 extension HistoryErasure {
-    /// What the timeline says about erasure in a version; `nil` if there is nothing to say.
+    /// The timeline's erasure note for a version, or `nil` if there is none.
     var sentence: String? {
         var sentences = ordered.map { rule in
             let scope = rule.carrier.map { " of carrier \($0)" } ?? ""

@@ -57,7 +57,7 @@ package struct Explanation: Error, Sendable {
             isUnknown = true
             title = "We can't confirm yet whether this change was saved."
             detail = ""
-            advice = "Checking ..."
+            advice = "Checking …"
         case .noQuorum, .overloaded, .diskFull, .clockOff, .noStorage, .stopping, .notReady:
             advice = "Nothing was changed. Try again in a moment, or use another node."
         case .wrongPIN: title = "Incorrect PIN for this number."

@@ -46,7 +46,7 @@ package struct FormValues: Sendable {
         pairs.filter { $0.name == name }.map(\.value)
     }
 
-    /// Only the values of these names.
+    /// Returns a copy that contains only the named fields.
     func keeping(_ names: Set<String>) -> FormValues {
         var values = FormValues()
         values.pairs = pairs.filter { names.contains($0.name) }

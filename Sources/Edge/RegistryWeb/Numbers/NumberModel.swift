@@ -2,7 +2,7 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// The page of an allocated number, as one visitor may see it.
+/// The page of an allocated number, limited to what the visitor may see.
 struct NumberModel {
     let visit: PageRequest
     let entry: Versioned<NumberRecord>
@@ -89,7 +89,7 @@ struct NumberModel {
             verb: "reclaim",
             text: "Reclaim number",
             icon: "arrow-repeat",
-            question: "The number goes back into service for the carrier that had it last."
+            question: "The number returns to service with its previous carrier."
         ),
         Action(
             operation: .setIntermediate,
@@ -111,7 +111,8 @@ struct NumberModel {
             text: "Release number",
             icon: "trash",
             question:
-                "The number is disconnected and starts aging. It loses its certificate, PIN, password and reachability."
+                "The number is disconnected and starts aging. "
+                + "Its certificate, PIN, password and reachability entries are removed."
         ),
     ]
 

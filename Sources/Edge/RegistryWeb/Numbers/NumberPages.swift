@@ -133,7 +133,7 @@ struct NumberPages: Sendable {
     }
 }
 
-/// The small print after each change: the version, the deciding node and the latency.
+/// The details shown after each change: the version, the deciding node and the latency.
 enum DecisionWords {
     static func make(_ version: UInt64, _ start: ContinuousClock.Instant, _ site: Site) -> String {
         let status = site.records.status

@@ -3,7 +3,7 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// A carrier's contacts on its page: a row of the form for each, and who gets port notices as a result.
+/// The contacts form on a carrier's page, with one row per contact and a summary of who gets port notices.
 enum CarrierContactsForm {
     static func model(_ record: OCNRecord, _ visit: PageRequest) -> Model {
         let canEdit = visit.may(.manageAccounts, .init(ocn: record.ocn))
@@ -24,7 +24,7 @@ enum CarrierContactsForm {
         ]
     }
 
-    /// Says who gets the carrier's port notices; `nil` if nobody does.
+    /// Describes who gets the carrier's port notices. Returns `nil` if there are no recipients.
     private static func recipients(_ record: OCNRecord, namingManagers: Bool, _ records: Records) -> String? {
         let addresses = records.desk(of: record.ocn).map(\.mail.text).joined(separator: ", ")
         guard !addresses.isEmpty else { return nil }
@@ -42,7 +42,7 @@ enum CarrierContactsForm {
         for index in 0..<PutOCN.maximumContactCount where !form.flag("contactRemove\(index)") {
             let (name, mail, phone) = ("contactName\(index)", "contactMail\(index)", "contactPhone\(index)")
             guard form[name] != nil || form[mail] != nil || form[phone] != nil else { continue }
-            guard let text = form[name] else { throw problem(name, "Enter the name of a person or a desk.") }
+            guard let text = form[name] else { throw problem(name, "Enter the name of a person or team.") }
             var contact = OCNRecord.Contact(name: text, mail: form[mail] ?? "")
             guard contact.mail.isEmpty || MailAddress(contact.mail) != nil else {
                 throw problem(mail, "Enter an email address such as ports@carrier-a.example.")

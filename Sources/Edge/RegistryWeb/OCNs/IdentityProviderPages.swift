@@ -13,12 +13,12 @@ struct IdentityProviderPages: Sendable {
     var routes: [PageRoute] {
         [
             PageRoute(.post, Self.path, Self.access) { visit in
-                try await change(visit, "Saved. Test the connection before you announce it.") { ocn, request in
+                try await change(visit, "Saved. Test the connection before users log in with it.") { ocn, request in
                     await page.identityProviders.put(ocn, try Self.draft(visit), request)
                 }
             },
             PageRoute(.post, Self.path + "/remove", Self.access) { visit in
-                try await change(visit, "Removed. Users log in with their passwords and passkeys again.") {
+                try await change(visit, "Removed. Users now log in with their passwords or passkeys.") {
                     ocn,
                     request in
                     await page.identityProviders.remove(ocn, request)

@@ -21,7 +21,7 @@ struct OCNCertificatePages: Sendable {
                 .operation(.manageCertificates)
             ) { visit in
                 let name = try visit.parameter("certificate")
-                return try await change(visit, "Removed. It appears in the revocation list within minutes.") {
+                return try await change(visit, "Certificate removed. It will be listed as revoked within minutes.") {
                     await page.certificates.remove(name, of: $0, $1)
                 }
             },

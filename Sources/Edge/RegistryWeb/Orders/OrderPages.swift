@@ -252,6 +252,9 @@ struct OrderPages: Sendable {
     private func cancel(_ visit: PageRequest) async throws -> Response {
         let id = try id(visit)
         _ = try await orders.cancel(id, caller: visit.person()).value(visit.site)
-        return visit.redirect("/orders/" + id.text.percentEncoded, notice: "The order stops after this batch.")
+        return visit.redirect(
+            "/orders/" + id.text.percentEncoded,
+            notice: "The order will stop after the current batch."
+        )
     }
 }

@@ -113,7 +113,7 @@ enum TableForm {
         return Response(status: status, headers: headers, body: .init(byteBuffer: ByteBuffer(bytes: bytes)))
     }
 
-    /// A list is returned with its header first. Other text is returned unchanged, in UTF-8.
+    /// A table is returned with its header row first. Other text is returned unchanged, in UTF-8.
     private static func plain<List: NumberingList>(_ contents: [UInt8], _ list: List.Type) -> [UInt8] {
         guard let table = try? ListTable<List>(contents) else {
             var decoder = TextDecoder()

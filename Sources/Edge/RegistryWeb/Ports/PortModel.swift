@@ -2,7 +2,7 @@ import Numbering
 import Registry
 import RegistryAPI
 
-/// A number's port as one visitor may see it: its status, history, next step and available actions.
+/// A port's status, history, next step and available actions, limited to what the visitor may see.
 struct PortModel {
     let visit: PageRequest
     let entry: Versioned<NumberRecord>

@@ -75,7 +75,8 @@ struct PortOrderFormPages: Sendable {
             let (numbers, unread) = Self.rows(visit)
             let pin = try Self.pin(visit)
             guard !numbers.isEmpty || unread.isEmpty && pin != nil else {
-                throw unread.first?.problem ?? Explanation.field("csv", "must have a number unless you enter a PIN")
+                throw unread.first?.problem
+                    ?? Explanation.field("csv", "must contain a telephone number unless you enter a PIN")
             }
             var draft = PortOrderDraft(
                 ocn: try visit.ocn("ocn"),

@@ -1,7 +1,7 @@
 import Numbering
 import Registry
 
-/// A port order as one visitor may see it: its numbers, who must act, and the deadline.
+/// A port order's numbers, deadline and the party that must act, limited to what the visitor may see.
 struct PortOrderModel {
     let visit: PageRequest
     let order: PortOrderRecord
@@ -130,7 +130,7 @@ struct PortOrderModel {
     /// What happens automatically next. Empty if a carrier must act or the order has ended.
     private var ahead: String {
         switch order.state {
-        case .placing: "The numbers are being added to the order. Then it goes to the losing carrier."
+        case .placing: "The numbers are being added. The order will then be sent to the losing carrier."
         case .approved:
             "The numbers port automatically. The order can be changed until \(TimeWords.clock(order.closesAt, zone))."
         case .moving: "The numbers port automatically. The order can no longer be stopped."

@@ -35,7 +35,7 @@ struct PortPages: Sendable {
         do {
             var columns: [Model] = []
             if visit.caller?.role.isForAllCarriers ?? false, try visit.ocn("ocn") == nil {
-                // Across all carriers, one side is enough to list each port once.
+                // When listing all carriers, query only one side of each port so that it appears once.
                 model["isWhole"] = true
                 model["isOneSide"] = false
                 columns.append(try await column(.gaining, isEnded: isEnded, isWhole: true, visit))

@@ -75,7 +75,7 @@ struct ReportPages: Sendable {
     /// The nonempty rows, from the cache if possible.
     private func utilisation(_ query: ReportQuery, _ visit: PageRequest) async throws -> ReportCache.Report {
         let caller = try visit.person()
-        // A cached report must reach only callers who may see it.
+        // Serve a cached report only to callers who are authorized to see it.
         let key = ReportCache.Key(
             grouping: query.grouping,
             ocn: query.ocn ?? caller.ocn,

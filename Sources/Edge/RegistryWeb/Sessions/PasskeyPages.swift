@@ -74,7 +74,7 @@ struct PasskeyPages: Sendable {
         .forbidden,
         "passkey",
         "That passkey was not accepted.",
-        detail: "It may be for another account or registry, it may have been removed, or the page expired.",
+        detail: "It may have been removed or belong to another account or registry, or the page may have expired.",
         advice: "Try again, or log in with your password."
     )
 

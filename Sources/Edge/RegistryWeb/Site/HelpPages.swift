@@ -28,7 +28,7 @@ struct HelpPages: Sendable {
         (.reserved, "Held for one carrier until the reservation expires."),
         (.assigned, "Assigned and in service."),
         (.suspended, "Assigned, but temporarily out of service."),
-        (.aging, "Disconnected and waiting, so the next subscriber doesn't get the previous one's calls."),
+        (.aging, "Disconnected and not yet available, so the next subscriber doesn't get misdirected calls."),
         (.intermediate, "Made available to another carrier or a reseller."),
         (.administrative, "Used internally by the registry or a carrier, such as for testing."),
         (.quarantined, "Withheld by the registry, such as after fraud."),

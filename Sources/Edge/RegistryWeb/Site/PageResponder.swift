@@ -29,7 +29,7 @@ struct PageResponder: HTTPResponder {
     }
 
     private func guarding(_ stream: Response, of visit: PageRequest) throws(Explanation) -> Response {
-        // Checking a session counts as using it, so a public page that is left open would keep it from expiring.
+        // Checking a session renews it, so a public page that is left open would keep the session from expiring.
         let caller = route.access == .anybody ? nil : visit.caller
         let token = Substring(visit.sessionToken ?? "")
         do throws(Problem) {

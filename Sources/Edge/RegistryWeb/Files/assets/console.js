@@ -292,7 +292,7 @@ const prepareGrid = root => {
   if (!grid) return;
   const count = document.getElementById("selected-count");
   const tell = () => { if (count) count.textContent = grid.querySelectorAll("input:checked").length; };
-  // Touch scrolls the grid and taps cells like any checkbox. Only a mouse drags.
+  // Drag selection is for the mouse only. On a touch screen, dragging scrolls and tapping toggles a cell.
   let setting, isMouse = false;
   grid.addEventListener("pointerdown", event => {
     const box = event.target.closest("label.cell")?.querySelector("input");

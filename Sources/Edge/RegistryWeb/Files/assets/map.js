@@ -16,7 +16,7 @@ document.addEventListener("DOMContentLoaded", async () => {
   const icon = (text, kind, width) => L.divIcon({ html: L.Util.template("{text}", { text }), className: "map-pin " + kind, iconSize: [width, 20] });
   const group = L.markerClusterGroup
     ? L.markerClusterGroup({ maxClusterRadius: 44, showCoverageOnHover: false, iconCreateFunction: cluster => {
-      // A cluster shows the inventory total, or else the count of area codes.
+      // A marker cluster shows its inventory total or, if there is none, how many area codes it contains.
       const sum = cluster.getAllChildMarkers().reduce((sum, marker) => sum + (marker.options.count ?? 1), 0).toLocaleString();
       return icon(sum, "map-cluster", 22 + 8 * sum.length);
     } })
