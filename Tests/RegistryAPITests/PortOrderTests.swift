@@ -1,5 +1,7 @@
 import Formats
 import HTTPTypes
+import Numbering
+import Registry
 import RegistryTestSupport
 import Testing
 
@@ -11,6 +13,34 @@ struct PortOrderTests {
     init() async throws {
         api = try await APIFixture()
         for number in numbers { _ = try await api.ask(.post, "/v1/numbers/\(number)/allocate", as: verizon) }
+    }
+
+    @Test("A dry run of a step on one number of an order answers as the real step does")
+    func dryRunOfOneNumber() async throws {
+        #expect(try await api.ask(.post, "/v1/port-orders", as: telnyx, body(numbers)).status == 201)
+        let path = "/v1/numbers/\(numbers[0])/port/cancel"
+        let dryRun = try await api.ask(.post, path + "?dryRun=true", as: telnyx)
+        let real = try await api.ask(.post, path, as: telnyx)
+        #expect(real["state"] == .string("ended") && dryRun["state"] == real["state"])
+        #expect(dryRun["number"]?["port"]?["postalCode"] == real["number"]?["port"]?["postalCode"])
+    }
+
+    @Test("An invitation cannot replace the subscriber while a port is open, even with an earlier code")
+    func invitationDuringPort() async throws {
+        let path = "/v1/numbers/\(numbers[0])"
+        func invite() async throws -> String {
+            api.core.clock.advance(seconds: 61)
+            #expect(try await api.ask(.post, path + "/invite", as: verizon).status == 201)
+            let codes = api.core.outbox.entries.compactMap { $0.event?.code }
+            let code = try #require(codes.first)
+            return #"{"code": "\#(code)", "password": "correct horse battery"}"#
+        }
+        #expect(try await api.ask(.post, path + "/reset", try await invite()).status == 200)
+        let acceptance = try await invite()
+        #expect(try await api.ask(.post, "/v1/port-orders", as: telnyx, body(numbers)).status == 201)
+        #expect(try await api.ask(.post, path + "/reset", acceptance).code == "wrong-code")
+        api.core.clock.advance(seconds: 61)
+        #expect(try await api.ask(.post, path + "/invite", as: verizon).code == "port-pending")
     }
 
     private var verizon: String { api.core.verizonToken }

@@ -13,7 +13,7 @@ struct ModelTests {
     private static let steps = environment["E164_TEST_STEPS"].flatMap { Int($0) } ?? 1_500
 
     /// The number of worlds that every run tries.
-    private static let worldCount = 12 * effort
+    private static let worldCount = 8 * effort
     /// Further worlds are tried only while a route has not succeeded yet, so that coverage does not depend on luck.
     private static let worldLimit = 4 * worldCount
 

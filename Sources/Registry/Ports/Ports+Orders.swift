@@ -1,4 +1,5 @@
 import Numbering
+import Replication
 import Wire
 
 /// Applies steps to ports that belong to an order, by changing the order.
@@ -59,8 +60,13 @@ extension Ports {
         request.expectedVersion = mismatch == nil ? nil : 0
         let answer = await changeOrder(order, change, numbers: [number], request)
         if let mismatch, case .rejected(.versionMismatch) = answer { return .rejected(mismatch) }
-        if let refused: Answer<Versioned<NumberRecord>> = answer.withoutValue() { return refused }
-        return await numbers.held(number)
+        guard case .done(let changed, _) = answer else { return answer.withoutValue() ?? .unavailable(.noQuorum) }
+        // A dry run has not written the order, so the stored number does not show the step.
+        return await numbers.held(number).map { entry in
+            var record = entry.record.settled(at: records.now, under: changed.record).showing(changed.record)
+            if record.boundOrder == nil, entry.record.boundOrder != nil { record.port?.details = .none }
+            return Versioned(record, version: entry.version)
+        }
     }
 
     /// Returns the business calendar for a number's location, or for UTC if `number` is `nil`.

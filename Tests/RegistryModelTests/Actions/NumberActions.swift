@@ -6,7 +6,7 @@ extension World {
         [
             Action(14) { try await $0.putIntoService() },
             Action(10) { try await $0.update() },
-            Action(10) { try await $0.changeCustomer() },
+            Action(10) { try await $0.changeCustomer(of: $0.number()) },
             Action(3) { try await $0.release() },
             Action(3) { try await $0.changeLock("lock") },
             Action(8) { try await $0.changeLock("unlock") },
@@ -59,8 +59,7 @@ extension World {
         )
     }
 
-    private func changeCustomer() async throws {
-        let number = number()
+    func changeCustomer(of number: String) async throws {
         let value: JSONValue = chance(25) ? .null : .string(customer(of: oracle.carrier(of: number)))
         try await send(Request("PATCH /v1/numbers/{number}", number, body: ["customer": value]), as: holder(of: number))
     }
@@ -93,7 +92,7 @@ extension World {
             try await send(Request(route, number, body: body), as: holder(of: number))
         default:
             // These states last long, so they mostly happen to numbers that the other actions leave alone.
-            let number = verb == "reserve" ? number() : "+1212737000\(pick(Array(0...9)))"
+            let number = verb == "reserve" && chance(40) ? number() : "+1212737000\(pick(Array(0...9)))"
             try await send(Request(route, number), as: verb == "quarantine" ? administrator : staff(of: pick(carriers)))
         }
     }

@@ -91,8 +91,8 @@ extension World {
     }
 
     private func answerPort() async throws {
-        let porting = numbers.filter { oracle.numbers[$0]?.port != nil }
-        let number = porting.isEmpty || chance(40) ? number() : pick(porting)
+        let porting = numbers.filter { oracle.numbers[$0]?.facts.hasOpenPort == true }
+        let number = porting.isEmpty || chance(25) ? number() : pick(porting)
         let port = oracle.numbers[number]?.port
         let verbs =
             port?.stop == nil
@@ -108,7 +108,14 @@ extension World {
         }
         // The gaining carrier is the one with a motive to answer in somebody else's place.
         if chance(15) { client = staff(of: port?.gaining) }
-        try await send(Request("POST /v1/numbers/{number}/port/" + verb, number, body: body), as: client)
+        let root = "POST /v1/numbers/{number}/port/"
+        let reply = try await send(Request(root + verb, number, body: body), as: client)
+        guard reply.isSuccess, verb != "approve", chance(60) else { return }
+
+        // Somebody tries to revive the port that just ended, sometimes after the number got another owner.
+        if chance(30) { try await changeCustomer(of: number) }
+        let revival = Request(root + (verb == "cancel" ? "restore" : "resubmit"), number)
+        try await send(revival, as: verb == "cancel" && chance(70) ? client : staff(of: port?.gaining))
     }
 
     /// A customer looks at, stops, locks or unlocks all of its numbers at once.

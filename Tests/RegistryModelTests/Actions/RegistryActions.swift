@@ -21,6 +21,13 @@ extension World {
             Request("POST /v1/blocks/{block}/donate", block),
             Request("POST /v1/blocks/{block}/reclaim", block),
         ]
+        // Most changes need a block that somebody holds.
+        if chance(50) {
+            try await send(
+                Request("POST /v1/blocks", body: ["block": block, "ocn": pick(carriers)]),
+                as: administrator
+            )
+        }
         try await send(pick(requests), as: administrator)
     }
 

@@ -34,6 +34,8 @@ struct Mark {
         case customer(String)
         case account(String)
         case carrier(String)
+        /// As the administrator who created a webhook, API key or block request for a carrier.
+        case creator(for: String)
     }
 
     let kind: Kind

@@ -20,7 +20,9 @@ extension Oracle {
             erase { _, place in if case .port(_, _, _, order: subject) = place { true } else { false } }
         case "POST /v1/customers/{id}/erase":
             require(oneOf: [customerCarriers[subject]])
-            let users = accounts.filter { $0.value.party == .customer(subject) }.keys.map(Mark.Place.account)
+            // An account that was enabled again after the customer's removal is in use, and stays.
+            let closed = accounts.filter { $0.value.party == .customer(subject) && $0.value.isDisabled }
+            let users = closed.keys.map(Mark.Place.account)
             erase { _, place in place == .customer(subject) || users.contains(place) }
         default:
             require(oneOf: [accounts[subject]?.carrier])

@@ -39,7 +39,8 @@ extension Oracle {
         let (request, number) = (exchange.request, exchange.subject)
         let root = "POST /v1/numbers/{number}/port"
         switch request.route {
-        case root:
+        // An idempotent replay leaves the number as it is, but still counts the carrier's PIN attempt.
+        case root where exchange.changed(number):
             requestPort(of: number, to: request["ocn"], pin: request["pin"])
         case "POST /v1/ports":
             let results = exchange.reply.json?["results"]?.elements ?? []

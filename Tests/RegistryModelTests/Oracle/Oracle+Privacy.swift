@@ -19,6 +19,13 @@ extension Oracle {
     /// Notes where the request's marked values were stored.
     func placeMarks(_ exchange: Exchange) {
         let (request, reply) = (exchange.request, exchange.reply)
+        if ["POST /v1/hooks", "POST /v1/api-keys", "POST /v1/block-requests"].contains(request.route),
+            exchange.party == .administrator, let carrier = reply["ocn"]
+        {
+            for (text, _) in marks(in: Mark.candidates(in: exchange.client.login ?? "")) {
+                marks[text]?.places.insert(.creator(for: carrier), at: 0)
+            }
+        }
         for (text, mark) in marks(in: Mark.candidates(in: request.payload ?? "")) {
             let places: [Mark.Place]
             switch mark.kind {
@@ -69,6 +76,8 @@ extension Oracle {
             }
             switch kind {
             case .callerName where model.present.isInService && model.present.holder == stored.holder: return true
+            // A number in a carrier's own use has no subscriber to protect.
+            case .callerName where model.facts.state == "administrative" && index == model.past.count: return true
             case .callerName, .location:
                 return isRegistry || periods.contains { $0.holder == stored.holder && served($0) }
             case .contact, .contactTelephone:
@@ -89,6 +98,8 @@ extension Oracle {
                 && !["/v1/numbers", "/v1/port", "/v1/snapshots"].contains { output.contains($0) }
         case .carrier(let carrier):
             return reader == .administrator || reader == .carrier(carrier)
+        case .creator(let carrier):
+            return reader == .carrier(carrier) && !output.contains("/v1/numbers") && !output.hasSuffix("/history")
         }
     }
 
@@ -108,7 +119,7 @@ extension Oracle {
             check(text, mark, shownTo: viewer, through: request.route, in: reply.text)
         }
         if Data(reply.bytes).range(of: Data("$scrypt$".utf8)) != nil {
-            report(.leak("hash", to: reader.role, through: request.route), "")
+            report(.leak("hash", to: reader.role), "")
         }
         checkOrderNumbers(exchange, sent: request.payload ?? "")
     }
@@ -126,13 +137,13 @@ extension Oracle {
         } else if mark.places.contains(where: { maySee(mark.kind, at: $0, reader, through: output) }) {
             return
         } else {
-            rule = .leak("\(mark.kind)", to: reader.role, through: output)
+            rule = .leak("\(mark.kind)", to: reader.role)
         }
         let content = content().lowercased()
         let excerpt = content.range(of: text).map { content[..<$0.upperBound].suffix(120) } ?? text[...]
         var number = text
         if case .number(let stored, _) = mark.places.last { number = stored }
-        report(rule, "\(reader) saw: \(excerpt)", about: text, number)
+        report(rule, "In \(output): \(excerpt)", about: text, number)
     }
 
     private func words(in reply: Reply) -> Set<String> {
@@ -146,7 +157,7 @@ extension Oracle {
         else { return }
         for number in order.numbers where !isOwner(exchange.party, of: number) && !sent.contains(number) {
             guard exchange.reply.text.contains(number) else { continue }
-            let rule = Rule.leak("otherNumberOfOrder", to: exchange.party.role, through: exchange.request.route)
+            let rule = Rule.leak("otherNumberOfOrder", to: exchange.party.role)
             report(rule, number, about: exchange.subject)
         }
     }
@@ -154,7 +165,11 @@ extension Oracle {
     func compare(dryRun: Exchange, with real: Exchange) {
         let route = real.request.route
         // The dry run of a port order counts a wrong PIN, which is the one way in which it can affect the real call.
-        if dryRun.effects.wrote, dryRun.request["pin"] == nil { report(.dryRun("of \(route) changed a record"), "") }
+        // The dry run of a bulk job stores the job, but no number.
+        let isJob = route == "POST /v1/orders" && dryRun.reply.status == 202
+        if dryRun.effects.wrote, dryRun.request["pin"] == nil, !isJob {
+            report(.dryRun("of \(route) changed a record"), "")
+        }
         if !dryRun.effects.messages.isEmpty, dryRun.request["pin"] == nil {
             report(.dryRun("of \(route) sent a message"), "")
         }

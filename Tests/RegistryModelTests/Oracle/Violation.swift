@@ -9,7 +9,7 @@ enum Rule: Hashable, CustomStringConvertible {
     case escalation(String)
     case missingNotice(of: String, to: String)
     case misdirectedNotice
-    case leak(String, to: String, through: String)
+    case leak(String, to: String)
     case erasedValue(String, in: String)
     case dryRun(String)
     case serverError(route: String)
@@ -23,7 +23,7 @@ enum Rule: Hashable, CustomStringConvertible {
         case .escalation(let what): "An API key granted \(what) than it has."
         case .missingNotice(let event, let recipient): "No notice of \(event) went to \(recipient)."
         case .misdirectedNotice: "A notice went to a former owner."
-        case .leak(let kind, let role, let output): "A value of the kind \(kind) reached \(role) through \(output)."
+        case .leak(let kind, let role): "A value of the kind \(kind) reached \(role)."
         case .erasedValue(let kind, let place): "An erased value of the kind \(kind) is still in \(place)."
         case .dryRun(let what): "A dry run \(what)."
         case .serverError(let route): "\(route) answered with an internal error."
@@ -55,7 +55,7 @@ struct Violation: CustomStringConvertible {
         description = """
             \(rule) \(finding.detail)
             To reproduce: E164_TEST_SEED=\(seed) swift test --filter RegistryModelTests
-            \(((showsAll ? related : related.suffix(12)) + trace.suffix(1)).joined(separator: "\n"))
+            \(((showsAll ? related : related.suffix(20)) + trace.suffix(1)).joined(separator: "\n"))
             """
     }
 }

@@ -165,7 +165,8 @@ struct NumberFacts {
     let contacts: [String]
     /// Fields that only the owner, its carrier or an administrator may change.
     let fields: [String?]
-    let unverifiedContact: String?
+    /// The contact that awaits its code, and the one that was last replaced.
+    let otherContacts: [String?]
     let hasOpenPort: Bool
 
     init(_ record: NumberRecord) {
@@ -177,12 +178,12 @@ struct NumberFacts {
         locks = record.locks.names
         contacts = record.contacts.addresses.map(\.text)
         fields = [record.cnam, record.location, record.notes, record.reference] + record.tags
-        unverifiedContact = record.contacts.claim?.address.text
+        otherContacts = [record.contacts.claim?.address.text, record.contacts.former?.text]
         hasOpenPort = record.port?.isOpen ?? false
     }
 
     /// Every value that could be marked.
-    var values: [String] { (fields + [unverifiedContact]).compactMap(\.self) + contacts }
+    var values: [String] { (fields + otherContacts).compactMap(\.self) + contacts }
 
     var isInService: Bool { ["assigned", "suspended", "intermediate"].contains(state) }
 

@@ -15,11 +15,15 @@ public protocol LogInRecord: RegistryRecord {
     func admitsLogIn(at now: Timestamp) -> Bool
     /// Whether a password reset may give the holder a password. If not, only an invitation or a sign-up can.
     var admitsReset: Bool { get }
+    /// Why an invitation cannot give the holder a password at `now`; `nil` if it can.
+    func refusalOfInvitation(at now: Timestamp) -> Refusal?
     /// Records that the holder showed a code to set a password at `time`. Called before the password is replaced.
     mutating func noteCodeRedeemed(at time: Timestamp)
 }
 
 extension LogInRecord {
+    public func refusalOfInvitation(at now: Timestamp) -> Refusal? { nil }
+
     /// Replaces the password, locking out anyone who knew or was guessing the old one.
     mutating func replacePassword(by hash: [UInt8]) {
         password = hash
@@ -44,6 +48,12 @@ extension NumberRecord: LogInRecord {
     /// A reset requires an existing password, because receiving a message at a number does not prove being its
     /// subscriber.
     public var admitsReset: Bool { password != nil }
+
+    /// An open port rests on the present subscriber's consent, so the subscriber cannot be replaced until it ends.
+    public func refusalOfInvitation(at now: Timestamp) -> Refusal? {
+        guard password != nil, let port = settled(at: now).port, port.isOpen else { return nil }
+        return .portPending(since: port.requestedAt)
+    }
 
     public mutating func noteCodeRedeemed(at time: Timestamp) {
         guard password != nil else { return noteFirstPassword() }

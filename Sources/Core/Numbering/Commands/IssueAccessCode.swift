@@ -41,6 +41,7 @@ public struct IssueAccessCode: Sendable {
             guard contact.map({ record.contacts[$0] != nil }) ?? true else {
                 return .notFound
             }
+            if purpose == .invitation, let refusal = record.refusalOfInvitation(at: context.now) { return refusal }
             // A code that opens nothing must not replace an invitation.
             if purpose == .passwordReset, !record.admitsReset, let code = record.accessCode,
                 code.purpose == .invitation, code.isUsable(at: context.now)

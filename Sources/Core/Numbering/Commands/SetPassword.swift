@@ -80,7 +80,8 @@ public struct SetPassword: Sendable {
             guard let code = current.accessCode, code.isUsable(at: context.now), code.hash == comparedHash else {
                 return failure
             }
-            return nil
+            // Anyone can ask, so the answer does not say that a port is open.
+            return code.purpose == .invitation && current.refusalOfInvitation(at: context.now) != nil ? failure : nil
         case .password:
             if let until = current.passwordAttempts.lockOut(at: context.now) {
                 return .lockedOut(until: until)

@@ -18,7 +18,7 @@ struct SubscriberController: Sendable {
                 APIOperation(
                     body: .json("Nothing", isRequired: false),
                     answers: [.json("IssuedCode", .created)],
-                    problems: ProblemSets.code + [.number, .notAssigned, .notHolder, .state]
+                    problems: ProblemSets.code + [.number, .notAssigned, .notHolder, .state, .portPending]
                 ),
                 handle: invite
             ),
