@@ -23,7 +23,7 @@ extension World {
         try await askForCode(Request("POST /v1/numbers/{number}/invite", number), as: holder(of: number))
     }
 
-    /// Anybody can ask, and whoever holds the phone reads the code.
+    /// Anybody can ask, and the person who holds the phone reads the code.
     private func forgetSubscriberPassword() async throws {
         let body: Fields = chance(25) ? ["to": pick(["mail", "telephone"])] : [:]
         try await askForCode(Request("POST /v1/numbers/{number}/reset", number(), body: body), as: .stranger)

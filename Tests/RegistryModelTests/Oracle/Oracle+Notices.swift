@@ -83,7 +83,7 @@ extension Oracle {
             }
         }
         for (text, mark) in marks(in: Mark.candidates(in: message.text)) {
-            // An invitation names whoever sent it, so that the recipient can tell it from phishing.
+            // An invitation names its sender, so that the recipient can tell it from phishing.
             if message.event == "invitation", mark.kind == .account { continue }
             check(text, mark, shownTo: reader, through: "the message " + message.event, in: message.text)
         }

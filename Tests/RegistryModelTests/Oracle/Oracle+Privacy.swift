@@ -69,7 +69,7 @@ extension Oracle {
             guard let model = numbers[number] else { return false }
             let periods = model.periods[index...]
             let stored = periods[index]
-            // Whoever was entitled to a value while it applied may remember it.
+            // A party that was entitled to a value while it applied may remember it.
             func served(_ period: NumberModel.Period) -> Bool {
                 reader == period.carrier.map(Party.carrier) || reader == period.customer.map(Party.customer)
                     || reader == .subscriber(of: number, owner: period.owner)

@@ -218,8 +218,7 @@ maxlength="4" data-check="ocn" required></div>
 File(name: "carrier-contacts", text: #"""
 <section class="card form-card mt-3" aria-labelledby="contacts-title"><h2 id="contacts-title">Contacts</h2>
 {{#recipients}}<p class="muted">{{recipients}}</p>{{/recipients}}{{^recipients}}
-<p class="banner banner-warn rounded-banner" role="status">Nobody gets this carrier's port notices, so a port-out can be auto-approved
-unnoticed. {{#canEdit}}Add a contact with an email address, or invite an OCN manager.{{/canEdit}}{{^canEdit}}Ask a system administrator to add a contact with an
+<p class="banner banner-warn rounded-banner" role="status">No one receives this carrier's port notices, so a port-out could be auto-approved without its knowledge. {{#canEdit}}Add a contact with an email address, or invite an OCN manager.{{/canEdit}}{{^canEdit}}Ask a system administrator to add a contact with an
 email address.{{/canEdit}}</p>{{/recipients}}
 {{#canEdit}}<form method="post" action="/ocns/{{ocn}}/contacts">{{>hidden}}<input type="hidden" name="version" value="{{version}}">
 {{#contacts}}<div class="contact-row"><div class="row g-2 align-items-end">
@@ -257,12 +256,12 @@ class="tag tag-ok">this node</span>{{/isSelf}}</h2>
 <dt>Round trip</dt><dd data-trip class="tabular">{{roundTrip}}</dd></div>{{/isSelf}}{{#isSelf}}<div><dt>Votes</dt><dd>{{standing}}</dd></div><div><dt>Epoch</dt>
 <dd>{{epoch}}</dd></div><div><dt>Round</dt><dd id="round" class="tabular">{{round}}</dd></div>{{/isSelf}}<div><dt>Clock</dt>
 <dd{{#isClockOff}} class="text-danger"{{/isClockOff}}>{{clock}}</dd></div><div><dt>Store</dt><dd><code>{{store}}</code></dd></div></dl>
-{{^isSelf}}<svg class="spark" viewBox="0 0 100 36" preserveAspectRatio="none" role="img" aria-label="Round trips of the last minute"></svg>{{/isSelf}}</section>
+{{^isSelf}}<svg class="spark" viewBox="0 0 100 36" preserveAspectRatio="none" role="img" aria-label="Round-trip times over the last minute"></svg>{{/isSelf}}</section>
 {{/members}}
 </div>
 <div class="cards cards-even mt-3">
 <section class="card"><h2>Peer connections</h2>
-<svg class="links" id="links" viewBox="0 0 400 240" role="img" aria-label="Nodes and the round trips between this node and the others"></svg></section>
+<svg class="links" id="links" viewBox="0 0 400 240" role="img" aria-label="Round-trip times between this node and the other nodes"></svg></section>
 <section class="card"><h2>Decisions</h2><p><span class="figure" id="rate">–</span> <span class="muted">per second</span></p>
 <svg class="spark" id="rate-spark" viewBox="0 0 100 36" preserveAspectRatio="none" role="img" aria-label="Decisions per second, last two minutes"></svg>
 <dl class="facts"><div><dt>Committed</dt><dd id="settled" class="tabular">{{settled}}</dd></div><div><dt>Pending</dt>
@@ -367,7 +366,7 @@ href="/customers">All customers</a></div></div>
 {{/rows}}</tbody></table></div>
 {{^hasNumbers}}<div class="empty"><strong>No numbers yet.</strong>
 <p>Set the customer on a number's page, or select several numbers in <a href="/numbers">your list</a> and update the Customer field.</p></div>{{/hasNumbers}}
-{{#hasNumbers}}<div class="table-foot muted"><span>{{#hasMore}}Only the first numbers are shown.{{/hasMore}}</span><a class="btn btn-outline btn-sm"
+{{#hasNumbers}}<div class="table-foot muted"><span>{{#hasMore}}This is a partial list.{{/hasMore}}</span><a class="btn btn-outline btn-sm"
 href="{{numbers}}">View all numbers</a></div>{{/hasNumbers}}</div></section>
 <section aria-labelledby="people-title"><h2 class="section-title" id="people-title">People</h2>
 <div class="card table-card"><p class="muted px-3 pt-3 mb-0">These users can log in and manage this customer's numbers only.</p><div class="table-responsive">
@@ -421,16 +420,15 @@ aria-label="{{percent}}% of the time has passed"></progress><span>{{what}} {{#at
 File(name: "erase", text: #"""
 {{<layout}}
 {{$content}}
-<div class="page-head"><div><h1>Erase personal data</h1><p class="muted">Removes personal data from a record and its history on every node. You see
-what will be erased before anything changes.</p></div></div>
+<div class="page-head"><div><h1>Erase personal data</h1><p class="muted">Removes personal data from a record and its history on every node. You can review what will be erased before you confirm.</p></div></div>
 {{#problem}}{{>alert}}{{/problem}}
 {{#review}}<section class="card form-card" aria-labelledby="review-title"><h2 id="review-title">{{record}}</h2>
 {{#hasData}}<p>This data will be erased from {{counts}}:</p>
 <ul>{{#items}}<li>{{text}}</li>{{/items}}</ul>
 <p>{{kept}}</p>{{/hasData}}
-{{^hasData}}<p>There is nothing for you to erase in this record.</p>{{/hasData}}
-{{#hasRemaining}}<p>Other carriers' versions also have erasable data. Those carriers or a system administrator can erase it.</p>{{/hasRemaining}}
-{{#hasData}}<p><strong>This can't be undone.</strong> Existing backups still have the data.</p>
+{{^hasData}}<p>This record has no data that you can erase.</p>{{/hasData}}
+{{#hasRemaining}}<p>Versions from when other carriers held this record also contain erasable data. Those carriers or a system administrator can erase it.</p>{{/hasRemaining}}
+{{#hasData}}<p><strong>This can't be undone.</strong> The data remains in existing backups.</p>
 <form method="post" action="/erase">{{>hidden}}<input type="hidden" name="kind" value="{{kind}}"><input type="hidden" name="record" value="{{record}}"><input
 type="hidden" name="version" value="{{version}}">
 <div class="button-row"><button class="btn btn-outline-danger">Erase this data</button><a class="btn btn-outline" href="/erase">Cancel</a></div>
@@ -498,15 +496,14 @@ href="{{assets}}/icons.svg#lightning"/></svg>Start race</button></div></div></fo
 id="slow"><option value="1">1 ×</option><option value="10">10 ×</option><option value="50" selected>50 ×</option><option value="100">100 ×</option>
 </select><button type="button" class="btn btn-outline btn-sm" id="play">Replay</button></div></div>
 <div class="grid-wrap"><svg class="sequence" id="sequence" data-lanes="{{lanes}}" role="img"
-aria-label="Messages between the nodes in the order of time; the table below has them"></svg></div>
+aria-label="Messages between the nodes in chronological order, also listed in the table below"></svg></div>
 <details><summary>Show as a table</summary><div class="table-responsive"><table class="table" id="trace"><thead><tr><th scope="col" class="right">ms</th>
 <th scope="col">From</th><th scope="col">To</th><th scope="col">Message</th><th scope="col">Ballot</th></tr></thead><tbody>{{#trace}}
 <tr data-from="{{from}}" data-to="{{to}}" data-kind="{{kind}}" data-ballot="{{ballot}}" data-time="{{time}}"{{#isLost}} data-lost="1"{{/isLost}}>
 <td class="right">{{time}}</td><td>n{{from}}</td><td>n{{to}}</td><td>{{kind}}{{#isLost}} <span class="tag tag-warn">dropped</span>{{/isLost}}</td>
 <td class="tabular">{{ballot}}</td></tr>
 {{/trace}}</tbody></table></div></details>
-<p class="muted mb-0 mt-2">A ballot consists of an epoch, a round and a node. One range prepare covers 10,000 numbers, so most changes need only accept and
-accepted. A node's messages to itself are not shown.</p></section>{{/lanes}}
+<p class="muted mb-0 mt-2">A ballot consists of an epoch, a round and a node. A single prepare message can cover a range of 10,000 numbers, so most changes need only the accept and accepted messages. A node's messages to itself are not shown.</p></section>{{/lanes}}
 {{/content}}
 {{/layout}}
 """#),
@@ -516,7 +513,7 @@ File(name: "find", text: #"""
 {{$scripts}}<script src="{{assets}}/leaflet.js" defer></script><script src="{{assets}}/markercluster.js" defer></script><script src="{{assets}}/map.js"
 defer></script>{{/scripts}}
 {{$content}}
-<div class="page-head"><h1>Find a number</h1><p class="muted">Search for available numbers. Results come from this node's replica.</p></div>
+<div class="page-head"><h1>Find a number</h1><p class="muted">Search for available numbers. Results come from this node's copy of the registry.</p></div>
 <div class="find">
 <div class="find-left">
 <form class="filters card" action="/find" data-live="#results" id="find-form">
@@ -589,7 +586,7 @@ File(name: "help", text: #"""
 <div class="prose card">
 <h2>How it works</h2>
 <p>Every number has one record, and every carrier's node keeps a copy. You can make a change on any node, and it takes effect when a majority of nodes
-agrees. If two carriers request the same number at the same time, one gets it and the other is told which carrier did.</p>
+agrees. If two carriers request the same number at the same time, one gets it and the other is told who holds it.</p>
 <p>A <strong>confirmed</strong> change is stored on a majority of nodes. A <strong>rejected</strong> request changes nothing, and the page says why.
 If nodes can't reach each other, the outcome can be <strong>unknown</strong> for a while. The page keeps checking until it has an answer.</p>
 <h2>Getting a number</h2>
@@ -610,7 +607,7 @@ permitted reasons. A port lock blocks all ports until you turn it off.</p>
 <ol>
 <li>The gaining carrier opens Ports, chooses New port order, and enters the numbers and a requested FOC date.</li>
 <li>The losing carrier approves or rejects the numbers, or reschedules the order. An order with a valid PIN needs no approval.</li>
-<li>All approved numbers port together on the due date. The order can't be changed in the last minute before then.</li>
+<li>All approved numbers port together on the due date. The order can't be changed during the final minute.</li>
 </ol>
 </div>
 <h2 class="section-title" id="terms">Terms</h2>
@@ -618,19 +615,19 @@ permitted reasons. A port lock blocks all ports until you turn it off.</p>
 <div><dt>BTN</dt>
 <dd>Billing telephone number: the main number on a subscriber's account. The registry's port forms ask for the account number instead.</dd></div>
 <div><dt>CSR</dt>
-<dd>Customer service record: the name, account number and ZIP code that the losing carrier has on file and checks a port request against.</dd></div>
+<dd>Customer service record: the subscriber's name, account number and ZIP code on file with the losing carrier, which uses them to validate a port request.</dd></div>
 <div><dt>FOC</dt>
 <dd>Firm order commitment: the losing carrier's confirmation of a port and its date. Here, approving a port commits to its due date.</dd></div>
 <div><dt>Gaining and losing carrier</dt>
 <dd>The carrier that a number ports to (a port-in), and the carrier that it leaves (a port-out).</dd></div>
 <div><dt>Hold period</dt>
-<dd>A one-day delay in which the subscriber can stop a PIN port. It applies to a custom PIN and after a recent PIN or contact change.</dd></div>
+<dd>A one-day delay during which the subscriber can stop a PIN port. It applies if the PIN is a custom PIN, or if the PIN or a contact was changed recently.</dd></div>
 <div><dt>LNP</dt>
 <dd>Local number portability: a subscriber's right to keep a number when switching carriers.</dd></div>
 <div><dt>LOA</dt>
 <dd>Letter of authorization: the subscriber's signed permission for a port. The LOA date is the day it was signed.</dd></div>
 <div><dt>LRN</dt>
-<dd>Location routing number: the number that identifies the switch that receives a number's calls.</dd></div>
+<dd>Location routing number: identifies the switch that serves a telephone number.</dd></div>
 <div><dt>LSR</dt>
 <dd>Local service request: the gaining carrier's request to port a number. Here, it is a port request or a port order.</dd></div>
 <div><dt>NPA</dt>
@@ -758,7 +755,7 @@ href="{{assets}}/icons.svg#building"/></svg><strong>I work for a carrier</strong
 <div class="pulse-nodes" id="pulse-nodes">{{#nodes}}<span class="pulse-node"><span class="dot dot-{{class}}"></span>{{id}}<span
 class="visually-hidden"> {{text}}</span></span>{{/nodes}}</div>
 <div class="pulse-rate"><span id="pulse-rate" class="figure">–</span> <span class="muted">decisions per second</span></div></div>
-<div class="table-responsive"><table class="table table-quiet"><caption class="visually-hidden">Latest decisions, numbers masked</caption><thead><tr>
+<div class="table-responsive"><table class="table table-quiet"><caption class="visually-hidden">Latest decisions (numbers are masked)</caption><thead><tr>
 <th scope="col">Number</th><th scope="col">Status</th><th scope="col">Proposed by</th><th scope="col">When</th></tr></thead>
 <tbody id="pulse-latest">
 {{#latest}}<tr><td class="tabular">{{number}}</td><td>{{#state}}{{>state}}{{/state}}</td><td>{{node}}</td><td>{{#time}}{{>time}}{{/time}}</td></tr>{{/latest}}
@@ -776,8 +773,7 @@ File(name: "hook", text: #"""
 {{#problem}}{{>alert}}{{/problem}}
 <section class="card" aria-labelledby="state-title"><div class="card-head">
 <h2 id="state-title"><span class="tag {{#isActive}}tag-ok{{/isActive}}{{^isActive}}tag-bad{{/isActive}}">{{state}}</span></h2></div>
-<p>Events: {{kinds}}.{{#carrier}} Limited to numbers held by {{>carrier}}.{{/carrier}}{{^carrier}} Covers all carriers' numbers.{{/carrier}}{{#isGone}} The
-endpoint reported that it is gone. Enable the webhook when the endpoint is back.{{/isGone}}</p>
+<p>Events: {{kinds}}.{{#carrier}} Limited to numbers held by {{>carrier}}.{{/carrier}}{{^carrier}} Covers all carriers' numbers.{{/carrier}}{{#isGone}} The endpoint reported that it no longer exists. Enable the webhook after you restore the endpoint.{{/isGone}}</p>
 <div class="button-row">
 {{#isActive}}<form method="post" action="/hooks/{{id}}/test">{{>hidden}}<button class="btn btn-accent">Send test event</button></form>
 <form method="post" action="/hooks/{{id}}/pause">{{>hidden}}<button class="btn btn-outline">Pause webhook</button></form>{{/isActive}}
@@ -827,8 +823,7 @@ checked> {{text}}</label>{{/choices}}</fieldset>
 File(name: "identity-provider", text: #"""
 <section class="card form-card mt-3" aria-labelledby="provider-title"><h2 id="provider-title">Single sign-on</h2>
 <p class="muted">{{#domains}}Users with an email address at {{domains}} {{#isThere}}log in through {{issuer}}.{{/isThere}}{{^isThere}}can log in through an
-OpenID Connect identity provider. Enter its details below.{{/isThere}}{{/domains}}{{^domains}}Single sign-on requires an OpenID Connect identity provider and an
-email domain that a system administrator assigns to the carrier.{{/domains}}</p>
+OpenID Connect identity provider. Enter its details below.{{/isThere}}{{/domains}}{{^domains}}Single sign-on requires an OpenID Connect identity provider and an email domain. A system administrator assigns the domain to the carrier.{{/domains}}</p>
 <form method="post" action="{{path}}" class="row g-3 align-items-end">{{>hidden}}{{#isRequired}}<input
 type="hidden" name="wasRequired" value="1">{{/isRequired}}
 <div class="col-sm-6"><label class="form-label" for="issuer">Issuer</label><input class="form-control" id="issuer" name="issuer" value="{{issuer}}"
@@ -843,7 +838,7 @@ id="mailDomains" name="mailDomains" value="{{formDomains}}" maxlength="2000" pla
 checked{{/isRequired}}> Require single sign-on</label></div>
 <div class="col-12"><button class="btn btn-accent">Save changes</button></div></form>
 {{#isThere}}<div class="button-row"><form method="post" action="{{path}}/test">{{>hidden}}<button class="btn btn-outline">Test connection</button></form><form
-method="post" action="{{path}}/remove" data-confirm="Its sessions will end, and users will need their passwords again."
+method="post" action="{{path}}/remove" data-confirm="Single sign-on sessions will end, and users will need their passwords again."
 data-confirm-title="Remove the identity provider">{{>hidden}}<button class="btn btn-outline-danger">Remove provider</button></form></div>{{/isThere}}
 <p class="mt-3 mb-1">Register these redirect URIs with the provider:</p>
 <ul class="mb-0">{{#addresses}}<li><code class="wrap">{{address}}</code></li>{{/addresses}}</ul></section>
@@ -1017,8 +1012,8 @@ data-challenge="{{challenge}}" data-domain="{{domain}}" data-allowed="{{allowed}
 {{>hidden}}<input type="hidden" name="next" value="{{target}}"><input type="hidden" name="step" value="1">
 {{#isFirst}}<p>Your role requires a passkey. It is stored on your device, and you unlock it with your fingerprint, face or PIN.</p>{{/isFirst}}
 {{^isFirst}}<p>Your password is correct. Use your passkey to finish logging in.</p>{{/isFirst}}
-<button class="btn btn-accent w-100">{{#isFirst}}Add a passkey{{/isFirst}}{{^isFirst}}Go on{{/isFirst}}</button>
-<p class="muted" data-without-passkeys>This browser can't use passkeys here. They require JavaScript and either HTTPS or localhost.</p>
+<button class="btn btn-accent w-100">{{#isFirst}}Add a passkey{{/isFirst}}{{^isFirst}}Continue{{/isFirst}}</button>
+<p class="muted" data-without-passkeys>Passkeys aren't available in this browser. They require JavaScript and either HTTPS or localhost.</p>
 </form>
 <p class="below">Lost your passkey? Another administrator can remove your passkeys.</p>
 </div>
@@ -1034,7 +1029,7 @@ File(name: "login", text: #"""
 <nav class="tabs" aria-label="Login method"><a href="/login"{{^isSubscriber}} aria-current="page"{{/isSubscriber}}>With email</a><a
 href="/login?as=subscriber"{{#isSubscriber}} aria-current="page"{{/isSubscriber}}>With a phone number</a></nav>
 {{#problem}}{{>alert}}
-{{^isSubscriber}}<p class="muted">Did you sign up for a number of your own? <a
+{{^isSubscriber}}<p class="muted">Did you sign up for your own number? <a
 href="/login?as=subscriber">Log in with that number</a> instead of your email address.</p>{{/isSubscriber}}
 {{#isSubscriber}}<p class="muted">Do you work for a carrier, or manage a
 company's numbers? <a href="/login">Log in with your email address</a>.</p>{{/isSubscriber}}
@@ -1139,7 +1134,7 @@ File(name: "messages", text: #"""
 {{^isSending}}<div class="card"><div class="empty"><strong>This node sends no messages.</strong>
 <p>No messaging provider is configured. Until the node's operator adds one, give invitation codes to users yourself.</p></div></div>{{/isSending}}
 {{#isSending}}
-<div class="card table-card"><div class="table-responsive"><table class="table table-stack"><thead><tr><th scope="col">Channel</th><th scope="col">By</th>
+<div class="card table-card"><div class="table-responsive"><table class="table table-stack"><thead><tr><th scope="col">Channel</th><th scope="col">Provider</th>
 <th scope="col">Status</th><th scope="col">Sent</th><th scope="col">Rejected</th><th scope="col">Failed attempts</th></tr></thead><tbody>
 {{#services}}<tr><td>{{channel}}</td><td>{{name}}</td>
 <td><span class="tag {{class}}">{{state}}</span>{{#cause}}<small class="d-block">{{cause}}</small>{{/cause}}{{#since}}<small
@@ -1154,7 +1149,7 @@ maxlength="254" required></div>
 checked{{/isVoice}}> Call instead of texting</label></div></div>
 <div class="button-row"><button class="btn btn-accent">Send test message</button></div></form></section>
 <div class="card table-card mt-3"><div class="table-responsive"><table class="table table-stack"><thead><tr><th scope="col">When</th>
-<th scope="col">Message</th><th scope="col">By</th><th scope="col">Status</th><th scope="col">Attempts</th></tr></thead><tbody>
+<th scope="col">Message</th><th scope="col">Node</th><th scope="col">Status</th><th scope="col">Attempts</th></tr></thead><tbody>
 {{#rows}}<tr><td>{{#time}}{{>time}}{{/time}}</td><td>{{what}}<small class="d-block muted">{{channel}}</small></td><td>{{node}}</td>
 <td><span class="tag{{#isFailed}} tag-bad{{/isFailed}}">{{state}}</span>{{#cause}}<small class="d-block">{{cause}}</small>{{/cause}}</td>
 <td class="tabular" data-label="attempts">{{attempts}}</td></tr>
@@ -1169,7 +1164,7 @@ File(name: "my-numbers", text: #"""
 <div class="page-head"><div><h1>My numbers</h1><p class="muted">{{#totals}}{{totals}} {{/totals}}{{#carrier}}Served by {{company}} ({{ocn}}){{/carrier}}</p>
 </div>
 <div class="button-row">{{#lockAll}}<form method="post" action="/my-numbers/lock"
-data-confirm="Nobody can port a locked number. Pending ports are stopped, and porting PINs are revoked."
+data-confirm="Locked numbers can't be ported. Pending ports will be stopped, and porting PINs will be revoked."
 data-confirm-title="Lock {{lockAll}}">{{>hidden}}<button class="btn btn-accent">Lock all numbers</button></form>{{/lockAll}}{{#unlockAll}}<form method="post"
 action="/my-numbers/unlock" data-confirm="Other carriers can request ports again. Locks set by your carrier or the registry stay in place."
 data-confirm-title="Unlock {{unlockAll}}">{{>hidden}}<button class="btn btn-outline">Unlock all</button></form>{{/unlockAll}}</div></div>
@@ -1426,7 +1421,7 @@ id="companyType" name="companyType">{{#types}}<option value="{{value}}"{{#select
 """#),
 File(name: "operations", text: #"""
 {{#operations}}<option value="{{value}}"{{#selected}}
-selected{{/selected}}{{#isRelease}} data-confirm="The numbers are disconnected and start aging. They lose their customer, PIN, password and contacts at once."
+selected{{/selected}}{{#isRelease}} data-confirm="The numbers are disconnected and start aging. Their customer assignments, PINs, passwords and contacts are removed immediately."
 data-confirm-title="Release the selected numbers"{{/isRelease}}>{{text}}</option>{{/operations}}
 """#),
 File(name: "order", text: #"""
@@ -1455,7 +1450,7 @@ select All or nothing.</p></div></div>
 {{#results}}<section aria-labelledby="results-title" id="order-results">
 <h2 class="section-title" id="results-title">{{#isDryRun}}Preview of changes{{/isDryRun}}{{^isDryRun}}Results{{/isDryRun}}</h2>
 {{#isNotDone}}<p>No numbers were allocated because some are unavailable.</p>{{/isNotDone}}{{#isUndone}}
-<p>Another request got one of the numbers first, so the others were released.</p>{{/isUndone}}
+<p>Another request allocated one of the numbers first, so the others were released.</p>{{/isUndone}}
 <div class="counts">{{#counts}}<div class="count"><span class="figure">{{count}}</span><span>{{name}}</span></div>{{/counts}}</div>
 {{>outcome-table}}{{#isShortened}}<p class="muted">The first 200 are shown.</p>{{/isShortened}}</section>{{/results}}
 <form method="post" action="/orders" class="card form-card" id="order-form">{{>hidden}}
@@ -1531,7 +1526,7 @@ class="btn btn-outline btn-sm">Send code</button></form> {{#hasPasskeys}}<form m
 data-confirm="Use this if the user lost their passkeys. All of the user's sessions will end."
 data-confirm-title="Remove the passkeys of {{mail}}">{{>hidden}}<button
 class="btn btn-outline btn-sm">Remove passkeys</button></form> {{/hasPasskeys}}{{#hasIdentity}}<form method="post" action="{{path}}/forget-identity"
-data-confirm="The next person who logs in through the identity provider with this email is linked to the account. All of the user's sessions will end."
+data-confirm="The account will be linked to the next person who logs in through the identity provider with this email address. All of the user's sessions will end."
 data-confirm-title="Unlink the identity of {{mail}}">{{>hidden}}<button class="btn btn-outline btn-sm">Unlink identity</button></form> {{/hasIdentity}}<form
 method="post" action="{{path}}/disable" data-confirm="All of the user's sessions will end, and their API keys will stop working."
 data-confirm-title="Disable {{mail}}">{{>hidden}}<button class="btn btn-outline-danger btn-sm">Disable user</button></form>{{/isDisabled}}{{#isDisabled}}<form
@@ -1561,8 +1556,7 @@ hidden><svg class="icon" aria-hidden="true"><use href="{{assets}}/icons.svg#clip
 <p>Share it only with your new carrier. Anyone who has the PIN can port the number once.</p>{{/isShown}}
 {{^isShown}}{{#isChosen}}<p>Your PIN is set. It is not shown again.</p>{{/isChosen}}{{^isChosen}}<p>This form was already submitted, and the PIN is shown only
 once. If you lost it, generate a new one.</p>{{/isChosen}}{{/isShown}}
-{{#coolingHours}}<p>Ports with this PIN have a {{coolingHours}}-hour hold period, during which you can stop them. The hold applies to PINs that you choose
-yourself and after a PIN or contact change.</p>{{/coolingHours}}
+{{#coolingHours}}<p>Ports with this PIN have a {{coolingHours}}-hour hold period, during which you can stop them. The hold applies if you chose the PIN yourself, or if the PIN or a contact was changed recently.</p>{{/coolingHours}}
 <p class="muted">Valid until {{#expires}}{{exact}}, expires in <time class="countdown" datetime="{{iso}}" title="{{exact}}"
 data-countdown>{{left}}</time>{{/expires}}.</p>
 <p class="mb-0"><a class="btn btn-outline" href="{{number.path}}">Back to the number</a></p></div></div>
@@ -1615,7 +1609,7 @@ File(name: "port-order-new", text: #"""
 {{<layout}}
 {{$content}}
 <div class="page-head"><div><h1>New port order</h1><p class="muted">Port in a group of numbers at a scheduled time. The losing carrier reviews the order unless
-you have the porting PIN. Approved numbers port together, and changes close one minute before.</p></div>
+you have the porting PIN. Approved numbers port together. You can change the order until one minute before it is due.</p></div>
 <div class="button-row mt-0"><a class="btn btn-outline" href="/ports">All ports</a></div></div>
 {{#problem}}{{>alert}}{{/problem}}
 {{#results}}<section id="port-order-results" class="card" role="status"><h2>{{free}} can be ported</h2>{{#hasFree}}
@@ -1635,7 +1629,7 @@ accept=".csv,.txt,.tsv,.gz,.zip,text/csv,text/plain"></label></div>
 type="datetime-local" value="{{due}}" required data-field="dueAt"></div>
 <div class="col-sm-6"><label class="form-label" for="pin">Porting PIN (optional) <a class="help-link" href="/help#pin"
 aria-label="What is a porting PIN?">?</a></label><input class="form-control tabular" id="pin" name="pin" autocomplete="off" spellcheck="false" maxlength="64"
-placeholder="7Q4M-K2XD-9F3T-5"><p class="form-text">Leave the list empty to order every number that the PIN covers.</p></div>
+placeholder="7Q4M-K2XD-9F3T-5"><p class="form-text">Leave the list empty to include every number that the PIN covers.</p></div>
 <div class="col-sm-6"><label class="form-label" for="reference">Your reference</label><input class="form-control"
 id="reference" name="reference" value="{{reference}}" maxlength="64"></div>
 {{#needsOCN}}<div class="col-sm-6"><label class="form-label" for="ocn">Gaining carrier (OCN)</label><input class="form-control"
@@ -1784,7 +1778,7 @@ class="btn btn-outline">Set PIN</button></form></details>{{/mayChoose}}</div>{{/
 {{#lock}}<div class="setting"><div class="setting-text"><strong>Port lock</strong> {{#isOn}}<span class="tag tag-ok">on</span>{{/isOn}}{{^isOn}}<span
 class="tag">off</span>{{/isOn}}
 <p>{{#isOn}}This number can't be ported until you turn off the lock.{{/isOn}}{{^isOn}}A port lock blocks all ports of this number, even
-with a PIN.{{/isOn}}{{#others}} {{text}}, too.{{/others}}</p></div>
+with a PIN.{{/isOn}}{{#others}} {{text}}.{{/others}}</p></div>
 <div class="setting-actions">{{#isOn}}<form method="post" action="{{base}}/unlock">{{>hidden}}<input type="hidden" name="version" value="{{version}}"><button
 class="btn btn-sm btn-outline"><svg class="icon" aria-hidden="true"><use
 href="{{assets}}/icons.svg#unlock"/></svg>Turn off port lock</button></form>{{/isOn}}{{^isOn}}<form method="post" action="{{base}}/lock"{{#question}}
@@ -1853,8 +1847,7 @@ File(name: "program", text: #"""
 {{#address}}<div class="card"><p>Returning to the program.</p><p><a class="btn btn-outline" href="{{address}}">Continue</a></p></div>{{/address}}
 {{^address}}<form method="post" action="/login/program" class="card form-card">{{>hidden}}<input type="hidden" name="port" value="{{port}}"><input
 type="hidden" name="challenge" value="{{challenge}}">
-<p>A program on this machine is requesting access as <strong>{{actor}}</strong>, with all of your permissions, until its session ends. Allow it only if you just
-ran <code>e164 login --browser</code>.</p>
+<p>A program on this machine is requesting access as <strong>{{actor}}</strong>, with all of your permissions, until its session ends. Allow access only if you just ran <code>e164 login --browser</code>.</p>
 <button class="btn btn-accent w-100">Allow access</button></form>{{/address}}</div>
 {{/content}}
 {{/layout}}
@@ -1903,10 +1896,10 @@ aria-current="page"{{/isByOCN}}>Carrier</a></nav></div>
 <a class="btn btn-accent" href="/find">Find a number</a></div>{{/isEmpty}}
 {{^isEmpty}}
 <div class="card"><div class="chart-box"><canvas id="chart" data-chart="{{chart}}" data-form="use" role="img"
-aria-label="Numbers by status; the table below has the figures"></canvas></div></div>
+aria-label="Numbers by status, also listed in the table below"></canvas></div></div>
 {{#hasExhaust}}<section class="card" aria-labelledby="exhaust-title"><h2 id="exhaust-title">Closest to exhaust</h2>
 <div class="chart-box chart-box-low"><canvas id="exhaust" data-chart="{{exhaustChart}}" data-form="exhaust" role="img"
-aria-label="Months to exhaust, based on the last six months; the table below has the figures"></canvas></div></section>{{/hasExhaust}}
+aria-label="Months to exhaust, based on the last six months, also listed in the table below"></canvas></div></section>{{/hasExhaust}}
 {{#isByArea}}<div class="map card" id="map" data-map="/map.json" data-outline="{{assets}}/outline.json" data-counts="{{counts}}" role="application"
 aria-label="Map of inventory by area code"></div>{{/isByArea}}
 <div class="card table-card"><div class="table-responsive"><table class="table table-nowrap"><thead><tr>
@@ -1942,7 +1935,7 @@ File(name: "subscribe", text: #"""
 {{$content}}
 <div class="narrow">
 <h1>{{#number}}<span class="tabular">{{national}}</span>{{/number}}</h1>
-<p class="muted">We sent a code to {{mail}}. Enter it within 10 minutes. The number is not reserved for you until you do.</p>
+<p class="muted">We sent a code to {{mail}}. Enter it within 10 minutes. The number is not held for you until you enter the code.</p>
 {{#code}}<p class="notice">This is a demo, so no messages are sent. Your code is <strong class="tabular" id="trial-code">{{code}}</strong></p>{{/code}}
 {{#problem}}{{>alert}}{{/problem}}
 <form method="post" action="{{number.path}}/subscribe" class="card form-card">{{>hidden}}<input type="hidden" name="mail" value="{{mail}}">
@@ -2448,7 +2441,7 @@ dialog { border: 1px solid var(--line); border-radius: 14px; background: var(--s
 .actions { border: 0; border-top: 1px solid var(--line); margin: 0; padding: .6rem; } .actions .form-check { margin: 0 .4rem 0 0; } .for-update { display: flex; gap: .5rem; flex-wrap: wrap; } .actions:has([name=operation] option:checked:not([value=update])) .for-update { display: none; }
 .ticked .form-check-input { float: left; margin: .25rem .6rem 0 0; }
 
-/* Tables on a phone: what matters first, without scrolling sideways */
+/* Tables on a phone: key columns first, with no horizontal scrolling */
 @media (max-width: 575.98px) {
   .table .phone-column, .table-quiet th:nth-child(3), .table-quiet td:nth-child(3) { display: none; }
   .table-stack, .table-stack tbody { display: block; } .table-stack thead { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
@@ -2754,7 +2747,7 @@ const prepareGrid = root => {
   if (!grid) return;
   const count = document.getElementById("selected-count");
   const tell = () => { if (count) count.textContent = grid.querySelectorAll("input:checked").length; };
-  // Touch scrolls the grid and taps cells like any checkbox. Only a mouse drags.
+  // Drag selection is for the mouse only. On a touch screen, dragging scrolls and tapping toggles a cell.
   let setting, isMouse = false;
   grid.addEventListener("pointerdown", event => {
     const box = event.target.closest("label.cell")?.querySelector("input");
@@ -3054,7 +3047,7 @@ document.addEventListener("DOMContentLoaded", async () => {
   const icon = (text, kind, width) => L.divIcon({ html: L.Util.template("{text}", { text }), className: "map-pin " + kind, iconSize: [width, 20] });
   const group = L.markerClusterGroup
     ? L.markerClusterGroup({ maxClusterRadius: 44, showCoverageOnHover: false, iconCreateFunction: cluster => {
-      // A cluster shows the inventory total, or else the count of area codes.
+      // A marker cluster shows its inventory total or, if there is none, how many area codes it contains.
       const sum = cluster.getAllChildMarkers().reduce((sum, marker) => sum + (marker.options.count ?? 1), 0).toLocaleString();
       return icon(sum, "map-cluster", 22 + 8 * sum.length);
     } })
@@ -3141,9 +3134,9 @@ document.addEventListener("DOMContentLoaded", () => {
 
     /// Names, labels and explanations of fields.
     static let fields = #"""
-number	Number	The telephone number in E.164 format: a country code and national number, up to 15 digits. Each number has one record, however it is typed.
+number	Number	The telephone number in E.164 format: a country code and national number, up to 15 digits. Different ways of writing a number all refer to the same record.
 state	State	The number's lifecycle status: available, reserved, assigned, suspended, aging, intermediate, administrative or quarantined.
-state_until	Until	When a reserved or aging number automatically becomes available.
+state_until	Until	The time at which a reserved or aging number automatically becomes available.
 cnam	Caller name	The name shown to the people you call (CNAM): 1 to 15 letters, digits and common punctuation marks. It is delivered in uppercase.
 ocn	OCN	Operating Company Number: four digits or uppercase letters that identify the carrier responsible for the number. NECA assigns OCNs.
 assignee	Carrier	The company that the OCN belongs to.
@@ -3151,11 +3144,11 @@ certificate	Certificate	Proof of authority over the number: an X.509 chain with 
 location_zip	ZIP code	The postal code where the number is used, such as 10025, 10025-1234 or a Canadian postal code. It determines the default location.
 location	Location	Where the number is used. Defaults to the postal code's location.
 otc	OTC	Operating Telephone Company number: six digits, for billing.
-rao	RAO	Revenue Accounting Office: three digits or capital letters, for billing.
+rao	RAO	Revenue Accounting Office: three digits or uppercase letters, for billing.
 bsp	BSP	Billing Service Provider: an OCN, or a name of at most 40 characters.
 collect	Collect calls	Whether the line accepts collect calls.
-alt_spid	Alternative provider	OCN of a second provider, such as a reseller that serves the line.
-service_indicator	Service indicator	The type of line by its ANI II digits, such as 00 for an ordinary line or 61 for a cellular line.
+alt_spid	Alternative provider	The OCN of a second provider, such as a reseller that serves the line.
+service_indicator	Service indicator	The ANI II digits that identify the type of line, such as 00 for an ordinary line or 61 for a cellular line.
 reachability	Reachability	ENUM entries that route calls to the number: order, preference, service and URI, such as 100 10 sip sip:+12125550123@carrier-a.example. Separate entries with |.
 type	Line type	Mobile, landline, VoIP, toll-free or non-geographic.
 gusi	GUSI	Globally unique subscriber identifier. It is created at allocation, kept through ports, and replaced for the next subscriber.
@@ -3168,7 +3161,7 @@ reference	Reference	Your own ID for the number, such as a billing ID, up to 64 c
 customer	Customer	The ID or reference of the customer that uses the number. Only your company can see it. It is removed when the number leaves your company.
 routingNumber	LRN	Location routing number: identifies the switch that receives calls, such as +12125550000. Leave it blank to use the block's or carrier's routing.
 routing	LRNs by area code	One line for each area code that uses a different LRN, such as 917 +19175550000.
-lock	Locks	Restrictions that stay until the party that set them removes them. Subscribers and carriers can block ports. The registry can also block updates and releases.
+lock	Locks	Restrictions on the number. Each lock stays in effect until the party that set it removes it. Subscribers and carriers can block ports. The registry can also block updates and releases.
 version	Version	The record's version number. Every version is kept and contains the hash of the previous one.
 created_at	Allocated	When the current holder got the number.
 updated_at	Updated	When the record last changed.
@@ -3188,7 +3181,7 @@ place	Location	A city, or a state such as NY.
 rateCentre	Rate center	The area used to rate calls to a block's numbers, as written in block lists, such as BELLEVUE or BELLEVUE, WA.
 zip	ZIP code	A postal code. Numbers in the nearest area codes are listed first.
 companyType	Company type	The carrier's NECA category, such as CLEC, ICO or WIRELESS.
-status	Status	Whether a carrier is active or inactive, or an area code is open or closed.
+status	Status	A carrier is active or inactive. An area code is open or closed.
 purpose	Purpose	Why the carrier needs the block.
 reason	Reason	Why a request was denied. The requester can see it.
 kind	Type	Whether an area code serves a region or a service such as toll-free calling.
@@ -3207,7 +3200,7 @@ clientID	Client ID	The ID that the identity provider assigned to the registry.
 clientSecret	Client secret	The secret that the registry uses with the identity provider. It is stored encrypted and never shown.
 mailDomains	Email domains	The carrier's email domains, such as carrier-a.example.
 required	Require single sign-on	Whether users must log in through the identity provider.
-due	Requested FOC date	When the numbers in a port order should port, in the numbers' time zone.
+due	Requested FOC date	The requested date and time of the port, in the numbers' time zone.
 dueAt	Due date	When a port takes effect.
 authorisedOn	LOA date	The day the subscriber signed the letter of authorization.
 csv	List	Telephone numbers or CSV data, pasted or uploaded as a file.
