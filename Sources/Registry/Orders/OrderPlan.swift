@@ -13,13 +13,18 @@ struct OrderPlan: Equatable {
 
     private static let tag = Array("plan1".utf8)
 
-    /// Returns the key of a request's plan. `part` is 0 except for jobs, which have one plan per part.
-    static func key(_ request: RegistryRequest, part: Int = 0) -> RegisterKey {
-        // Any key of the carrier can retry an order. A job's parts always go by the caller that the job has stored.
-        let name =
-            part == 0 ? "\(request.caller.principal) \(request.id)" : "\(request.caller.actor) \(request.id) \(part)"
-        let hash = SHA256.hash(data: Array("order \(name)".utf8))
-        return RegisterKey("q" + Hexadecimal.encode(Array(hash.prefix(16))))
+    /// Returns the key of a plan that belongs to one API key or account. `part` is 0 except for the parts of a job.
+    static func key(_ request: RegistryRequest, part: Int) -> RegisterKey {
+        key("\(request.caller.actor) \(request.id)" + (part == 0 ? "" : " \(part)"))
+    }
+
+    /// Returns the key of an order's plan that all keys and accounts of the carrier share, so that any of them can retry.
+    static func sharedKey(_ request: RegistryRequest) -> RegisterKey {
+        key("\(request.caller.principal) \(request.id)")
+    }
+
+    private static func key(_ name: String) -> RegisterKey {
+        RegisterKey("q" + Hexadecimal.encode(Array(SHA256.hash(data: Array("order \(name)".utf8)).prefix(16))))
     }
 
     init(digest: UInt32, numbers: [TelephoneNumber]) {

@@ -228,7 +228,13 @@ public final class Orders: Sendable {
 
     /// Returns the plan of an order or of one of its parts, from the local replica.
     func knownPlan(_ request: RegistryRequest, part: Int) -> OrderPlan? {
-        records.registers.local(OrderPlan.key(request, part: part)).flatMap { OrderPlan(content: $0.version.content) }
+        records.registers.local(planKey(request, part: part)).flatMap { OrderPlan(content: $0.version.content) }
+    }
+
+    /// A job's parts go by the caller that the job has stored. So do the plans that earlier releases wrote for an order.
+    private func planKey(_ request: RegistryRequest, part: Int) -> RegisterKey {
+        let own = OrderPlan.key(request, part: part)
+        return part > 0 || records.registers.local(own) != nil ? own : OrderPlan.sharedKey(request)
     }
 
     /// Adds numbers to an order's plan. If an earlier attempt of the request already extended it, those numbers are
@@ -241,7 +247,7 @@ public final class Orders: Sendable {
         _ request: RegistryRequest,
         part: Int
     ) async throws(OrderError) -> OrderPlan {
-        let key = OrderPlan.key(request, part: part)
+        let key = planKey(request, part: part)
         var longer = plan
         if knownPlan(request, part: part).map({ $0.numbers.count <= plan.numbers.count }) ?? true {
             longer.numbers += await pick(query, count: count, besides: Set(plan.numbers))

@@ -36,8 +36,12 @@ extension JSONWriter {
         member("lock", record.locks.names)
         member("routingNumber", record.routingNumber?.description)
         // One check per access class is enough, because all fields in a class have the same visibility.
-        if NumberField.location.isVisible(to: caller, in: record) { location(record, position) }
-        if NumberField.gusi.isVisible(to: caller, in: record) { semiRestricted(record, caller) }
+        if NumberField.gusi.isVisible(to: caller, in: record) {
+            // Other carriers get these members too, without values, because released programs expect them.
+            let isShown = NumberField.location.isVisible(to: caller, in: record)
+            location(isShown ? record.location : nil, zip: isShown ? record.locationZIP : nil, isShown ? position : nil)
+            semiRestricted(record, caller)
+        }
         if NumberField.notes.isVisible(to: caller, in: record) {
             member("notes", record.notes)
             member("tags", record.tags)
@@ -60,11 +64,11 @@ extension JSONWriter {
         endObject()
     }
 
-    private mutating func location(_ record: NumberRecord, _ position: GeographicPosition?) {
-        member("location_zip", record.locationZIP)
-        member("location", record.location)
+    private mutating func location(_ place: String?, zip: String?, _ position: GeographicPosition?) {
+        member("location_zip", zip)
+        member("location", place)
         // True if the postal code could not be resolved to a place.
-        member("location_unresolved", record.locationZIP != nil && record.location == nil)
+        member("location_unresolved", zip != nil && place == nil)
         degrees("latitude", position?.latitudeMicrodegrees)
         degrees("longitude", position?.longitudeMicrodegrees)
     }
