@@ -75,6 +75,13 @@ struct PrivacyTests {
         #expect(try await api.ask(.get, path + "?version=1", as: owned.root)["cnam"] == "ACME SALES")
     }
 
+    @Test("The history marks a stranger's reset request as an attempt")
+    func attempts() async throws {
+        _ = try await api.ask(.post, path + "/reset")
+        let versions = try await api.ask(.get, path + "/history", as: owned.verizon)["versions"]?.elements
+        #expect(versions?.map { $0["attempt"] } == [nil, .bool(true)])
+    }
+
     @Test("An auditor does not get a carrier's contacts from its history")
     func carrierContacts() async throws {
         let contacts = #"{"contacts": [{"name": "Port desk", "mail": "desk@verizon.example"}]}"#

@@ -6,7 +6,7 @@ extension EventTemplate {
         subject: "Request to port {number}{others} to {gaining}",
         mail: [
             "{gaining} placed an order to port {number}{others} on {due}.",
-            "Until a minute before then, the subscriber can stop the port for any number on its page at {service}.",
+            "Until a minute before then, the subscriber or customer can log in to {service} and stop the port.",
             notYourPort,
         ],
         sms: "{service}: {gaining} placed an order to port {number}{others} on {due}. " + notYou,
@@ -21,7 +21,7 @@ extension EventTemplate {
         subject: "Port of {number}{others} was approved for {due}",
         mail: [
             "The port was approved. {number}{others} will be ported to {gaining} on {due}.",
-            "Until a minute before then, the subscriber can stop the port for any number on its page at {service}.",
+            "Until a minute before then, the subscriber or customer can log in to {service} and stop the port.",
         ],
         sms: "{service}: port approved. {number}{others} will be ported to {gaining} on {due}.",
         voice: ["This is {service}. A port to {gaining} was approved for the number", "{number}{others}"]

@@ -72,6 +72,7 @@ extension JSONWriter {
         member("operation", provenance.operation.rawValue)
         member("requestId", provenance.requestID.text)
         if let source = provenance.source { member("source", source) }
+        if provenance.trailingAttempts > 0 { member("attempt", true) }
         name("changes")
         beginArray()
     }

@@ -184,6 +184,8 @@ extension APISchemas {
                         "role": \(choice(Role.self)), "node": {"type": "integer"},
                         "operation": \(choice(Numbering.Operation.self)), "requestId": {"type": "string"},
                         "source": {"type": "string", "description": "The source of an inventory migration."},
+                        "attempt": {"type": "boolean",
+                            "description": "The version only counted a login, a wrong code or PIN, or a reset request."},
                         "changes": {"type": "array", "items": {"type": "object", "required": ["field", "old", "new"],
                             "properties": {"field": {"type": "string"}, "old": \(optionalText),
                                 "new": \(optionalText)}}},

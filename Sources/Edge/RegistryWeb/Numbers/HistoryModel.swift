@@ -42,6 +42,10 @@ enum HistoryModel {
             "node": "n\(provenance.node)", "time": site.timeModel(provenance.time),
             "requestID": provenance.requestID.text,
         ]
+        // A stranger can request a reset, which must not look like a changed password.
+        if provenance.operation == .setPassword, provenance.trailingAttempts > 0 {
+            model["operation"] = "Password change requested or attempted"
+        }
         if let source = provenance.source { model["source"] = source }
         if let sentence = entry.erasure.sentence { model["erasure"] = sentence }
         return model

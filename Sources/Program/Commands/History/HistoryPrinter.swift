@@ -61,7 +61,8 @@ struct HistoryPrinter {
 
     private static func changes(_ version: JSONValue) -> [String] {
         let source = version["source"]?.text.map { ["from \($0)"] } ?? []
-        return source + erasures(version)
+        let attempt = version["attempt"]?.bool == true ? ["attempt only"] : []
+        return source + attempt + erasures(version)
             + (version["changes"]?.elements ?? [])
             .filter { !selfEvident.contains($0["field"]?.text ?? "") }
             .map(sentence)

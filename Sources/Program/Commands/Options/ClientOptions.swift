@@ -9,8 +9,9 @@ package struct ClientOptions: ParsableArguments, Sendable {
         name: .customLong("node"),
         help: ArgumentHelp(
             """
-            A node's URL. Repeat to add nodes to try when one doesn't respond. [default: E164_NODES \
-            (comma-separated), then the profile's or demo's nodes, then \(ClientOptions.defaultNode)]
+            A node's URL. Repeat to add nodes to try when one doesn't respond. A saved login is not used with this \
+            option. [default: E164_NODES (comma-separated), then the profile's or demo's nodes, then \
+            \(ClientOptions.defaultNode)]
             """,
             valueName: "url"
         )
