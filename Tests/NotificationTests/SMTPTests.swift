@@ -44,7 +44,10 @@ struct SMTPTests {
             Parts.decoded(parts.headers["Subject"] ?? "")
                 == "Port of +12125550123 to Télécom <Ñ> & Søn was rejected or disputed"
         )
-        guard case .mail(_, let text, let html) = message.content else { return }
+        guard case .mail(_, let text, let html) = message.content else {
+            Issue.record("the message is not an email")
+            return
+        }
         #expect(parts.bodies["text/plain; charset=utf-8"] == text)
         #expect(parts.bodies["text/html; charset=utf-8"] == html)
         #expect(mail.mail.split(separator: "\r\n").allSatisfy { $0.utf8.count <= 78 }, "lines are short")

@@ -13,9 +13,10 @@ struct WriterTests {
             case .mail(let subject, let text, let html):
                 #expect(!subject.isEmpty && subject.count <= 100, "\(event.name)")
                 #expect(!text.contains("{") && !html.contains("{"), "\(event.name)")
-                let isAboutNumber =
-                    event.code == nil && event != .test
-                    && !["password", "certificate"].contains { event.name.contains($0) }
+                let isAboutAccountOrNode =
+                    event.name != "subscriber-password-reset"
+                    && ["password", "certificate", "address-in-use"].contains { event.name.contains($0) }
+                let isAboutNumber = event.code == nil && event != .test && !isAboutAccountOrNode
                 #expect(text.contains("+12125550123") == isAboutNumber, "\(event.name)")
                 #expect(event.code.map { text.contains($0) && html.contains($0) } ?? true, "\(event.name)")
                 #expect(!subject.contains("Acme") || event.code == nil, "a code stays out of the subject")
@@ -38,7 +39,10 @@ struct WriterTests {
                 == .voice(["This is Example <Registry>. Your access code is", "7. Q. 4. M. K. 2. X. D."])
         )
         let lock = NotificationEvent.portLockChanged(number: Sample.number("12125550123"), isLocked: true)
-        guard case .voice(let sentences) = writer.content(lock, channel: .voice) else { return }
+        guard case .voice(let sentences) = writer.content(lock, channel: .voice) else {
+            Issue.record("the notice has no voice content")
+            return
+        }
         #expect(sentences[1] == "1. 2. 1. 2. 5. 5. 5. 0. 1. 2. 3.")
     }
 

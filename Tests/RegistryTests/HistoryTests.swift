@@ -123,7 +123,7 @@ struct HistoryTests {
             throw Unexpected()
         }
         #expect(history.entries.map(\.version) == [6, 7])
-        #expect(history.entries.map(\.provenance.actor).allSatisfy { $0 == fixture.telnyxCaller.actor })
+        #expect(history.entries.map(\.provenance.actor) == ["OCN 073H", "OCN 073H"], "the carrier, not its key")
         let values = history.entries.flatMap(\.changes).flatMap { [$0.old, $0.new] }.compactMap(\.self)
         for secret in ["10025", "012345", "ANNA", "BERTA", "residential"] { #expect(!values.contains(secret)) }
         #expect(values.contains("99501"))

@@ -218,7 +218,8 @@ maxlength="4" data-check="ocn" required></div>
 File(name: "carrier-contacts", text: #"""
 <section class="card form-card mt-3" aria-labelledby="contacts-title"><h2 id="contacts-title">Contacts</h2>
 {{#recipients}}<p class="muted">{{recipients}}</p>{{/recipients}}{{^recipients}}
-<p class="banner banner-warn rounded-banner" role="status">No one receives this carrier's port notices, so a port-out could be auto-approved without its knowledge. {{#canEdit}}Add a contact with an email address, or invite an OCN manager.{{/canEdit}}{{^canEdit}}Ask a system administrator to add a contact with an
+<p class="banner banner-warn rounded-banner" role="status">No one receives this carrier's port notices, so a port-out could be auto-approved without its knowledge.
+  {{#canEdit}}Add a contact with an email address, or invite an OCN manager.{{/canEdit}}{{^canEdit}}Ask a system administrator to add a contact with an
 email address.{{/canEdit}}</p>{{/recipients}}
 {{#canEdit}}<form method="post" action="/ocns/{{ocn}}/contacts">{{>hidden}}<input type="hidden" name="version" value="{{version}}">
 {{#contacts}}<div class="contact-row"><div class="row g-2 align-items-end">
