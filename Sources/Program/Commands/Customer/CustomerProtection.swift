@@ -53,10 +53,9 @@ struct CustomerStop: AsyncParsableCommand {
     @OptionGroup var options: CustomerActionOptions
 
     func run() async throws {
-        try await options.run("Stopped the port of") { own in
+        try await options.run("Stop the port of", done: "Stopped the port of") { own in
             let chosen = own.ports.filter { port == nil || $0["id"]?.text == port }
-            let count = chosen.reduce(0) { $0 + ($1["count"]?.integer ?? 0) }
-            return "Stop the port of \(OwnCustomer.numbers(count))?"
+            return chosen.reduce(0) { $0 + ($1["count"]?.integer ?? 0) }
         } action: { client, customer in
             try await client.stopPorts(ofCustomer: customer, port: port, id: options.request.id)
         }
@@ -79,8 +78,8 @@ struct CustomerLock: AsyncParsableCommand {
     @OptionGroup var options: CustomerActionOptions
 
     func run() async throws {
-        try await options.run("Locked") { own in
-            "Lock \(OwnCustomer.numbers(own.count("numberCount")))? Pending ports are stopped and PINs are revoked."
+        try await options.run("Lock", done: "Locked", effect: "Pending ports are stopped and PINs are revoked.") {
+            $0.count("numberCount")
         } action: { client, customer in
             try await client.lockNumbers(ofCustomer: customer, id: options.request.id)
         }
@@ -103,8 +102,8 @@ struct CustomerUnlock: AsyncParsableCommand {
     @OptionGroup var options: CustomerActionOptions
 
     func run() async throws {
-        try await options.run("Unlocked") { own in
-            "Unlock \(OwnCustomer.numbers(own.count("lockedCount")))? Other carriers can then request ports again."
+        try await options.run("Unlock", done: "Unlocked", effect: "Other carriers can then request ports again.") {
+            $0.count("lockedCount")
         } action: { client, customer in
             try await client.unlockNumbers(ofCustomer: customer, id: options.request.id)
         }
@@ -113,6 +112,9 @@ struct CustomerUnlock: AsyncParsableCommand {
 
 /// The options of a command that changes all numbers of the logged-in customer.
 struct CustomerActionOptions: ParsableArguments {
+    @Flag(help: "Show how many numbers the command applies to, and change nothing.")
+    var dryRun = false
+
     @OptionGroup var confirmation: Confirmation
     @OptionGroup var request: RequestOptions
     @OptionGroup(title: "Output") var output: OutputOptions
@@ -120,15 +122,22 @@ struct CustomerActionOptions: ParsableArguments {
 
     /// Asks for confirmation, runs the action, and exits with the status of the worst outcome.
     ///
-    /// `verb`: begins the summary, as in "Locked 53 numbers."
+    /// `verb` begins the question, as in "Lock 53 numbers?", and `effect` follows it. `pastVerb` begins the summary.
     fileprivate func run(
         _ verb: String,
-        question: (OwnCustomer) -> String,
+        done pastVerb: String,
+        effect: String? = nil,
+        count: (OwnCustomer) -> Int,
         action: (RegistryClient, _ customer: String) async throws -> JSONValue
     ) async throws {
         try await client.run { client in
             let own = try await OwnCustomer(client)
-            try confirmation.ask(question(own))
+            let numbers = OwnCustomer.numbers(count(own))
+            guard !dryRun else {
+                Terminal.say("Dry run: this would \(verb.lowercased()) \(numbers). Nothing was changed.")
+                return
+            }
+            try confirmation.ask("\(verb) \(numbers)?" + (effect.map { " " + $0 } ?? ""))
             let report = try await action(client, own.id)
             let failures = report["failures"]?.elements ?? []
             if !output.quiet, !failures.isEmpty || output.format != .table {
@@ -139,7 +148,7 @@ struct CustomerActionOptions: ParsableArguments {
                 PrintedRows(columns: ["number", "outcome", "reason"], rows: rows).write(as: output.format, json: report)
             }
             let done = report["counts"]?["done"]?.integer ?? 0
-            Terminal.say("\(verb) \(OwnCustomer.numbers(done)).")
+            Terminal.say("\(pastVerb) \(OwnCustomer.numbers(done)).")
             guard !failures.isEmpty else { return }
             let outcomes = Set(failures.map { $0["outcome"]?.text })
             guard outcomes != ["rejected"] else {
