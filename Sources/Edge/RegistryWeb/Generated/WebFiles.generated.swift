@@ -1825,7 +1825,7 @@ class="btn btn-outline">Filter</button></form>{{/isAdministrator}}
 <p class="port-way">{{#losing}}{{>carrier}}{{/losing}} <span aria-label="to">→</span> {{#gaining}}{{>carrier}}{{/gaining}}</p>
 {{#deadline}}{{>deadline}}{{/deadline}}
 <p
-class="muted small-print">{{#hasPIN}}PIN verified{{/hasPIN}}{{^hasPIN}}No PIN{{/hasPIN}}, requested {{#requested}}{{>time}}{{/requested}}{{#cause}} · {{cause}}{{/cause}}</p>
+class="muted small-print">{{#hasPIN}}PIN verified{{/hasPIN}}{{^hasPIN}}No PIN{{/hasPIN}} · Requested {{#requested}}{{>time}}{{/requested}}{{#cause}} · {{cause}}{{/cause}}</p>
 {{#compared}}<p class="small-print">CSR details: {{compared}}</p>{{/compared}}{{#formerCause}}
 <p class="muted small-print">Previous rejection: {{formerCause}}</p>{{/formerCause}}
 {{>port-choices}}</article>

@@ -71,7 +71,7 @@ public struct ClusterPlan: Sendable {
 
     func check() throws {
         guard MailAddress(administrator) != nil else {
-            throw ConfigurationError("'\(administrator)', the administrator's email address, \(MailAddress.rule)")
+            throw ConfigurationError("the administrator's email address '\(administrator)' \(MailAddress.rule)")
         }
         guard !nodes.isEmpty else { throw ConfigurationError("a cluster needs at least one node") }
         for node in nodes {
