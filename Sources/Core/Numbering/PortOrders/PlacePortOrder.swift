@@ -119,7 +119,7 @@ public struct PlacePortOrder: Sendable {
             digest.combine(text)
         }
         details.combine(into: &digest)
-        // Omit the PIN, which a digest would leak, and the numbers it covers, which shrink as the PIN is used.
+        // Omit the PIN, because a digest would leak it. Omit its list of numbers too, because each port shortens it.
         if pin != nil { digest.combine("PIN") }
         for number in isWholePIN ? [] : numbers {
             digest.combine(number.digits)
