@@ -73,9 +73,12 @@ public struct TwilioProvider: MessageProvider {
             """
     }
 
-    /// The error codes that concern the destination number. It is invalid or a short code (21211, 21217, 21265), is
-    /// unreachable (21214), has opted out (21610), can't receive SMS (21614, 21635), is the sender's own (21266), or is
-    /// a premium or information service (21202, 21268).
+    /// The error codes that concern the destination number:
+    /// - 21211, 21217, 21265: The number is invalid or is a short code.
+    /// - 21214, 21614, 21635: The number is unreachable (21214) or can't receive SMS.
+    /// - 21610: The recipient has opted out.
+    /// - 21266: The number is the sender's own.
+    /// - 21202, 21268: The number is a premium or information service.
     ///
     /// All other codes, such as 21606 for a sender that can't send SMS, concern the account or its number, and an
     /// administrator can fix them. Source: twilio.com/docs/api/errors.

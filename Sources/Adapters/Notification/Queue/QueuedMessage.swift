@@ -3,7 +3,8 @@ public import Numbering
 /// A message and its delivery state, as the store persists them.
 public struct QueuedMessage: Hashable, Sendable {
     public var message: Message
-    /// The node that sends the message: the one that coordinated the triggering change, or one that took over.
+    /// The node that sends the message. This is the node that coordinated the triggering change, unless another node
+    /// has taken over.
     public var owner: UInt16
     public var state: State
     /// The number of delivery attempts so far.

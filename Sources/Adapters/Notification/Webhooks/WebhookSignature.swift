@@ -1,7 +1,8 @@
 import Crypto
 import FoundationEssentials
 
-/// Signs events so that receivers can verify that they come from the registry and were not modified.
+/// Signs webhook events. The signature lets a receiver verify that an event came from the registry and was not
+/// modified.
 ///
 /// Source: Standard Webhooks, "Signature scheme": HMAC-SHA256 of the ID, timestamp and body.
 public enum WebhookSignature {

@@ -32,8 +32,8 @@ package struct HelloCheck: Sendable {
         guard hello.addressee == node else { throw .wrongAddressee }
         guard hello.node != node else { throw .notAPeer }
         guard !isPeer(hello.node) else { return }
-        // An unknown node with a cluster certificate is either from a later epoch, which it will announce, or from an
-        // earlier one, and is then told the current epoch.
+        // An unknown node with a cluster certificate may belong to another epoch. A node from a later epoch will
+        // announce that epoch. A node from an earlier epoch is told the current epoch.
         let epoch = epoch()
         guard hello.epoch >= epoch else { throw .wrongEpoch(current: epoch) }
         guard hello.epoch > epoch else { throw .notAPeer }

@@ -1,6 +1,7 @@
 /// The reason that a connection to a peer ended or could not be established.
 enum LinkEnd: Hashable, Sendable {
-    /// No connection, or one that broke; with the reason from the layer that detected it.
+    /// The connection could not be opened, or it broke. The value is the reason given by the layer that detected the
+    /// failure.
     case failed(String)
     /// TLS worked, but the other side is not the node that was dialed.
     case wrongPeer(identity: PeerIdentity?)

@@ -3,7 +3,8 @@ import NIOCore
 import Paxos
 import Replication
 
-/// The outbound link to one peer: an outbox for any thread, and a driver on one event loop that drains it.
+/// The outbound link to one peer. Any thread can add messages to the outbox. A driver on a single event loop drains the
+/// outbox.
 final class PeerLink: Sendable {
     let peer: NodeID
     let gauges: PeerGauges

@@ -89,7 +89,7 @@ struct RowIterator: ~Copyable {
         }
     }
 
-    /// Throws if iteration ended early because of an error, so that it is not mistaken for the end of the rows.
+    /// Throws if an error ended the iteration early, so that callers don't mistake the error for the end of the rows.
     func check() throws(DatabaseError) {
         let iterator = iterator
         try DatabaseError.checked { rocksdb_iter_get_error(iterator, $0) }

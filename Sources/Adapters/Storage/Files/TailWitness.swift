@@ -1,10 +1,10 @@
 import Glibc
 import Replication
 
-/// A small file next to the database that records how far the database got, so that a log with an unreadable tail is
-/// not mistaken for a complete one (safety rule 15).
+/// A small file next to the database that records the database's progress. The file prevents a log with an unreadable
+/// tail from being mistaken for a complete log (safety rule 15).
 ///
-/// It is written after each synced batch, so it is never ahead of an intact database, and it is synced once per second.
+/// The file is written after each synced batch, so it is never ahead of an intact database. It is synced once a second.
 /// It is exact after a killed process. After a power failure it may be up to a second behind, which can hide a loss but
 /// never reports a false one. Writes alternate between two slots:
 ///

@@ -58,7 +58,7 @@ public final class IndexWalk {
         check()
     }
 
-    /// Fails if iteration ended early because of an error, so that it is not mistaken for the end of the rows.
+    /// Fails if an error ended the iteration early, so that callers don't mistake the error for the end of the rows.
     private func check() {
         if !rows.isValid { store.reading { _ in try rows.check() } }
     }

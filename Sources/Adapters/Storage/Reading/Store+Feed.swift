@@ -12,9 +12,9 @@ extension Store {
 
     /// Returns a page of this store's feed, in order.
     ///
-    /// The page ends before any row that is not yet on disk or not known to be chosen, so that a cursor never skips a
-    /// change. In that case `next` is below `range.through`, the page may be empty, and the rest becomes available
-    /// shortly. Registers with a newer acceptance are omitted, because they appear later in the feed.
+    /// The page ends before the first row that is not yet on disk or not known to be chosen. This keeps a cursor from
+    /// skipping a change. When a page ends early, `next` is below `range.through`, the page may be empty, and the rest
+    /// becomes available shortly. Registers with a newer acceptance are omitted, because they appear later in the feed.
     ///
     /// - Parameters:
     ///   - range: The requested positions.

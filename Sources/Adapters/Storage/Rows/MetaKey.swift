@@ -14,8 +14,8 @@ enum MetaKey {
     /// Set to 1 once the store is known to have lost votes or promises.
     static let quarantine = [UInt8]("quarantine".utf8)
 
-    /// The membership that this store has entered, and the one that it has sealed its earlier epochs for. Each value is
-    /// the content of that membership's register.
+    /// `membership` holds the membership that this store has entered. `sealed` holds the membership for which this
+    /// store has sealed its earlier epochs. Each value is the content of that membership's register.
     static let membership = [UInt8]("membership".utf8)
     static let sealed = [UInt8]("sealed".utf8)
 

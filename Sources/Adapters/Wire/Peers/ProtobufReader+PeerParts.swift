@@ -12,7 +12,8 @@ extension ProtobufReader {
         return key
     }
 
-    /// With `mayBeFloor`, for the promise that blocks a ballot: that may be the floor of a node that restarted.
+    /// Reads a ballot. Set `mayBeFloor` when reading the promise that blocked a ballot, because that promise may be the
+    /// floor of a restarted node.
     mutating func ballot(_ name: String, mayBeFloor: Bool = false) throws(WireError) -> Ballot {
         var reader = try message()
         var epoch: UInt64 = 0

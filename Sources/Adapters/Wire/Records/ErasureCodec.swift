@@ -52,8 +52,8 @@ public enum ErasureCodec {
     /// Returns a record followed by its rules, and preceded by a mark if it is an erased version.
     ///
     /// - Parameters:
-    ///   - record: An encoded record. Rules and a mark that it has already are dropped.
-    ///   - rules: All of its rules.
+    ///   - record: An encoded record. Any rules or mark already in the record are dropped.
+    ///   - rules: All of the record's erasure rules.
     ///   - mark: `nil` for a new version.
     /// - Returns: The content of the version.
     public static func content(_ record: [UInt8], rules: [ErasureRule], mark: ErasureMark? = nil) -> [UInt8] {
@@ -92,7 +92,8 @@ extension Version {
         return number <= last && mark.hash == hash
     }
 
-    /// The same version under its original hash, if it is an erased one whose hash was computed from its content.
+    /// This version with its original hash restored. Use this for an erased version whose hash was computed from its
+    /// content. A version that was not erased is returned unchanged.
     var withOriginalHash: Version {
         guard let mark = ErasureCodec.mark(in: content) else { return self }
         return Version(number: number, base: base, content: content, hash: mark.hash)

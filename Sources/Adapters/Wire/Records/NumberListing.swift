@@ -2,7 +2,8 @@ public import Numbering
 
 /// The fields of a number's record from which its index rows are built.
 ///
-/// Every node builds these rows for every version that it accepts, so they are decoded without the rest of the record.
+/// Every node builds index rows for every version that it accepts, so these fields are decoded without the rest of the
+/// record.
 public struct NumberListing: Hashable, Sendable {
     public let number: TelephoneNumber
     public let state: NumberState
@@ -15,8 +16,8 @@ public struct NumberListing: Hashable, Sendable {
     public let customer: CustomerID?
     public let port: NumberPort?
     public let certificate: NumberCertificate?
-    /// Whether the record has PINs, ports, contacts or locks, or just lost its last lock, so that it needs a full
-    /// decode.
+    /// Whether the record needs a full decode. This is true if the record has PINs, ports, contacts or locks, or has
+    /// just lost its last lock.
     public let hasProtection: Bool
 }
 

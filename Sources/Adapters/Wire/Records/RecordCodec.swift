@@ -4,10 +4,10 @@ import Numbering
 ///
 /// Each record has exactly one encoding. A sparse number record takes less than 100 bytes.
 ///
-/// Fields that a newer node wrote survive a change by an older node, provided that `encode` receives the content that
-/// the change started from. Top-level fields whose numbers are higher than all known ones are copied unchanged. Unknown
-/// fields in nested messages, such as a certificate or a contact, are not copied, so add new fields at the top level.
-/// An unknown enumeration value is rejected, so upgrade all nodes before using a new one.
+/// When an older node changes a record, it preserves the fields that a newer node wrote. For this to work, `encode`
+/// must receive the content from before the change. Top-level fields whose numbers are higher than all known ones are
+/// copied unchanged. Unknown fields in nested messages, such as a certificate or a contact, are not copied, so add new
+/// fields at the top level. An unknown enumeration value is rejected, so upgrade all nodes before using a new one.
 public enum RecordCodec {
     /// The maximum size of a record in bytes, which is the limit for a version's content.
     public static let byteLimit = PeerBatchCodec.contentByteLimit

@@ -58,7 +58,8 @@ struct APIOperation: Sendable {
     var takesVersion = false
     /// Whether the response contains a newly generated secret or reveals something about a secret.
     var answersSecret = false
-    /// Whether the route supports a dry run, which requires that it change one record and return that record.
+    /// Whether the route supports a dry run. To support dry runs, a route must change one record and return that
+    /// record.
     var takesDryRun: Bool { takesVersion && !answersSecret }
     /// Whether the response carries the record's version as `ETag`.
     var hasVersion = false

@@ -16,8 +16,8 @@ extension RegistryClient {
     /// - Parameters:
     ///   - name: What the key is for.
     ///   - role: `carrier`, `ocnManager`, `systemAdministrator` or `auditor`.
-    ///   - ocn: The carrier. Use `nil` for the caller's own, and for system administrator keys.
-    ///   - scopes: The allowed operations, or `nil` for all that the role permits except `eraseData`.
+    ///   - ocn: The carrier. Use `nil` for the caller's own carrier or for a system administrator key.
+    ///   - scopes: The allowed operations. `nil` allows every operation that the role permits except `eraseData`.
     ///   - expiresAt: An RFC 3339 time, or `nil` to never expire.
     ///   - id: The idempotency key, or `nil` to generate one.
     /// - Returns: The key's record and token.

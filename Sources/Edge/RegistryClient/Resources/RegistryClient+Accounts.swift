@@ -32,7 +32,7 @@ extension RegistryClient {
     ///   - mail: The user's email address.
     ///   - name: The user's name.
     ///   - role: `carrier`, `ocnManager`, `systemAdministrator`, `customer` or `auditor`.
-    ///   - ocn: The carrier. Use `nil` for the caller's own, and for system administrator accounts.
+    ///   - ocn: The carrier. Use `nil` for the caller's own carrier or for a system administrator account.
     ///   - customer: The user's customer, for the `customer` role.
     ///   - id: The idempotency key, or `nil` to generate one.
     /// - Returns: The new account.

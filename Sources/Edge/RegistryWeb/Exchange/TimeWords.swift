@@ -71,7 +71,8 @@ enum TimeWords {
         return "\(weekday(reading)), \(date(reading)), \(timeOfDay(reading)) \(abbreviation(of: zone))"
     }
 
-    /// Like `clock`, but shows midnight as 11:59 PM the day before, so that it isn't read as one more day to respond.
+    /// Like `clock`, but shows midnight as 11:59 PM on the previous day. Otherwise, readers might think that they have
+    /// one more day to respond.
     static func deadline(_ time: Timestamp, _ zone: CivilZone) -> String {
         let isMidnight = zone.reading(time).millisecondsSinceEpoch % 86_400_000 == 0
         return clock(isMidnight ? time.adding(milliseconds: -60_000) : time, zone)

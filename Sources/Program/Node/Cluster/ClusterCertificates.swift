@@ -4,8 +4,8 @@ import PeerTransport
 
 /// Lists and renews the certificates in a folder created by `ClusterFiles.create`.
 ///
-/// Renewal reuses the existing key, so keys never have to move. To renew a node on another machine, copy only its
-/// `node.pem`, which is not secret, renew it here and copy it back.
+/// Renewal reuses the existing key, so keys never have to move. To renew the certificate of a node on another machine,
+/// copy only that node's `node.pem` here. The file is not secret. Renew the certificate, then copy the file back.
 public struct ClusterCertificates {
     public struct Entry: Hashable, Sendable {
         public let file: String

@@ -20,7 +20,7 @@ package struct ConnectionLimits: Sendable {
         self.count = count
     }
 
-    /// Connections that are kept free of requests in progress, so that a new client always finds one to evict. It is
-    /// also how many connections a listener accepts at once.
+    /// The number of connections that are kept free of requests in progress. This reserve ensures that there is always
+    /// a connection to evict for a new client. It is also how many connections a listener accepts at once.
     var headroom: Int { min(max(count / 8, 1), 256) }
 }

@@ -1,6 +1,7 @@
 import Glibc
 
-/// How a node divides its file descriptors, so that no listener can take the ones that the store and the peers need.
+/// How a node divides its file descriptors. The budget keeps listeners from using the descriptors that the store and
+/// the peers need.
 ///
 /// The shares add up to 30/32 of what is left after the fixed part, including the connections that the API listener
 /// accepts past its limit. The rest covers files that RocksDB holds open while it reads or compacts them.

@@ -82,7 +82,8 @@ final class ErasureSweeper: Sendable {
         let start = ContinuousClock.now
         let keys = Set(jobs.map(\.key))
         let hasIndexRows = keys.contains(where: RegistryIndex.hasPersonalRows)
-        // A node that crashed before it learned that a version was chosen still has that version's index rows.
+        // A node may have crashed before learning that a version was chosen. Such a node still has the index rows of
+        // that version.
         for prefix in RegistryIndex.personalPrefixes where hasIndexRows {
             store.removeStaleIndexRows(prefix: prefix, rules: .registry) { row in
                 RegistryIndex.owner(ofPersonalRow: row).flatMap { keys.contains($0) ? $0 : nil }

@@ -7,8 +7,8 @@ enum HistoryChain {
     ///   - own: This node's chosen versions in the range, in ascending order.
     ///   - numbers: The range of version numbers.
     ///   - next: The version that follows the range, if it is known and trusted.
-    ///   - others: Versions from any node, in any order, each with the hash of its content. One is used only if its
-    ///     successor refers to its hash.
+    ///   - others: Versions from any node, in any order, each with the hash of its content. A version is used only if
+    ///     its successor refers to that hash.
     /// - Returns: The versions in ascending order, omitting any that no node had.
     package static func complete(
         _ own: [Version],

@@ -23,8 +23,8 @@ extension ReplicaDriver {
     /// The erasure rules of the version that this node knows to be chosen.
     func redaction(of key: RegisterKey) -> Redaction { Redaction(key, current: chosenLocally(key)?.version) }
 
-    /// Fills the gaps in part of a history, working backward. A version is trusted if its successor names its hash, so
-    /// the walk starts at a version that this node has.
+    /// Fills the gaps in part of a history, working backward. A version is trusted if the next version contains its
+    /// hash. The walk therefore starts at a version that this node already has.
     private func whole(_ own: [Version], of key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> [Version] {
         var trusted = own.last { $0.number == numbers.upperBound }
         if trusted == nil {

@@ -5,9 +5,9 @@ import RegistryAPI
 
 /// Follows changes to numbers, builds webhook events and queues them.
 ///
-/// Each webhook has its own position in this node's feed, and webhooks that are up to date share reads. A webhook whose
-/// receiver is slow or down stops reading once its queue is full and resumes later, so it costs the others no memory or
-/// time.
+/// Each webhook has its own position in this node's feed, and webhooks that are up to date share reads. If a receiver
+/// is slow or down, its webhook stops reading when the queue is full and resumes later. That receiver therefore costs
+/// the other webhooks no memory or time.
 package actor HookFeed {
     private let registry: Registry
     private let sender: MessageSender

@@ -3,7 +3,7 @@ import Numbering
 import Registry
 import Synchronization
 
-/// Replicates the delivery status of messages, so that a node that takes over knows what was sent.
+/// Replicates the delivery status of messages. A node that takes over delivery then knows which messages were sent.
 ///
 /// The index already records that a message is due, as part of the change that causes it. This store keeps only the
 /// outcome. Messages with codes stay in memory, because no other node may see them.
