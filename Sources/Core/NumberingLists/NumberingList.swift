@@ -59,7 +59,7 @@ extension NumberingList {
         }
     }
 
-    // Inlinable so that other modules can specialize it, because it runs for every row of every list.
+    // This runs for every row of every list, so it is inlinable to let other modules specialize it.
     @inlinable
     public func read(_ record: CSVRecord) -> ListRow<Entry> {
         if let problem = record.problem { return .malformed(problem.description) }

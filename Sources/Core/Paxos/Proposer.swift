@@ -113,8 +113,8 @@ public struct Proposer: Hashable, Sendable {
 
     /// Starts at phase 2, building on a chosen version that this node proposed.
     ///
-    /// The quorum that accepted `own` has implicitly promised the next ballot (`Ballot.next`), and would report `own`
-    /// in that promise, so phase 1 is unnecessary.
+    /// The quorum that accepted `own` has implicitly promised the next ballot (`Ballot.next`). Its promises would
+    /// report `own`, so phase 1 is unnecessary.
     ///
     /// - Parameters:
     ///   - own: A chosen acceptance that this node proposed. No earlier attempt may have been started on it.

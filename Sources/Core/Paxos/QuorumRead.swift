@@ -1,10 +1,10 @@
 /// A linearizable read that writes nothing. It asks all voters for their latest acceptance and completes when a quorum
 /// reports the same ballot.
 ///
-/// A ballot that a quorum accepted is chosen. The result is also current: any change acknowledged before the read began
-/// is held by a quorum, that quorum intersects the one that replied, and accepted ballots never decrease. A quorum that
-/// reports *no* acceptance also counts as agreement. If the replies disagree, the highest ballot among them proves
-/// nothing.
+/// A ballot that a quorum accepted is chosen. The result is also current, because a quorum holds every change that was
+/// acknowledged before the read began. That quorum intersects the quorum that replied, and accepted ballots never
+/// decrease. A quorum that reports *no* acceptance also counts as agreement. If the replies disagree, the highest
+/// ballot among them proves nothing.
 ///
 /// See `docs/internals/PROTOCOL.md`, "Reads".
 public struct QuorumRead: Hashable, Sendable {

@@ -1,7 +1,7 @@
 import Paxos
 
-/// The in-memory state of a register that its stored row does not fully describe, because the register has an open
-/// promise or an acceptance that is not yet durable or not yet settled.
+/// The in-memory state of a register whose stored row does not fully describe it. Such a register has an open promise,
+/// or an acceptance that is not yet durable or not yet settled.
 struct LiveRegister {
     var acceptor: Acceptor
     /// The replication log position of the current acceptance, or 0 if there is none.

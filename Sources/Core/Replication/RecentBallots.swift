@@ -3,9 +3,9 @@ import Paxos
 /// A cache of the accepted ballots of registers recently evicted from memory. It saves a store lookup for each entry in
 /// a peer's replication log.
 ///
-/// A cached ballot is never higher than the stored one. A row changes only while its register is live, and evicting the
-/// register again refreshes the cache, so the entry of a register that is not live is current. The cache is
-/// direct-mapped: a new entry replaces the one in its slot.
+/// A cached ballot is never higher than the stored one. A row changes only while its register is live, and each
+/// eviction refreshes the cache. So if a register is not live, its cache entry is current. The cache is direct-mapped:
+/// a new entry replaces the one in its slot.
 struct RecentBallots {
     private let seed: UInt64
     private let mask: Int

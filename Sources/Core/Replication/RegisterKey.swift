@@ -1,8 +1,8 @@
 /// Identifies a register: one letter for the kind of record, followed by the record's key, as in `n12125550123`.
 ///
-/// A key is 1 to 255 bytes of printable ASCII. Keys of up to 15 bytes, which includes almost every telephone number,
-/// are stored inline in two machine words, because a node compares, hashes and copies each key dozens of times per
-/// decision.
+/// A key is 1 to 255 bytes of printable ASCII. A node compares, hashes and copies each key dozens of times per
+/// decision, so keys of up to 15 bytes are stored inline in two machine words. That covers almost every telephone
+/// number.
 public struct RegisterKey: Hashable, Comparable, Sendable, CustomStringConvertible {
     public static let longest = 255
 
@@ -110,8 +110,8 @@ public struct RegisterKey: Hashable, Comparable, Sendable, CustomStringConvertib
         return longer.reduce(mixed.high ^ mixed.low) { ($0 ^ UInt64($1)) &* 0x0000_0100_0000_01b3 }
     }
 
-    /// Like `hash(seed:)`, but gives consecutive hashes to up to eight keys that differ only in their last character,
-    /// so that the numbers of a bulk order share a cache line.
+    /// Like `hash(seed:)`, but up to eight keys that differ only in their last character get consecutive hashes. This
+    /// lets the numbers of a bulk order share a cache line.
     func neighbourlyHash(seed: UInt64) -> UInt64 {
         guard isInline, count > 8 else { return hash(seed: seed) }
         let shift = UInt64(128 - 8 * count)

@@ -19,8 +19,8 @@ extension Replica {
         /// This node has merged all of the peer's acceptances up to this log position.
         var cursor: UInt64
         var isComplete = false
-        /// Whether the peer had already activated the epoch when it replied. Until it has, the peer is polled
-        /// repeatedly, because a node that can no longer reach a sealed majority needs a peer that has activated.
+        /// Whether the peer had already activated the epoch when it replied. This node keeps polling until the peer has
+        /// activated. If a sealed majority is no longer reachable, this node needs an activated peer instead.
         var isActive = false
         var askedAt: Moment?
     }
@@ -181,8 +181,8 @@ extension Replica {
         configuration.membership = membership
         succession = nil
         quickest = nil
-        // If this store was in this epoch before and lost that state, its earlier promises are still covered by the
-        // round bound that it started with.
+        // This store may have been in this epoch before and lost that state. In that case, the round bound that the
+        // store started with still covers its earlier promises.
         floor = .floor(epoch: membership.epoch, round: floor.round)
         rangePromises.removeAll()
         rangeOrder = FIFO()

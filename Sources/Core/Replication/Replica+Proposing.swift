@@ -54,14 +54,14 @@ extension Replica {
         broadcast(.prepare(key, ballot), after: commitCovering(ballot.round))
     }
 
-    /// Skips phase 1 if this node proposed the register's current version. The quorum that accepted that ballot has
-    /// implicitly promised its next step, so the change takes one round trip and one fsync.
+    /// Skips phase 1 if this node proposed the register's current version. The quorum that accepted that version's
+    /// ballot has implicitly promised the ballot's next step, so the change takes one round trip and one fsync.
     ///
-    /// No lease is involved, because the local acceptor's state is sufficient evidence. If it holds the version, knows
-    /// that it is chosen and has promised nothing since, then the next step is unused: the local acceptor handles each
-    /// of this node's ACCEPTs as it is sent, so even a failed attempt would have changed its state. After a restart,
-    /// the floor is above the ballot. With a full disk, the acceptor drops ACCEPTs and could not detect a reuse, so the
-    /// shortcut is disabled.
+    /// No lease is involved, because the local acceptor's state is sufficient evidence. The next step is unused if the
+    /// local acceptor holds the version, knows that the version is chosen, and has promised nothing since. This is
+    /// because the acceptor handles each of this node's ACCEPTs as it is sent, so even a failed attempt would have
+    /// changed the acceptor's state. After a restart, the floor is above the ballot. With a full disk, the acceptor
+    /// drops ACCEPTs and could not detect a reuse, so the shortcut is disabled.
     ///
     /// This applies only to numbers. Two-phase deactivation relies on a fresh round for each confirmation
     /// (docs/internals/decisions/0006-closing.md).

@@ -85,9 +85,9 @@ public struct Replica: ~Copyable {
     var settled: SettledPrefix
     var writtenSettledThrough: UInt64
     var peers: [NodeID: Peer]
-    /// The peer that this node is catching up from, chosen because its log listed versions that are missing here. Only
-    /// this peer is asked for pages with versions. With two sources, each would defer to the other and catch-up would
-    /// stall.
+    /// The peer that this node is catching up from. It was picked because its log listed versions that this node lacks.
+    /// Only this peer is asked for pages with versions. With two sources, each would defer to the other and catch-up
+    /// would stall.
     var catchingUpFrom: NodeID?
     /// All nodes that this one communicates with, excluding itself.
     var others: [NodeID] = []

@@ -4,7 +4,8 @@ import Numbering
 public enum AuthenticationError: Error, Hashable, Sendable {
     /// The token is malformed, or has an unknown ID or a wrong secret. The error does not reveal which.
     case unknownToken
-    /// The key or a key that made it was revoked, or the account that made it lost the right to it; the session was ended.
+    /// For a key: the key or one of the keys that created it was revoked, or the account that created it lost the right
+    /// to that key. For a session: the session was ended.
     case revoked
     case expired
 }

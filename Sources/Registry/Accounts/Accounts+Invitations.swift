@@ -5,8 +5,8 @@ import Wire
 /// A newly issued one-time code.
 public struct IssuedCode: Sendable {
     public let expiresAt: Timestamp
-    /// The code for the inviter to pass on. It is `nil` if the code is delivered directly, or if an earlier attempt of
-    /// the request generated it, because only that attempt knew it.
+    /// The code for the inviter to pass on. It is `nil` if the code is delivered directly. It is also `nil` if an
+    /// earlier attempt of the request generated the code, because only that attempt knew the code.
     public let code: AccessCode?
     /// Whether the code is or was sent to its recipient in a message.
     public var isDelivered = true

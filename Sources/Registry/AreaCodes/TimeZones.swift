@@ -8,8 +8,8 @@ import Numbering
 package enum TimeZones {
     static let rule = "must be a tz database zone, such as America/New_York, or a NANPA zone, such as E, EC or UTC-10"
 
-    /// Ordered from the zone whose clock is furthest behind, so that a multi-zone deadline passes only when it has
-    /// passed everywhere. Newfoundland's letter appears only with areas that are mostly Atlantic.
+    /// The zone whose clock is furthest behind comes first, so that a deadline that spans several zones expires only
+    /// after it has passed in all of them. Newfoundland's letter appears only with areas that are mostly Atlantic.
     private static let letters: [(Character, name: String)] = [
         ("P", "America/Los_Angeles"), ("M", "America/Denver"), ("C", "America/Chicago"), ("E", "America/New_York"),
         ("A", "America/Halifax"), ("N", "America/Halifax"),

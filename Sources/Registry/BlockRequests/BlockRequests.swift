@@ -80,7 +80,7 @@ public final class BlockRequests: Sendable {
 
     /// Grants the carrier an unheld block and marks its request as resolved.
     ///
-    /// If the second step fails, a retry completes it, because granting a carrier a block that it already holds
+    /// If the second step fails, a retry completes that step, because granting the same block to the same carrier again
     /// succeeds.
     public func grant(
         _ id: BlockRequestID,

@@ -9,7 +9,7 @@ public struct CertificateEnding: Sendable {
     public let since: Timestamp
     /// An ID that is the same on every node and differs for each warning.
     public let cause: String
-    /// The node that sends the warning, which is the one that accepted the certificate.
+    /// The node that accepted the certificate. That node sends the warning.
     public let node: UInt16
 }
 

@@ -47,7 +47,8 @@ final class EndedCertificates: Sendable {
         return list
     }
 
-    /// Refuses a certificate that the number lost earlier, because it stays on the revocation list until it expires.
+    /// Refuses a certificate that the number lost earlier. Such a certificate stays on the revocation list until it
+    /// expires.
     /// Source: RFC 5280, section 3.3.
     func refusal(of certificate: NumberCertificate, for number: TelephoneNumber) async -> Refusal? {
         guard let row = RegistryIndex.row(of: certificate, number).flatMap(RegistryIndex.pastCertificate),

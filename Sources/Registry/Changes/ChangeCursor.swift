@@ -2,9 +2,9 @@ import Replication
 
 /// A client's position in the change feed: one position in the log of each relevant store.
 ///
-/// A position for store S means that the client has seen everything in S's log up to that point, from S or from a node
-/// that replicated it. The client can therefore resume on any node that the cursor names. It may see some changes twice
-/// but misses none. Store IDs are permanent.
+/// A position for store S means that the client has seen everything in S's log up to that point. The client may have
+/// read those changes from S or from a node that replicated them. The client can therefore resume on any node that the
+/// cursor names. It may see some changes twice but misses none. Store IDs are permanent.
 public struct ChangeCursor: Hashable, Sendable, CustomStringConvertible {
     /// The position in each store's feed. Holds at most `maximumStores` entries.
     private(set) var positions: [StoreID: UInt64]

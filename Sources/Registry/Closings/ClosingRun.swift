@@ -1,7 +1,7 @@
 import Synchronization
 import Replication
 
-/// Tracks the two-phase deactivations that this node is working on, so that each has one worker.
+/// Tracks the two-phase deactivations in progress on this node, so that each deactivation has only one worker.
 final class ClosingRun: Sendable {
     private let keys = Mutex<Set<RegisterKey>>([])
 

@@ -8,9 +8,9 @@ private struct OpenClosing {
     let operation: Numbering.Operation
     let closing: Closing
     let step: ClosingStep
-    /// The round of the ballot under which this node holds the record. Once all nodes have confirmed, it is higher than
-    /// the round of any older command, because each node confirms with its own proposal after its older commands have
-    /// finished.
+    /// The round of the ballot under which this node holds the record. Each node confirms with its own proposal after
+    /// its older commands have finished. So once all nodes have confirmed, this round is higher than the round of any
+    /// older command.
     let round: UInt64
     /// The membership epoch in which this state was observed.
     let epoch: UInt32

@@ -7,7 +7,8 @@ extension OrderJob {
     static let erasedContent = Array("order-job erased\n".utf8)
 }
 
-/// A job stores its requester's address, its filters and the field values that it sets, so a finished job is erased whole.
+/// A finished job is erased completely, because it stores its requester's address, its filters and the field values
+/// that it sets.
 extension Erasures {
     /// How long a finished job's progress and results can be read.
     private static let jobDays = 30

@@ -91,7 +91,7 @@ extension Records {
             if !effective.isEmpty { report.versions += 1 }
             if !record.erase(by: scope.widest, version: version).isEmpty { report.remainingVersions += 1 }
         }
-        // A node that is offline may have the versions that are missing here, so they get their rule unseen.
+        // An offline node may have the versions that are missing here, so add a rule for them without reading them.
         if let first = missing.min() {
             let earlier = ErasureCodec.rules(in: current.content)
             for var rule in scope.rules where rule.through >= first {

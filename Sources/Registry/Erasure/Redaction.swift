@@ -5,7 +5,8 @@ import Wire
 
 /// Applies the erasure rules of a record's current version to its earlier versions.
 ///
-/// A node uses it on everything that enters or leaves its history, so erased data never returns from a peer that is behind.
+/// A node applies the rules to everything that enters or leaves its history, so a lagging peer can never bring erased
+/// data back.
 public struct Redaction: Sendable {
     public let rules: [ErasureRule]
     /// `nil` for an erased job, whose earlier versions keep nothing but their hashes.

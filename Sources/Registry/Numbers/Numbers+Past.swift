@@ -54,8 +54,9 @@ extension Numbers {
 
     /// Returns the version that was current at a time, or `.rejected(.notAssigned)` if there was none yet.
     ///
-    /// Timestamps never decrease along a chain, so this is the last version not after that time, unless unavailable
-    /// versions lie between it and the next. Histories can be long, so it uses binary search.
+    /// Timestamps never decrease along a chain, so the result is the last version written at or before that time. The
+    /// exception is when versions between that version and the next available one are missing. Histories can be long,
+    /// so this method uses binary search.
     func standing(at time: Timestamp, of key: RegisterKey) async -> Answer<Versioned<NumberRecord>> {
         guard let last = records.registers.local(key)?.version.number else { return .rejected(.notAssigned) }
         var standing: Versioned<NumberRecord>?

@@ -3,8 +3,8 @@ import Paxos
 import Replication
 
 extension Records {
-    /// Returns the version in which the number last began aging, unless its carrier reclaimed it before it became
-    /// available. Histories can be long, so it searches from the end.
+    /// Returns the version in which the number last began aging, unless the carrier then reclaimed the number before it
+    /// became available. Histories can be long, so this method searches from the end.
     func lastDisconnection(of key: RegisterKey) async -> NumberRecord? {
         guard var end = registers.local(key)?.version.number else { return nil }
         var aging: NumberRecord?

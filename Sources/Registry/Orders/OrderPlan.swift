@@ -18,7 +18,8 @@ struct OrderPlan: Equatable {
         key("\(request.caller.actor) \(request.id)" + (part == 0 ? "" : " \(part)"))
     }
 
-    /// Returns the key of an order's plan that all keys and accounts of the carrier share, so that any of them can retry.
+    /// Returns the shared register key of an order's plan. All of the carrier's API keys and accounts use this key, so
+    /// any of them can retry the order.
     static func sharedKey(_ request: RegistryRequest) -> RegisterKey {
         key("\(request.caller.principal) \(request.id)")
     }

@@ -40,7 +40,8 @@ extension PortOrders {
         }
     }
 
-    /// Compares a PIN with the one that most of the numbers share, which takes one slow hash regardless of their count.
+    /// Compares a PIN with the PIN that most of the numbers share. This takes one slow hash, regardless of how many
+    /// numbers there are.
     /// A wrong PIN is counted against the first of those numbers. After five, PIN orders with that number are blocked
     /// for an hour.
     private func compare(
@@ -68,7 +69,7 @@ extension PortOrders {
             } catch {
                 return .unavailable(.overloaded)
             }
-            // A request that had a wrong PIN keeps that result, so a client cannot try many PINs as one request.
+            // After a wrong PIN, a retry gets the same result, so a client cannot try many PINs as one request.
             let wasWrong =
                 first?.requests.entry(for: request.id, of: Requester(request.caller))?.operation == .refusePIN
             if isRight, !wasWrong, let right = first.flatMap(hash) {

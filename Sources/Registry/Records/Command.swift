@@ -40,8 +40,8 @@ struct Command<Record: StoredRecord>: Sendable {
         }
     }
 
-    /// The command with the port order that may affect it, so that commands need not know about orders. `order` is
-    /// `nil` if it has not been read yet.
+    /// Wraps this command to account for the port order that may affect it, so that commands need not know about
+    /// orders. `order` is `nil` if it has not been read yet.
     func under(_ order: PortOrderRecord?, at now: Timestamp) -> Command {
         Command(key: key) { [decide] current, version in
             Record.decide(current, version, at: now, under: order, by: decide)

@@ -1,6 +1,7 @@
 import Synchronization
 
-/// Counts commands in progress, so that a deactivation can wait for those that started before this node learned of it.
+/// Counts commands in progress. A deactivation uses the count to wait for commands that started before this node
+/// learned of the deactivation.
 ///
 /// A command enters before it reads the tables and leaves when it has an outcome.
 final class CommandsUnderWay: Sendable {

@@ -9,7 +9,7 @@ import Numbering
 public struct PasskeyAnswer: Sendable {
     /// The passkey's ID.
     public var id: [UInt8]
-    /// The client data, which is JSON in which the browser describes the request that it received.
+    /// The client data: the browser's JSON description of the request that it received.
     public var clientData: [UInt8]
     /// The authenticator data that the device produced.
     public var deviceData: [UInt8]
@@ -82,8 +82,8 @@ public struct PasskeyAnswer: Sendable {
     }
 }
 
-/// The challenge that a device signs. It is derived from the visitor's secret, so that every node can compute it, and
-/// from the time, so that an old response is rejected.
+/// The challenge that a device signs. The challenge is derived from the visitor's secret, so every node can compute it.
+/// It also depends on the time, so an old response is rejected.
 public enum PasskeyChallenge {
     private static let lifetime: UInt64 = 300_000
 

@@ -3,7 +3,7 @@ import Replication
 import Synchronization
 import Wire
 
-/// Tracks which key and session uses are being recorded, so that many concurrent requests cause only one write.
+/// Tracks the API keys and sessions whose use is being recorded, so that many concurrent requests cause only one write.
 final class UseRecorder: Sendable {
     /// The number of milliseconds to wait before retrying a failed write.
     static let pause: Int64 = 60_000

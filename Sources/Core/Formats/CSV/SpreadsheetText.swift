@@ -13,8 +13,8 @@ enum SpreadsheetText {
         }
     }
 
-    /// Whether a cell must be written with a leading apostrophe. A cell that already looks escaped gets another one, so
-    /// that it survives a round trip.
+    /// Whether a cell must be written with a leading apostrophe. A cell that already looks escaped gets a second
+    /// apostrophe, so that its text survives a round trip.
     static func needsApostrophe(_ text: String) -> Bool {
         guard let first = text.utf8.first, first == apostrophe || begins(first) else { return false }
         return begins(text.utf8.first { $0 != apostrophe }) && !isFigure(text)

@@ -59,7 +59,7 @@ public struct IssueAccessCode: Sendable {
 
     /// Whether the inviter may see the code, which would let the inviter log in to the account.
     ///
-    /// System administrators may see it for staff accounts that are in use, because that is how a password is recovered
+    /// System administrators may see the code for a staff account that is in use. That is how a password is recovered
     /// on clusters that do not send email.
     public func mayShowCode(of record: AccountRecord) -> Bool {
         let isRecovery = context.caller.role == .systemAdministrator && !record.role.isServed

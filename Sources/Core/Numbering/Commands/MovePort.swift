@@ -90,7 +90,8 @@ public struct MovePort: Sendable {
             }
             let time = context.time(after: record)
             let move = try permitted(port, at: time)
-            // A port that is reopened must pass what a new one must, above all a lock that was set in the meantime.
+            // A reopened port must pass the same checks as a new port. In particular, the number may have been locked
+            // in the meantime.
             if move.to.isOpen, !port.isOpen,
                 let obstacle = record.obstaclesToPorting(to: port.gaining, gainingRecord, at: context.now).first
             {

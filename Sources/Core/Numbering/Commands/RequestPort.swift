@@ -4,8 +4,8 @@
 /// be fast. The check, attempt count and port are a single change to the number's record, which serializes attempts: of
 /// 1,000 concurrent wrong PINs on any nodes, five are counted and the rest are locked out.
 ///
-/// A request ID that was used with a wrong PIN keeps that result whatever PIN is sent later, so a client cannot try
-/// many PINs as one request. A wrong PIN is recorded and reported the same way whether or not the number has a PIN.
+/// After a wrong PIN, the same request ID gets the same result, even with a different PIN. A client therefore cannot
+/// try many PINs as one request. A wrong PIN is recorded and reported the same way whether or not the number has a PIN.
 /// Source: RFC 9154; rules K1 to K3, T1, T3 and T5 of `docs/concepts/PORTING.md`.
 public struct RequestPort: Sendable {
     /// The result of comparing the submitted PIN.

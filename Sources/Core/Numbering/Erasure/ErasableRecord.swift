@@ -52,7 +52,7 @@ extension NumberRecord: ErasableRecord {
         }
     }
 
-    /// Copies what stays, so that a field added later is erased unless it is listed here.
+    /// Copies only the fields to keep, so that a field added later is erased unless it is listed here.
     private var publicFacts: NumberRecord {
         var record = emptied(id: id, gusi: gusi, state: state, ocn: ocn, at: createdAt)
         record.stateUntil = stateUntil

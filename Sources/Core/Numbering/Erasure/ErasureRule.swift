@@ -1,7 +1,7 @@
 /// An instruction to remove personal data from a record's earlier versions.
 ///
-/// The version that orders an erasure stores its rules, and every later version carries them along. Any node that has the
-/// current record therefore knows what it must not keep, however long it was offline. See `docs/guides/ERASURE.md`.
+/// The version that orders an erasure stores its rules, and every later version carries them along. A node that has the
+/// current record therefore knows which data to erase, even after a long time offline. See `docs/guides/ERASURE.md`.
 public struct ErasureRule: Hashable, Sendable {
     /// The kind of data that a rule removes. The raw value is its name in the API.
     public enum Subject: String, CaseIterable, Sendable {

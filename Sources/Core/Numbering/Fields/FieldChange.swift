@@ -15,9 +15,9 @@ public struct FieldChange: Hashable, Sendable {
 
 /// Returns the fields that differ between two versions of a record, in `NumberField` order.
 ///
-/// The result omits `updated_at` and `version`, which always change and which the history already shows, and
-/// `assignee`, which is not stored. A certificate counts as changed when its chain changes. Pass `nil` as `old` for the
-/// first version.
+/// The result omits `updated_at` and `version`, because they always change and the history already shows them. It also
+/// omits `assignee`, which is not stored. A certificate counts as changed when its chain changes. Pass `nil` as `old`
+/// for the first version.
 public func differences(from old: NumberRecord?, to new: NumberRecord) -> [FieldChange] {
     NumberField.allCases.compactMap { field in
         guard field != .updatedAt else {

@@ -1,6 +1,6 @@
 extension CommandContext {
-    /// Decides a command on a held or quarantined number. It checks, in order, for an idempotent retry, that the number
-    /// exists, that the caller is authorized, that the state allows the command and that the version matches.
+    /// Decides a command on a held or quarantined number. It first checks for an idempotent retry. Then it checks, in
+    /// order, that the number exists, the caller is authorized, the state allows the command, and the version matches.
     ///
     /// `digest` identifies the request's content. `change` produces the next version of the record except for its
     /// state, which comes from the life cycle row. It returns `nil` if the record already matches the request, and can

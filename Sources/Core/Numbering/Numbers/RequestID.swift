@@ -7,7 +7,8 @@ public struct RequestID: Hashable, Sendable, CustomStringConvertible {
     /// The maximum length in characters.
     public static let maximumLength = 64
 
-    // Inlinable so that other modules can specialize it: it runs for every request ID of every record that is read.
+    // Inlinable so that other modules can specialize it. This initializer runs for every request ID in every record
+    // that is read.
     /// Returns `nil` if `text` is empty, is longer than 64 characters, or contains a space, control or non-ASCII
     /// character.
     @inlinable

@@ -44,9 +44,9 @@ extension NumberRecord {
 
     /// Runs a command on a number that may be bound to a port order.
     ///
-    /// Every command goes through this method, so commands don't need to know about orders, and none can remove a
-    /// number from an order that still depends on it. `order` comes from a quorum read, or is `nil` if it has not been
-    /// read yet. `command` decides from the current record and its version.
+    /// Every command goes through this method, so commands don't need to know about orders. The method also prevents
+    /// any command from removing a number from an order that still depends on that number. `order` comes from a quorum
+    /// read, or is `nil` if it has not been read yet. `command` decides from the current record and its version.
     public static func decide(
         _ current: NumberRecord?,
         _ version: UInt64,

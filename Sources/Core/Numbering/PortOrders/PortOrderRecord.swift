@@ -1,10 +1,10 @@
 /// An order that ports multiple numbers from one carrier to another atomically. Exactly the numbers that are in the
 /// order at its due date are ported.
 ///
-/// The order is authoritative for its numbers. They are bound to it (`NumberPort.order`), and their ports never advance
-/// on their own, so every change to the order is a single write to one record and applies to all numbers or none. A
-/// removed number never rejoins the order, and a closed order never changes, so acting on a stale read is safe. See
-/// `docs/concepts/PORTING.md`, "Orders", and rule 30 of `docs/internals/PROTOCOL.md`.
+/// The order is authoritative for its numbers. The numbers are bound to the order (`NumberPort.order`), and their ports
+/// never advance on their own. Every change to the order is therefore a single write to one record, and applies to all
+/// of the numbers or to none. A removed number never rejoins the order, and a closed order never changes, so acting on
+/// a stale read is safe. See `docs/concepts/PORTING.md`, "Orders", and rule 30 of `docs/internals/PROTOCOL.md`.
 public struct PortOrderRecord: RegistryRecord {
     public let id: Identifier
     /// The carrier that receives the numbers.

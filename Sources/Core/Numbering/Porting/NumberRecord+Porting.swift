@@ -15,7 +15,7 @@ extension NumberRecord {
 
     /// Returns the record with all time-driven changes to its port up to `now` applied.
     ///
-    /// This is idempotent, and every command starts with it, so it does not matter which node acts first.
+    /// Every command starts with this idempotent step, so it does not matter which node acts first.
     public func settled(at now: Timestamp) -> NumberRecord {
         var record = self
         while let port = record.port, let time = port.nextEventAt, time <= now {

@@ -22,7 +22,7 @@ public struct APIKeyRecord: RegistryRecord {
     public var owner: MailAddress?
     /// Updated at most once an hour; `nil` before the first use.
     public var lastUsedAt: Timestamp?
-    /// The IDs of the API key that created this one, of the key that created that one, and so on. This key works only
+    /// The IDs of this key's ancestors: the API key that created it, that key's creator, and so on. This key works only
     /// while all of them do.
     public var makers: [String] = []
     /// The scopes added since the first release that the key was deliberately not given. It may lack others because it is older.

@@ -26,8 +26,8 @@ public struct RequestMark: Hashable, Sendable {
 /// A retry that is found here gets its original result instead of running again. This is reliable because a request is
 /// not forgotten while its client may still retry it; see `crowdedUntil(_:at:)`.
 ///
-/// Node clocks may differ by any amount, so each is compared only with itself: a node forgets the entries before one of
-/// its own that is old by its own clock.
+/// Node clocks may differ by any amount, so a node compares its clock only with the times of its own entries. When one
+/// of those entries is old, the node forgets the entries before it.
 ///
 /// Attempts (see `Provenance.trailingAttempts`) use spare room only, so strangers can't push a change out or crowd the
 /// ring.

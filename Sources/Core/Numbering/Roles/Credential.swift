@@ -33,8 +33,8 @@ extension Caller {
     /// Returns the reason that the caller's API key may not grant a role to a person. Returns `nil` if it may, or if
     /// the caller is not a key.
     ///
-    /// An account has every permission of its role and does not expire, so a restricted key could otherwise use one to
-    /// exceed its own limits.
+    /// An account has every permission of its role and does not expire. Without this check, a restricted key could use
+    /// an account to exceed the key's own limits.
     func refusalOfGranting(_ granted: Role) -> Refusal? {
         if let expiresAt = credential.expiresAt {
             return .keyExpires(at: expiresAt)

@@ -124,7 +124,7 @@ public struct NumberSearch: Sendable {
             return nil
         }
         guard candidate >= permitted.lowerBound else {
-            // If the permitted range starts after this block, stop at the next block so that it gets its own verdict.
+            // If the permitted range starts after this block, stop at the next block, which needs its own check.
             position = min(permitted.lowerBound, here.numbers.upperBound.advanced(by: 1) ?? permitted.lowerBound)
             return nil
         }

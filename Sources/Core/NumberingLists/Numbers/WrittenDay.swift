@@ -14,7 +14,7 @@ struct WrittenDay {
     private let rest: Substring
     /// The order implied by the format, or `nil` if it must be inferred from the table's dates.
     private let order: Order?
-    /// The order that this date proves for its table because a component exceeds 12, or `nil` if it proves nothing.
+    /// The order of day and month in this date's table, if a component above 12 reveals it. Otherwise `nil`.
     let usualOrder: Order?
 
     private static let months = [

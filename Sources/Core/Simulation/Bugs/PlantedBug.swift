@@ -24,7 +24,7 @@ public enum PlantedBug: String, Hashable, Sendable, CaseIterable {
     case lateReplyCounted
     /// Rule 12: two replies from one voter count as two votes.
     case voteCountedTwice
-    /// Rule 7: a node builds a change on its own version, using the next step of its ballot, without having counted a
+    /// Rule 7: a node uses the next step of its ballot to build a change on its own version, but has not counted a
     /// quorum of votes for that version.
     case ownVersionUnproven
     /// Rule 8: a no-op change is answered from the node's own last version, without contacting a quorum.
@@ -69,8 +69,8 @@ public enum PlantedBug: String, Hashable, Sendable, CaseIterable {
     case earlierRunAnswered
     /// Rule 15: the witness covers only votes, not the round bound.
     case boundNotWitnessed
-    /// Rule 15: a node adopts chosen versions before it hears what its peers have seen of its store, which hides the
-    /// data loss.
+    /// Rule 15: a node adopts chosen versions before its peers report what they have seen of its store. Adopting the
+    /// versions hides the data loss.
     case learnedWhileWaiting
     /// Rules 15 and 19: recovery drops the damaged tail of the log, and the store keeps voting.
     case tailLossUnnoticed

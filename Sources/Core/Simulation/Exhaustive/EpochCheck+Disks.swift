@@ -141,7 +141,8 @@ extension EpochCheck {
         add(next, from: number, .learnOther(ids[place]))
     }
 
-    /// Sets the store's final standing. Clears the bookkeeping that led to it, so that many states collapse into one.
+    /// Sets the store's final standing. Clears the bookkeeping that led to that standing, so that many states collapse
+    /// into one.
     private func end(_ state: inout EpochState, _ place: Int, _ standing: Standing) {
         state.store?.standing = standing
         state.store?.copy = nil

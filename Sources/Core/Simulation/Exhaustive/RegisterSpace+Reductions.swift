@@ -17,8 +17,9 @@ extension RegisterSpace {
 
     /// Drops requests that can no longer affect any voter or operation.
     ///
-    /// Promised and accepted ballots never decrease (`Invariant.monotone`), so a request that every voter would now
-    /// refuse or treat as a duplicate stays that way. Once its ACCEPT is dropped, a proposal gains no more votes.
+    /// Promised and accepted ballots never decrease (`Invariant.monotone`). If every voter would now refuse a request
+    /// or treat it as a duplicate, that will always be true. Once its ACCEPT is dropped, a proposal gains no more
+    /// votes.
     mutating func dropDeadRequests(from state: inout ModelState) {
         guard model.reductions.contains(.deadMessages) else { return }
         for request in sets[state[layout.wire]].numbers where !isActive(request, in: state) {

@@ -5,8 +5,8 @@ import Replication
 /// concurrently, with skewed clocks, lost responses, and commands that take effect long after they were sent.
 ///
 /// The model assumes what the rest of the simulator verifies: a command is either never applied, or applied atomically
-/// to the latest version at some time after it was sent. An agent that reads the order acts on what it read, however
-/// stale that has become. The seed determines the whole run.
+/// to the latest version at some time after it was sent. An agent that reads the order acts on that copy, even if the
+/// copy has become stale. The seed determines the whole run.
 public struct PortOrderWorld {
     /// A known bug, injected to prove that the check detects it.
     public enum Bug: String, CaseIterable, Sendable {

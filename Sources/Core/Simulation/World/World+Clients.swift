@@ -49,7 +49,8 @@ extension World {
 
     /// Picks a porting command using a separate random stream, or returns `nil` to let the caller pick another command.
     ///
-    /// A client that ports a number in presents either a guess or the PIN that its node knows, which may be outdated.
+    /// To port a number in, a client presents either a guess or the PIN that the client's node knows. That PIN may be
+    /// outdated.
     private mutating func choosePort(_ client: Int, _ seen: Version?) -> NumberCommand.Kind? {
         guard portRandom.chance(0.5), let number = seen.flatMap({ HeldNumber($0.content) }), number.holder != 0 else {
             return nil

@@ -52,8 +52,8 @@ extension World {
     /// Makes a node lose the tail of its log, or restores it from a copy.
     ///
     /// The protocol tolerates as many of these faults as it tolerates lost disks, provided that they can be detected.
-    /// The witness file next to the database detects a lost tail. For a restored copy, every peer must be able to
-    /// detect it, so that it doesn't matter which peers reply.
+    /// The witness file next to the database detects a lost tail. Every peer must be able to detect a restored copy, so
+    /// that it doesn't matter which peers reply.
     mutating func forget(_ node: Int, _ image: DiskImage, isTail: Bool) {
         // Skip this while a clone exists, because the frozen machine of the pair can't be consulted.
         guard !isHealing, !options.hasRogues, canForget(node), !nodes.contains(where: { $0.twin != nil }) else {

@@ -67,7 +67,7 @@ extension World {
 
     // MARK: - Disks
 
-    /// Crashes a node that failed to read a row, because it can no longer tell how it voted, and schedules a restart.
+    /// Crashes a node that failed to read a row, and schedules a restart. Such a node can no longer tell how it voted.
     ///
     /// - Returns: Whether the node stopped.
     mutating func noteFailedRead(_ node: Int) -> Bool {
@@ -103,8 +103,8 @@ extension World {
 
     /// Crashes a node and erases one acceptance that it had successfully synced.
     ///
-    /// The store can't detect this. The protocol tolerates it if every other voting store holds that acceptance or a
-    /// later one, because the next quorum is then sure to see it.
+    /// The store can't detect this. The protocol tolerates the loss if every other voting store holds that acceptance
+    /// or a later one. The next quorum is then sure to see the acceptance.
     private mutating func loseWrite(_ node: Int) {
         guard nodes[node].isUp, !nodes[node].isAmnesiac, !options.hasOperators else { return }
         let image = nodes[node].disk.synced

@@ -8,8 +8,8 @@ struct World {
     /// The quorum of the first epoch.
     let quorum: Quorum
     var random: SplitMix64
-    /// The random stream for porting commands. Each feature has its own stream, so that it doesn't affect runs without
-    /// it.
+    /// The random stream for porting commands. Each feature has its own stream, so that runs that don't use the feature
+    /// are unaffected.
     var portRandom: SplitMix64
     /// The random stream for operators.
     var operators: SplitMix64
