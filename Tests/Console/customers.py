@@ -22,7 +22,7 @@ def customer_tests(demo, person, look=lambda page, name: None):
     losing, gaining = demo.carrier("9104"), demo.carrier("073H")
 
     def order(numbers):
-        due = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(days=14)
+        due = datetime.datetime.now(datetime.UTC) + datetime.timedelta(days=14)
         body = {"numbers": numbers, "dueAt": due.strftime("%Y-%m-%dT03:00:00Z"), "reference": "PO-SECRET"}
         path = "/v1/port-orders/" + demo.call("POST", "/v1/port-orders", gaining, body)["id"]
         demo.call("POST", path + "/approve", losing, {})
