@@ -125,7 +125,9 @@ public final class Registry: Sendable {
         portOrders = PortOrders(records: records, ports: ports)
         portReversals = PortReversals(records: records, ports: ports, portOrders: portOrders)
         portQueue = PortQueue(records: records, customers: customers, portOrders: portOrders, reversals: portReversals)
-        deactivations = Deactivations(records: records, scheduler: scheduler)
+        erasures = Erasures(records: records, customers: customers)
+        mergers = Mergers(records: records, erasures: erasures, scheduler: scheduler)
+        deactivations = Deactivations(records: records, mergers: mergers, scheduler: scheduler)
         ocns = OCNs(records: records, deactivations: deactivations)
         areaCodes = AreaCodes(records: records, deactivations: deactivations)
         blocks = Blocks(records: records, deactivations: deactivations)
@@ -159,8 +161,6 @@ public final class Registry: Sendable {
             secrets: secrets,
             messenger: messenger
         )
-        erasures = Erasures(records: records, customers: customers)
-        mergers = Mergers(records: records, erasures: erasures, scheduler: scheduler)
         reports = Reports(records: records, blocks: blocks, blockHolders: blockHolders)
         changes = Changes(records: records)
         messages = Messages(records: records, messenger: messenger)
@@ -210,7 +210,7 @@ public final class Registry: Sendable {
         await loadTables()
         if let firstKey { await establish(firstKey, firstAccount) }
         tables.markLoaded()
-        for key in await deactivations.deactivating() { deactivations.note(key) }
+        for key in await deactivations.deactivating() where !RegisterKeys.isMerger(key) { deactivations.note(key) }
     }
 
     private func loadTables() async {

@@ -16,7 +16,7 @@ struct ConfirmationTests {
         "customer add",
         "customer ports", "block request", "block refuse", "block grant", "ocn activate", "ocn contacts",
         "ocn certificate add", "area open", "account add", "account enable", "account password", "key add", "hook add",
-        "hook deliveries", "hook resend", "account invite",
+        "hook deliveries", "hook resend", "account invite", "merger stop",
     ]
 
     /// Groups of commands whose checks are described on pages of their own.

@@ -8,50 +8,21 @@ import Testing
 import Wire
 
 @Suite("Carrier mergers")
-struct MergerTests {
-    private let owned: OwnedNumber
-    /// An API key of a third carrier, 6529.
+struct MergerTests: MergerFixture {
+    let owned: OwnedNumber
     private let third: String
-    private var api: APIFixture { owned.api }
-    private var root: String { owned.root }
 
     init() async throws {
-        let owned = try await OwnedNumber()
-        try await owned.api.must(.post, "/v1/ocns", as: owned.root, #"{"ocn": "6529", "company": "T-Mobile"}"#)
-        third = try await owned.api.makeKey(#""ocn": "6529", "role": "carrier","#, as: owned.root).token
-        self.owned = owned
-    }
-
-    private static func body(_ blocks: [String]) -> String {
-        let list = blocks.isEmpty ? "" : #", "blocks": [\#(blocks.map { #""\#($0)""# }.joined(separator: ","))]"#
-        return #"{"from": "9104", "to": "073H"\#(list)}"#
+        owned = try await OwnedNumber()
+        third = try await owned.thirdCarrier()
     }
 
     private func plan(_ blocks: String...) async throws -> Reply {
         try await api.must(.post, "/v1/mergers?dryRun=true", as: root, Self.body(blocks))
     }
 
-    /// Runs a merger of Verizon into Telnyx to its end.
-    @discardableResult
-    private func merge(_ blocks: String...) async throws -> Reply {
-        let id = try #require(try await api.must(.post, "/v1/mergers", as: root, Self.body(blocks))["id"]?.string)
-        await api.core.registry.mergers.workOnce()
-        let merger = try await api.must(.get, "/v1/mergers/" + id, as: root)
-        #expect(merger["state"]?.string == "completed", "\(merger.text)")
-        return merger
-    }
-
     private func conflicts(_ reply: Reply) -> [String] {
         reply["conflicts"]?.elements?.compactMap { $0["kind"]?.string } ?? []
-    }
-
-    private func allocate(_ number: String, _ fields: String = "{}", as token: String? = nil) async throws {
-        try await api.must(.post, "/v1/numbers/\(number)/allocate", as: token ?? owned.verizon, fields)
-    }
-
-    private func record(_ number: String) throws -> NumberRecord {
-        let key = RegisterKeys.key(RegistryFixture.number(number))
-        return try RecordCodec.decodeNumber(try #require(api.core.registers.local(key)).version.content)
     }
 
     @Test("Numbers in every state move with their fields, locks and PIN, and nobody is told of a port")

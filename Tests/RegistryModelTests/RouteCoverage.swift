@@ -15,6 +15,7 @@ struct RouteCoverage {
         "DELETE /v1/accounts/{mail}/passkeys": "passkeys are added in the console, not through the API",
         "DELETE /v1/accounts/{mail}/identity": "identity providers log people in through the console, not the API",
         "POST /v1/cluster/recovery": "takes the CA key's signature instead of a caller; RecoveryTests covers it",
+        "POST /v1/mergers/{id}/stop": "a merger ends before the next request; OwnershipTests stops interrupted ones",
         "POST /v1/cluster/membership": "in-memory registers have no membership to change",
         "GET /v1/certificates/revoked.crl": "the test has no certificate authority to sign the list",
         "GET /v1/certificates/revoked.pem": "the test has no certificate authority to sign the list",

@@ -29,6 +29,10 @@ extension Mergers {
     public func workOnce() async { await scheduler.runOnce(progress) }
 }
 
+extension Deactivations {
+    public func workOnce() async { await scheduler.runOnce(steps) }
+}
+
 extension Orders {
     public func resumeJobs() async { await scheduler.runOnce(jobs) }
 }

@@ -18,6 +18,8 @@ public final class MemoryRegisters: Registers {
 
     private let state: Shared
     private let supervisor: (any RegisterSupervisor)?
+    /// The status of a supervised node, which is slow to make and doesn't change.
+    private let firstStatus = Mutex<ReplicaStatus?>(nil)
 
     /// The state that the nodes share.
     private final class Shared: Sendable {
@@ -66,7 +68,7 @@ public final class MemoryRegisters: Registers {
 
     /// Creates the first node of a cluster that starts from `store`, and in which `supervisor` controls every round.
     ///
-    /// Each node of such a cluster reports itself as the only voter, so it is always ready and never waits for its turn.
+    /// The cluster has three voters, which always hear each other.
     /// A node that is behind learns the result of its own rounds, as a real node does.
     public init(store: MemoryStore, supervisor: any RegisterSupervisor) {
         node = NodeID(1)
@@ -429,12 +431,20 @@ public final class MemoryRegisters: Registers {
     }
 
     public var status: ReplicaStatus {
+        guard supervisor != nil else { return currentStatus }
+        return firstStatus.withLock { status in
+            let known = status ?? currentStatus
+            status = known
+            return known
+        }
+    }
+
+    private var currentStatus: ReplicaStatus {
         let (isReachable, members, learners, lastPosition) = state.withLock {
             ($0.isQuorumReachable && $0.learners.isEmpty, $0.voters, $0.learners, $0.store.lastPosition)
         }
-        // The status comes from a real replica: either a standalone one, or one of three that never heard from its
-        // peers.
-        let voters = supervisor != nil ? [node] : isReachable ? members : [NodeID(1), NodeID(2), NodeID(3)]
+        // The status comes from a real replica, which has heard from its peers only if there is a supervisor.
+        let voters = supervisor == nil && isReachable ? members : [NodeID(1), NodeID(2), NodeID(3)]
         let configuration = ReplicaConfiguration(
             node: node,
             store: StoreID(7),
@@ -451,6 +461,22 @@ public final class MemoryRegisters: Registers {
         let recovered = RecoveredState(feedSequence: lastPosition)
         let moment = Moment(microseconds: 0)
         var replica = Replica(configuration: configuration, recovered: recovered, reader: NoRegisters(), now: moment)
+        for peer in voters where supervisor != nil && peer != node {
+            let heartbeat = Heartbeat(
+                store: StoreID(UInt64(peer.rawValue)),
+                round: 0,
+                settledThrough: 0,
+                sentAt: moment,
+                echo: nil,
+                run: 1,
+                answeredRun: replica.run,
+                witness: StoreWitness.none,
+                seen: [:],
+                epoch: 1
+            )
+            replica.step(.linkUp(peer), now: moment)
+            replica.step(.received(.heartbeat(heartbeat), from: peer), now: moment)
+        }
         if state.withLock({ $0.isDiskFull }) { replica.step(.stop(.diskFull), now: moment) }
         return replica.status
     }

@@ -26,7 +26,7 @@ import Testing
         "/numbers/{number}/contact/verify", "/numbers/{number}/port/dispute", "/numbers/{number}/port/restore",
         "/numbers/{number}/port/resubmit", "/numbers/{number}/port/dismiss", "/numbers/{number}/invite",
         "/port-orders/{id}/dismiss", "/port-reversals/{id}/decline",
-        "/port-reversals/{id}/withdraw",
+        "/port-reversals/{id}/withdraw", "/mergers/{id}/stop",
         "/customers", "/customers/{id}/people", "/customers/{id}/people/{mail}/invite",
         "/customers/{id}/people/{mail}/enable", "/people", "/people/{mail}/invite", "/people/{mail}/enable", "/keys",
         "/hooks", "/hooks/{id}/start", "/hooks/{id}/test", "/hooks/{id}/deliveries/{delivery}/resend",

@@ -9,7 +9,7 @@ extension Maker {
             id: identifier(),
             scope: MergerScope(source: ocn(), target: ocn(), blocks: blocks.compactMap { BlockPrefix($0) }),
             // A planned merger is never stored.
-            state: element([.running, .completed]),
+            state: element([.running, .completed, .stopped]),
             planned: mergerCounts(),
             conflicts: array(atMost: 3) { $0.mergerConflict() },
             startedAt: time(),
@@ -17,6 +17,8 @@ extension Maker {
         )
         record.requests = requests
         record.moved = mergerCounts()
+        record.endedAt = optional { $0.time() }
+        record.deactivation = optional { $0.deactivation() }
         record.remaining = chance() ? MergerCounts() : mergerCounts()
         return record
     }

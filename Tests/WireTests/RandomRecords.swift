@@ -196,6 +196,7 @@ extension Maker {
             formerCause: optional { $0.element(PortCause.allCases) }
         )
         port.isDismissed = chance()
+        port.isSimple = chance()
         return port
     }
 
@@ -347,7 +348,7 @@ extension Maker {
 
     mutating func ocnRecord() -> OCNRecord {
         let requests = requests()
-        return OCNRecord(
+        var record = OCNRecord(
             ocn: ocn(),
             company: text(atMost: 100),
             state: optional { $0.text() },
@@ -365,6 +366,8 @@ extension Maker {
             provenance: provenance(requests),
             requests: requests
         )
+        record.mergers = array(atMost: 2) { $0.identifier() }
+        return record
     }
 
     mutating func carrierCertificate() -> CarrierCertificate {

@@ -22,9 +22,26 @@ extension Caller {
 /// store only IDs.
 extension Customers {
     /// Replaces the customer reference in `changes` with the customer's ID. `ocn` is the customer's carrier, if known.
-    func naming(_ changes: NumberChanges, at ocn: OCN?) async throws(FieldError) -> NumberChanges {
+    func naming(
+        _ changes: NumberChanges,
+        at ocn: OCN?,
+        for numbers: [TelephoneNumber],
+        _ request: RegistryRequest
+    ) async throws(FieldError) -> NumberChanges {
         guard let name = changes.customer else { return changes }
-        return changes.naming(try await id(of: name, at: ocn))
+        do throws(FieldError) {
+            return changes.naming(try await id(of: name, at: ocn))
+        } catch {
+            guard numbers.contains(where: { isRetry(request, on: $0) }) else { throw error }
+            return changes.naming(nil)
+        }
+    }
+
+    /// Whether a request has already changed a number. Its customer may have been merged or removed since, and the retry
+    /// must still get the original response.
+    func isRetry(_ request: RegistryRequest, on number: TelephoneNumber) -> Bool {
+        let known = records.local(RegisterKeys.key(number), as: NumberRecord.self)?.record
+        return known?.requests.entry(for: request.id, of: records.context(request).requester) != nil
     }
 
     /// Returns the ID of an existing customer.

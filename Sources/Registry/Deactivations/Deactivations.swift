@@ -23,16 +23,18 @@ private struct OpenDeactivation {
 /// these steps are sufficient.
 public final class Deactivations: Sendable {
     let records: Records
-    let scheduler: Scheduler
+    let mergers: Mergers
+    package let scheduler: Scheduler
 
-    init(records: Records, scheduler: Scheduler) {
+    init(records: Records, mergers: Mergers, scheduler: Scheduler) {
         self.records = records
+        self.mergers = mergers
         self.scheduler = scheduler
     }
 
     /// Takes this node's steps of all open deactivations. `note` alone could miss a step, because a change can be
     /// announced before the store shows it or while a later change is pending.
-    var steps: BackgroundTask {
+    package var steps: BackgroundTask {
         BackgroundTask(
             "deactivations",
             on: records,
@@ -60,7 +62,7 @@ public final class Deactivations: Sendable {
         var keys = ocns.map { RegisterKeys.key($0.record.ocn) }
         keys += areaCodes.map { RegisterKeys.key($0.record.areaCode) }
         keys += rows.compactMap(RegistryIndex.changingBlock).map { RegisterKeys.key($0) }
-        return keys
+        return keys + (await mergers.unfinished())
     }
 
     private func due(_ key: RegisterKey) -> Due? {
@@ -77,7 +79,7 @@ public final class Deactivations: Sendable {
             case .areaCode:
                 (.manageAreaCodes, AreaCodeRecord(content: content).map { ($0.deactivation, $0.provenance) })
             case .block: (.manageBlocks, BlockRecord(content: content).map { ($0.deactivation, $0.provenance) })
-            default: (.manageOCNs, nil)
+            default: (.mergeCarriers, MergerRecord(content: content).map { ($0.deactivation, $0.provenance) })
             }
         let membership = records.registers.status.membership
         guard let state, var deactivation = state.0 else { return nil }
@@ -102,7 +104,11 @@ public final class Deactivations: Sendable {
     private func take(_ open: OpenDeactivation, _ key: RegisterKey) async throws {
         try Task.checkCancellation()
         if let version = records.registers.local(key)?.version { records.tables.note(key, version) }
-        if open.step == .confirm { await records.inFlight.drained() }
+        if open.step == .confirm {
+            // A merger changes other records, which this node must know of before it waits for its older commands.
+            if RegisterKeys.isMerger(key) { try await mergers.sweep(after: key) }
+            await records.inFlight.drained()
+        }
         let round = open.step == .fence ? open.round : 0
         guard await records.registers.fence(through: round, timeout: records.limits.deactivationStep) else {
             throw Setback.temporary("earlier changes have not been decided yet")
@@ -117,7 +123,9 @@ public final class Deactivations: Sendable {
             try await advance(open, key, OCNRecord.self)
         case .areaCode: try await advance(open, key, AreaCodeRecord.self)
         case .block: try await advance(open, key, BlockRecord.self)
-        default: break
+        default:
+            try await mergers.sweep(after: key)
+            try await advance(open, key, MergerRecord.self)
         }
     }
 

@@ -104,8 +104,8 @@ package enum IndexPrefix: String, CaseIterable, Sendable {
     case unfinishedJob = "j"
     /// `time id`: a merger, newest first.
     case merger = "Ma"
-    /// `id`: a merger that is running.
-    case runningMerger = "Mr"
+    /// `id`: a merger that is running, or whose fence is not complete.
+    case unfinishedMerger = "Mr"
     /// `key " " version`: a record with a pending erasure, and the version that ordered it.
     case erasure = "z"
 }

@@ -9,6 +9,8 @@ struct MergerInventory {
     let records: Records
     let id: Identifier
     let scope: MergerScope
+    /// When the merger completed, if it has. The inventory then has only what was left behind.
+    var completedAt: Timestamp?
 
     /// How many records are read, and changed, at once.
     static let pageSize = 500
@@ -16,12 +18,31 @@ struct MergerInventory {
     /// The merger's commands, as of the current time.
     var step: MergerStep { MergerStep(context: records.context(records.ownRequest), id: id, scope: scope) }
 
+    // MARK: - After the merger
+
+    /// Whether a record is older than the merger's end. What the old carrier gets later is its own.
+    func predates(_ record: some RegistryRecord) -> Bool { record.updatedAt <= completedAt ?? .latest }
+
+    /// Whether one of the old carrier's numbers is to move. That includes a number that a lagging node allocated in a
+    /// block, or gave to a customer, that had already moved.
+    func takes(_ record: NumberRecord) -> Bool {
+        guard scope.covers(record.number) else { return false }
+        if predates(record) { return true }
+        if let id = record.customer, customer(id)?.isRemoved == true, customer(scope.successor(of: id)) != nil {
+            return true
+        }
+        guard record.portedFrom == nil, record.originalOCN == scope.source,
+            let prefix = BlockPrefix.thousandsBlock(of: record.number)
+        else { return false }
+        return (block(prefix) ?? block(prefix.wholeCode))?.holder == scope.target
+    }
+
     // MARK: - Numbers
 
     /// Visits the numbers that the old carrier holds in the merger's scope, a page at a time.
     func forSourceNumbers(_ body: ([NumberRecord]) async throws -> Void) async throws {
         for digits in scope.isWhole ? [""] : scope.blocks.map(\.digits) {
-            try await forNumbers(of: scope.source, startingWith: digits, body)
+            try await forNumbers(of: scope.source, startingWith: digits) { try await body($0.filter(takes)) }
         }
     }
 
@@ -36,12 +57,32 @@ struct MergerInventory {
         }
     }
 
-    /// Visits the numbers in the merger's scope that have a pending single-number port to the old carrier.
+    /// Visits the numbers in the merger's scope with a single-number port to the old carrier that is pending or can be
+    /// resubmitted.
     func forPortIns(_ body: ([NumberRecord]) async throws -> Void) async throws {
-        try await forRows(RegistryIndex.ports(.gaining, isEnded: false, of: scope.source)) { rows in
-            let found = await numbers(rows.compactMap(RegistryIndex.portNumber).filter(scope.covers))
-            try await body(found.filter { $0.hasOpenSinglePort && $0.port?.gaining == scope.source })
+        func isWanted(_ record: NumberRecord) -> Bool {
+            guard let port = record.port, port.order == nil, port.gaining == scope.source, predates(record) else {
+                return false
+            }
+            let isBetweenCarriers = record.ocn == scope.source || record.ocn == scope.target
+            return port.isOpen || port.needsCorrection && isRecent(port.changedAt) && !isBetweenCarriers
         }
+        let source = scope.source
+        for prefix in [
+            RegistryIndex.ports(.gaining, isEnded: false, of: source), RegistryIndex.failedPorts(of: source),
+        ] {
+            try await forRows(prefix) { rows in
+                let listed = rows.compactMap {
+                    TelephoneNumber(utf8: $0.dropFirst(prefix.count + RegistryIndex.timeLength))
+                }
+                try await body(await numbers(listed.filter(scope.covers)).filter(isWanted))
+            }
+        }
+    }
+
+    /// Whether a port that failed at this time can still be resubmitted.
+    private func isRecent(_ time: Timestamp) -> Bool {
+        records.now < time.adding(days: records.tables.policy.current.policy.porting.resubmissionDays)
     }
 
     /// Returns the records of the numbers that are not available.
@@ -105,7 +146,10 @@ struct MergerInventory {
             let route = BlockRoute(holder: scope.target, routingNumber: record.routingNumber)
             moves.append(BlockMove(prefix: code, seen: record, route: route))
         }
-        return moves
+        guard completedAt != nil else { return moves }
+        let missed = moves.filter { ($0.seen ?? block(code)).map(predates) ?? false }
+        // The LRNs of blocks that have already moved are the receiving carrier's business now.
+        return missed.contains { $0.seen?.holder != scope.target } ? missed : []
     }
 
     func block(_ prefix: BlockPrefix) -> BlockRecord? { records.block(RegisterKeys.key(prefix))?.record }
@@ -121,56 +165,38 @@ struct MergerInventory {
         )
     }
 
-    // MARK: - Port orders and customers
+    // MARK: - Port orders and reversals
 
-    /// Returns a carrier's open port orders on the given sides.
-    func orders(of ocn: OCN, _ sides: [PortsQuery.Side] = [.gaining, .losing]) async throws -> [PortOrderRecord] {
-        var ids: Set<Identifier> = []
-        for side in sides {
-            try await forRows(RegistryIndex.portOrders(side, isEnded: false, of: ocn)) {
-                ids.formUnion($0.compactMap(RegistryIndex.portOrder))
-            }
+    /// Returns the old carrier's open port orders, and its failed port-ins that it could still correct.
+    func sourceOrders() async throws -> [PortOrderRecord] {
+        let open = PortsQuery.Side.allCases.map { RegistryIndex.portOrders($0, isEnded: false, of: scope.source) }
+        return try await orders(under: open + [RegistryIndex.failedPortOrders(of: scope.source)]).filter {
+            predates($0) && ($0.state.isOpen || isRecent($0.changedAt))
         }
-        return ids.sorted { $0.uuid < $1.uuid }.compactMap {
+    }
+
+    func orders(under prefixes: [[UInt8]]) async throws -> [PortOrderRecord] {
+        try await ids(under: prefixes).compactMap {
             records.local(RegisterKeys.key(portOrder: $0), as: PortOrderRecord.self)?.record
         }
     }
 
-    /// Returns all of the old carrier's customers, including removed ones.
-    func customers() async throws -> [CustomerRecord] {
-        var customers: [CustomerRecord] = []
-        var last: RegisterKey?
-        repeat {
-            try Task.checkCancellation()
-            let prefix = RegisterKeys.prefix(.customer) + "\(scope.source)-"
-            let page = await records.registers.scan(prefix: prefix, after: last, limit: Self.pageSize)
-            customers += page.compactMap { CustomerRecord(content: $0.accepted.version.content) }
-            last = page.count == Self.pageSize ? page.last?.key : nil
-        } while last != nil
-        return customers
+    /// Returns the unanswered reversals that would return numbers to the old carrier.
+    func reversals() async throws -> [PortReversalRecord] {
+        try await ids(under: [RegistryIndex.openReversals(of: scope.source)])
+            .compactMap { records.local(RegisterKeys.key(portReversal: $0), as: PortReversalRecord.self)?.record }
+            .filter { step.moves($0) && $0.port.portedAt <= completedAt ?? .latest }
     }
 
-    /// Whether a customer has a number that satisfies `isWanted`.
-    func hasNumber(_ customer: CustomerID, where isWanted: (TelephoneNumber) -> Bool) async throws -> Bool {
-        var isFound = false
-        try await forRows(RegistryIndex.numbers(of: customer, digits: "")) { rows in
-            guard !isFound else { return }
-            let wanted = rows.compactMap { RegistryIndex.read($0)?.number }.filter(isWanted)
-            isFound = await numbers(wanted).contains { $0.customer == customer }
+    private func ids(under prefixes: [[UInt8]]) async throws -> [Identifier] {
+        var ids: Set<Identifier> = []
+        for prefix in prefixes {
+            try await forRows(prefix) { ids.formUnion($0.compactMap(RegistryIndex.trailingID)) }
         }
-        return isFound
+        return ids.sorted { $0.uuid < $1.uuid }
     }
 
-    func customer(_ id: CustomerID) -> CustomerRecord? {
-        records.local(RegisterKeys.key(id), as: CustomerRecord.self)?.record
-    }
-
-    /// The accounts of the old carrier's customers.
-    var users: [CustomerID?: [AccountRecord]] {
-        Dictionary(grouping: records.tables.accounts.map(\.record).filter { $0.ocn == scope.source }, by: \.customer)
-    }
-
-    private func forRows(_ prefix: [UInt8], _ body: ([[UInt8]]) async throws -> Void) async throws {
+    func forRows(_ prefix: [UInt8], _ body: ([[UInt8]]) async throws -> Void) async throws {
         var last: [UInt8]?
         repeat {
             try Task.checkCancellation()

@@ -2,10 +2,11 @@ import Numbering
 import Replication
 import Wire
 
-/// One node's work on a merger, until the merger completes, another node takes it over, or a write fails.
+/// One node's work on a merger, until the merger ends, another node takes it over, or a write fails.
 ///
 /// A run makes passes over whatever the old carrier still has, because the carrier keeps working in the meantime. After
-/// an interruption, the next run simply starts another pass.
+/// an interruption, the next run simply starts another pass. A run finds its work in the local replica, so it changes a
+/// number, block or customer only if that record is still as it was found.
 final class MergerRun {
     private let records: Records
     private let erasures: Erasures
@@ -15,9 +16,13 @@ final class MergerRun {
     private var savedAt = ContinuousClock.now
     /// The open orders in which the receiving carrier is the losing carrier.
     private var movedOrders: Set<Identifier> = []
-    /// The old carrier's customers that the receiving carrier is known to have a record of.
-    private var copied: Set<CustomerID> = []
+    /// The versions of the old carrier's customers that the receiving carrier is known to have.
+    private var copied: [CustomerID: Provenance] = [:]
     private var counted: Set<CustomerID> = []
+    /// Whether a record had changed when the current pass came to write it.
+    private var wasOvertaken = false
+    /// Whether the current pass has left out a port order that can't be changed right now.
+    private var isWaiting = false
 
     /// The maximum number of passes, so that a carrier that keeps allocating cannot keep a merger running.
     private static let passLimit = 10
@@ -32,36 +37,63 @@ final class MergerRun {
         guard let entry = try await records.latest(key, as: MergerRecord.self).value(), let due = entry.record.due,
             Turns(records).turn(for: due) != nil
         else { return }
+        guard try await claim(entry.record, records: records) == nil else { return }
         try await MergerRun(entry, records: records, erasures: erasures).run()
+    }
+
+    /// Claims the merger's carriers. If another merger was faster, stops this one and returns the other.
+    static func claim(_ merger: MergerRecord, records: Records) async throws -> Versioned<MergerRecord>? {
+        guard let rival = try await CarrierMergers(records: records).claim(for: merger) else { return nil }
+        let stop = StopMerger(context: records.context(records.ownRequest))
+        _ = try await records.run(RegisterKeys.key(merger: merger.id), stop.decide).finalRefusal()
+        return rival
+    }
+
+    /// Moves what a completed merger has left behind according to the local replica, and throws unless the replica then
+    /// shows nothing more. From then on, this node knows that the blocks and customers have moved.
+    static func sweep(after entry: Versioned<MergerRecord>, records: Records, erasures: Erasures) async throws {
+        let run = MergerRun(entry, records: records, erasures: erasures)
+        let survey = try await run.survey(recounting: false)
+        guard survey.hasWork, try await !CarrierMergers(records: records).isSuperseded(entry.record) else { return }
+        guard try await !run.move(survey, recounting: false).hasWork else {
+            throw Setback.temporary("the node's replica still shows records that a merger has left behind")
+        }
     }
 
     private init(_ entry: Versioned<MergerRecord>, records: Records, erasures: Erasures) {
         self.records = records
         self.erasures = erasures
-        inventory = MergerInventory(records: records, id: entry.record.id, scope: entry.record.scope)
         merger = entry.record
         version = entry.version
+        inventory = MergerInventory(records: records, id: merger.id, scope: merger.scope, completedAt: merger.endedAt)
     }
 
     private func run() async throws {
         let isResumed = version > 1
         try await save()
-        var survey = try await survey(recounting: isResumed)
+        merger.remaining = try await move(survey(recounting: isResumed), recounting: isResumed).counts
+        merger.state = .completed
+        try await save()
+    }
+
+    /// Makes passes for as long as they make progress, and returns what is left.
+    private func move(_ first: MergerSurvey, recounting: Bool) async throws -> MergerSurvey {
+        var survey = first
         for _ in 0..<Self.passLimit where survey.hasWork {
-            let before = survey.counts
-            let moved = merger.moved
+            let (before, moved) = (survey.counts, merger.moved)
+            (wasOvertaken, isWaiting) = (false, false)
             try await movePortOrders()
             try await inventory.forPortIns(movePortIns)
+            try await moveReversals()
             try await inventory.forSourceNumbers(moveNumbers)
             try await moveBlocks()
             try await finish(survey.customers)
-            survey = try await self.survey(recounting: isResumed)
-            if survey.counts == before, merger.moved == moved { break }
+            survey = try await self.survey(recounting: recounting)
+            if survey.counts == before, merger.moved == moved, !wasOvertaken { break }
         }
+        guard !isWaiting else { throw Setback.temporary("a port order must be placed or complete first") }
         try await unpinRoutes()
-        merger.remaining = survey.counts
-        merger.state = .completed
-        try await save()
+        return survey
     }
 
     /// An interrupted run loses the count of its last writes, so `recounting` derives it from what is left.
@@ -77,43 +109,58 @@ final class MergerRun {
     // MARK: - Ports
 
     private func movePortOrders() async throws {
-        movedOrders = Set(try await inventory.orders(of: scope.target, [.losing]).map(\.id))
-        for known in try await inventory.orders(of: scope.source) {
-            let entry = try await records.portOrder(known.id).value()
-            let (order, step) = (entry.record, inventory.step)
+        let portOuts = RegistryIndex.portOrders(.losing, isEnded: false, of: scope.target)
+        movedOrders = Set(try await inventory.orders(under: [portOuts]).map(\.id))
+        for known in try await inventory.sourceOrders() {
+            let (order, step) = (try await records.portOrder(known.id).value().record, inventory.step)
             let fate = step.fate(of: order)
-            guard fate == .moves || fate == .shrinks else { continue }
-            // Binding compares each number's carrier with the order's, and takes only seconds.
-            guard order.state != .placing else { throw Setback.temporary("a port order is still being placed") }
-            // The numbers come first, because they can be found only through an order that still names the old carrier.
-            if fate == .moves, order.gaining == scope.source {
-                for part in order.numbers.parts(of: MergerInventory.pageSize) {
-                    _ = try await merge(await inventory.numbers(Array(part)).filter { $0.boundOrder == order.id })
-                    try await heartbeat()
-                }
+            guard fate == .moves || fate == .shrinks, inventory.predates(order) else { continue }
+            // Binding compares each number's carrier with the order's. Both states end within a minute.
+            guard order.state != .placing, order.state != .moving else {
+                isWaiting = true
+                continue
             }
-            // An order between the two carriers that is about to complete refuses, and the merger waits for it.
-            let answer = await records.run(RegisterKeys.key(portOrder: order.id)) { current, _ in step.move(current) }
-            guard try answer.finalRefusal() == nil else { throw Setback.temporary("a port order must complete first") }
-            let next = try answer.value()
-            if next.record.losing == scope.target { movedOrders.insert(order.id) }
-            if fate == .moves, next.record.provenance.operation == .mergeCarriers { merger.moved[.portOrders] += 1 }
-            try await heartbeat()
+            // The numbers come first, because they can be found only through an order that still names the old carrier.
+            if fate == .moves, order.gaining == scope.source, try await !moveNumbers(in: order) { continue }
+            let move = Command<PortOrderRecord>(key: RegisterKeys.key(portOrder: order.id)) { current, _ in
+                step.move(current)
+            }
+            guard let next = try await write([move]).first else { continue }
+            if next.losing == scope.target { movedOrders.insert(order.id) }
+            if fate == .moves, next.provenance.operation == .mergeCarriers { merger.moved[.portOrders] += 1 }
         }
     }
 
+    /// Returns whether all of the numbers in a port-in order now name the receiving carrier.
+    private func moveNumbers(in order: PortOrderRecord) async throws -> Bool {
+        for part in (order.numbers + order.failedNumbers).parts(of: MergerInventory.pageSize) {
+            let listed = await inventory.numbers(Array(part)).filter { $0.port?.order == order.id }
+            guard try await merge(listed).count == listed.count else { return false }
+        }
+        return true
+    }
+
     private func movePortIns(_ page: [NumberRecord]) async throws {
-        merger.moved[.ports] += try await merge(page).count(where: \.hasOpenSinglePort)
+        guard !page.isEmpty else { return }
+        merger.moved[.ports] += try await merge(page).count { $0.port?.gaining == scope.target }
         try await save()
+    }
+
+    private func moveReversals() async throws {
+        let step = inventory.step
+        let moves = try await inventory.reversals().map {
+            Command<PortReversalRecord>(key: RegisterKeys.key(portReversal: $0.id)) { current, _ in
+                step.move(reversal: current)
+            }
+        }
+        merger.moved[.ports] += try await write(moves).count { $0.port.losing == scope.target }
     }
 
     // MARK: - Numbers and blocks
 
     private func moveNumbers(_ page: [NumberRecord]) async throws {
-        try await copy(page.compactMap(\.customer))
+        try await copy(Set(page.compactMap(\.customer)).subtracting(copied.keys))
         let moved = try await merge(page).filter { $0.ocn == scope.target }
-        // A number may have been given to another customer since it was listed.
-        try await copy(moved.compactMap { $0.customer.flatMap { CustomerID("\(scope.source)-\($0.code)") } })
         merger.moved[.numbers] += moved.count
         merger.moved[.ports] += moved.count(where: \.hasOpenSinglePort)
         try await save()
@@ -123,7 +170,9 @@ final class MergerRun {
     private func merge(_ page: [NumberRecord]) async throws -> [NumberRecord] {
         try await write(
             inventory.commands(for: page, movedOrders: movedOrders).map { record, merge in
-                Command(key: RegisterKeys.key(record.number), decide: merge.decide)
+                Command(key: RegisterKeys.key(record.number), decide: merge.decide).ifUnchanged(
+                    since: record.provenance
+                )
             }
         )
     }
@@ -142,12 +191,11 @@ final class MergerRun {
                     return Command(key: RegisterKeys.key(record.number), decide: decide(merge))
                 }
             )
-            try await heartbeat()
         }
     }
 
-    /// Blocks move without the two-phase change of holder, which would wait for every node. A number that the old
-    /// carrier allocates at the last moment is moved by the next pass.
+    /// Blocks move without a two-phase change of holder each. A number that the old carrier allocates at the last moment
+    /// is moved by the next pass, or else during the fence that follows the merger.
     private func moveBlocks() async throws {
         let companyType = records.tables.ocn(scope.target)?.record.companyType
         for codes in try await inventory.codes().parts(of: MergerInventory.pageSize / 10) {
@@ -168,7 +216,7 @@ final class MergerRun {
                             companyType: companyType,
                             rateCenter: rateCenter
                         )
-                    }
+                    }.ifUnchanged(since: move.seen?.provenance)
                 }
                 merger.moved[.blocks] += try await write(commands).count(where: step.hasMoved)
             }
@@ -189,26 +237,9 @@ final class MergerRun {
 
     // MARK: - Customers
 
-    /// Gives the receiving carrier a record of each customer.
-    private func copy(_ customers: some Sequence<CustomerID>) async throws {
-        let wanted = Set(customers).subtracting(copied)
-        let step = inventory.step
-        // The old record may be erased later, so the copy must be of its latest version.
-        let latest = await records.dryRun(
-            wanted.map { id in
-                Command<CustomerRecord>(key: RegisterKeys.key(id)) { current, _ in
-                    current.map { .repeated($0) } ?? .refuse(.notFound)
-                }
-            }
-        )
-        let commands = try latest.compactMap { answer -> Command<CustomerRecord>? in
-            guard answer.refusal != .notFound, let customer = try answer.value() else { return nil }
-            return Command(key: RegisterKeys.key(scope.successor(of: customer.id))) { current, _ in
-                step.copy(customer, over: current)
-            }
-        }
-        _ = try await write(commands)
-        copied.formUnion(wanted)
+    private func copy(_ customers: Set<CustomerID>) async throws {
+        try await heartbeat()
+        copied.merge(try await inventory.copy(customers, known: copied)) { _, latest in latest }
     }
 
     /// Moves the users of each customer that has no numbers left at the old carrier, and removes that carrier's record.
@@ -218,7 +249,7 @@ final class MergerRun {
         await catchUp()
         let users = inventory.users
         for part in customers.parts(of: Self.customersAtOnce) {
-            try await copy(part)
+            try await copy(Set(part))
             var leaving: [CustomerID] = []
             for id in part where try await !inventory.hasNumber(id, where: { _ in true }) { leaving.append(id) }
             let step = inventory.step
@@ -233,6 +264,7 @@ final class MergerRun {
             _ = try await write(
                 leaving.map {
                     Command<CustomerRecord>(key: RegisterKeys.key($0)) { current, _ in step.remove(current) }
+                        .ifUnchanged(since: copied[$0])
                 }
             )
             merger.moved[.customers] += fresh.count
@@ -250,9 +282,12 @@ final class MergerRun {
     ///
     /// A write that was retried reports a repetition, so only the record shows whether it has moved.
     private func write<Record>(_ commands: [Command<Record>]) async throws -> [Record] {
-        try await records.run(commands).compactMap { answer in
-            if let setback = answer.setback, setback.isTemporary { throw setback }
-            return try? answer.value().record
+        // A node that was paused finds out here that the merger is no longer its own.
+        try await heartbeat()
+        return try await records.run(commands).compactMap { answer in
+            guard try answer.finalRefusal() != nil else { return try answer.value().record }
+            wasOvertaken = true
+            return nil
         }
     }
 
@@ -266,9 +301,12 @@ final class MergerRun {
     }
 
     private func save() async throws {
+        guard inventory.completedAt == nil else { return }
         let save = SaveMerger(context: records.context(records.ownRequest), merger: merger, version: version)
         let answer = await records.run(RegisterKeys.key(merger: merger.id), save.decide)
-        guard try answer.finalRefusal() == nil else { throw Setback.temporary("another node has taken over") }
+        guard try answer.finalRefusal() == nil, try answer.value().record.state != .stopped else {
+            throw Setback.temporary("the merger was stopped, or another node has taken over")
+        }
         version = try answer.value().version
         savedAt = .now
     }

@@ -31,6 +31,8 @@ extension MergerInventory {
             }
         }
 
+        survey.counts[.ports] += try await reversals().count
+
         var owners: Set<CustomerID> = []
         try await forSourceNumbers { page in
             survey.counts[.numbers] += page.count
@@ -72,7 +74,7 @@ extension MergerInventory {
     private func surveyOrders(_ survey: inout MergerSurvey) async throws -> Set<Identifier> {
         let step = step
         var moving: Set<Identifier> = []
-        for order in try await orders(of: scope.source) {
+        for order in try await sourceOrders() {
             switch step.fate(of: order) {
             case .stays: continue
             case .moves: moving.insert(order.id)
@@ -97,16 +99,19 @@ extension MergerInventory {
         for record in try await customers() {
             let id = record.id
             let successor = scope.successor(of: id)
-            if record.isRemoved {
-                // The merger was interrupted between removing this record and erasing it.
-                if record.provenance.operation == .mergeCarriers, !record.isErased { survey.customers.append(id) }
-                continue
-            }
             // A customer that both carriers have may be one whose last number this merger has just moved.
             let isShared = customer(successor).map { !$0.isRemoved } ?? false
-            guard scope.isWhole || owners.contains(id) || isShared else { continue }
+            if record.isRemoved {
+                // The merger was interrupted between removing this record and erasing it, or didn't know of a user.
+                let isUnerased = record.provenance.operation == .mergeCarriers && !record.isErased
+                if isUnerased || isShared && users[id, default: []].contains(where: { !$0.isDisabled }) {
+                    survey.customers.append(id)
+                }
+                continue
+            }
+            guard owners.contains(id) || (scope.isWhole || isShared) && predates(record) else { continue }
             try await heartbeat()
-            if !scope.isWhole, try await hasNumber(id, where: { !scope.covers($0) }) {
+            if !scope.isWhole || completedAt != nil, try await hasNumber(id, where: { !takes($0) }) {
                 guard owners.contains(id) else { continue }
                 survey.note(.splitCustomer, "\(id)")
             } else {

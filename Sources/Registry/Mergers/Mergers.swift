@@ -31,18 +31,33 @@ public final class Mergers: Sendable {
         _ = await records.ask(for: [RegisterKeys.key(scope.source), RegisterKeys.key(scope.target)])
         let (source, target) = (records.tables.ocn(scope.source), records.tables.ocn(scope.target))
         if let refusal = scope.refusal(source: source?.record, target: target?.record) { return .rejected(refusal) }
-        if let other = await running().first(where: { $0.record.scope.interferes(with: scope) }) {
+        func answer(besides other: Versioned<MergerRecord>) -> Answer<Versioned<MergerRecord>> {
             if other.record.scope == scope { return .done(other, isReplay: true) }
             let rule = "must wait until merger \(other.record.id.uuid) has completed"
             return .rejected(.field(FieldError(field: "from", value: "\(scope.source)", rule: rule)))
+        }
+        do {
+            if let other = try await CarrierMergers(records: records).rival(of: scope) { return answer(besides: other) }
+        } catch {
+            return .unavailable(.noQuorum)
         }
         let inventory = MergerInventory(records: records, id: id, scope: scope)
         guard let survey = try? await inventory.survey() else { return .unavailable(.stopping) }
         (start.planned, start.conflicts) = (survey.counts, survey.conflicts)
         if records.isDryRun { return .done(Versioned(start.plan, version: 0), isReplay: false) }
-        let answer = await records.run(key, start.decide)
-        if case .done(let entry, _) = answer, let due = entry.record.due { scheduler.start(progress, key, due) }
-        return answer
+        let started = await records.run(key, start.decide)
+        guard case .done(let entry, _) = started, let due = entry.record.due else { return started }
+        // The record comes first, so that every claim has a merger that some node will end. If the claim fails for now,
+        // the run repeats it.
+        if let other = try? await MergerRun.claim(entry.record, records: records) { return answer(besides: other) }
+        scheduler.start(progress, key, due)
+        return started
+    }
+
+    /// Stops a running merger. Its node finishes the records that it is writing, and moves no others.
+    public func stop(_ id: Identifier, _ request: RegistryRequest) async -> Answer<Versioned<MergerRecord>> {
+        if let denial = denial(of: request.caller) { return .rejected(denial) }
+        return await records.run(RegisterKeys.key(merger: id), StopMerger(context: records.context(request)).decide)
     }
 
     // MARK: - Reading
@@ -73,12 +88,6 @@ public final class Mergers: Sendable {
         return .done(Page(items: items, next: next, asOf: records.now), isReplay: false)
     }
 
-    private func running() async -> [Versioned<MergerRecord>] {
-        let limit = records.limits.pageSize
-        let rows = await records.registers.scanIndex(prefix: RegistryIndex.runningMergers, after: nil, limit: limit)
-        return rows.compactMap(RegistryIndex.trailingID).compactMap(local).filter { $0.record.state == .running }
-    }
-
     private func local(_ id: Identifier) -> Versioned<MergerRecord>? { records.local(RegisterKeys.key(merger: id)) }
 
     private func denial(of caller: Caller) -> Refusal? {
@@ -87,15 +96,25 @@ public final class Mergers: Sendable {
 
     // MARK: - Running
 
+    /// Returns the mergers that are running, or whose fence is not complete.
+    func unfinished() async -> [RegisterKey] {
+        await records.registers.scanIndex(prefix: RegistryIndex.unfinishedMergers, after: nil, limit: .max)
+            .compactMap(RegistryIndex.trailingID).map { RegisterKeys.key(merger: $0) }
+    }
+
+    /// Moves what this node knows that a completed merger has left behind.
+    func sweep(after key: RegisterKey) async throws {
+        guard let entry = records.local(key, as: MergerRecord.self) else { return }
+        try await MergerRun.sweep(after: entry, records: records, erasures: erasures)
+    }
+
     /// Runs this node's mergers, and those whose node has gone silent.
     package var progress: BackgroundTask {
         BackgroundTask(
             "mergers",
             on: records,
             .init(every: .seconds(2), concurrency: 16, needsClock: false),
-            list: .index(RegistryIndex.runningMergers) { row in
-                RegistryIndex.trailingID(of: row).map { RegisterKeys.key(merger: $0) }
-            },
+            list: .keys { [self] in await unfinished() },
             due: { $0.record(as: MergerRecord.self)?.due },
             step: { [records, erasures] item in
                 await Setback.of { try await MergerRun.resume(item.key, records: records, erasures: erasures) }

@@ -48,7 +48,12 @@ public final class Numbers: Sendable {
         defer { records.inFlight.leave(generation) }
         var changes = await located(changes)
         do throws(FieldError) {
-            changes = try await customers.naming(changes, at: request.caller.customerDirectory(for: ocn))
+            changes = try await customers.naming(
+                changes,
+                at: request.caller.customerDirectory(for: ocn),
+                for: [number],
+                request
+            )
         } catch {
             return .rejected(.field(error))
         }
@@ -82,7 +87,7 @@ public final class Numbers: Sendable {
         var changes = await located(changes)
         var refusal: Refusal?
         do throws(FieldError) {
-            changes = try await customers.naming(changes, at: request.caller.carrier)
+            changes = try await customers.naming(changes, at: request.caller.carrier, for: [number], request)
             if let certificate {
                 let checked = try certificates.check(certificate, for: number, at: context.now)
                 changes = changes.setting(checked)

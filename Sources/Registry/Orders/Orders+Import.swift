@@ -59,8 +59,11 @@ extension Orders {
             let customer = changes.customer.flatMap { customers[CarriersCustomer(name: $0, ocn: ocn)] }
             if case .success(let id)? = customer { changes = changes.naming(id) }
             if case .failure(let error)? = customer {
-                report.problems.append(.init(line: row.line, reason: .rejected(.field(error))))
-                continue
+                guard numbers.customers.isRetry(request, on: row.number) else {
+                    report.problems.append(.init(line: row.line, reason: .rejected(.field(error))))
+                    continue
+                }
+                changes = changes.naming(nil)
             }
             if let refusal = numbers.refusal(of: changes) {
                 report.problems.append(.init(line: row.line, reason: .rejected(refusal)))

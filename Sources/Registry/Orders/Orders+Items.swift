@@ -78,7 +78,9 @@ extension Orders {
         do throws(FieldError) {
             order.changes = try await self.numbers.customers.naming(
                 order.changes,
-                at: request.caller.customerDirectory(for: order.ocn)
+                at: request.caller.customerDirectory(for: order.ocn),
+                for: numbers,
+                request
             )
         } catch {
             throw .refused(.field(error))

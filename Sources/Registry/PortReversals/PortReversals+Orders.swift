@@ -13,17 +13,8 @@ extension PortReversals {
         var reversed = Set(completed.flatMap(\.record.numbers))
         guard checksNumbers || !completed.isEmpty else { return reversed }
         for number in order.numbers where !reversed.contains(number) {
-            if await wasReversedAlone(number, from: port) { reversed.insert(number) }
+            if await isBack(number, from: port) { reversed.insert(number) }
         }
         return reversed
-    }
-
-    private func wasReversedAlone(_ number: TelephoneNumber, from port: CompletedPort) async -> Bool {
-        let latest = records.local(RegisterKeys.key(number), as: NumberRecord.self)?.record.port
-        if CompletedPort(latest) == port { return latest?.isReversed == true }
-        // A later port has replaced this one in the number's record.
-        return await records.reversals(about: .number(number)).contains {
-            $0.record.port == port && $0.record.state == .completed
-        }
     }
 }

@@ -7,6 +7,7 @@ public final class PortReversals: Sendable {
     let records: Records
     let ports: Ports
     let portOrders: PortOrders
+    var mergers: CarrierMergers { CarrierMergers(records: records) }
 
     init(records: Records, ports: Ports, portOrders: PortOrders) {
         self.records = records
@@ -127,22 +128,38 @@ public final class PortReversals: Sendable {
         case .order(let id):
             return await records.portOrder(id).flatMap { entry in
                 let order = entry.record
-                guard order.isReadable(by: caller) else { return .rejected(.notFound) }
-                guard let port = CompletedPort(order, at: records.now) else {
-                    return .rejected(.portState(order.state.portState))
+                return await succeeded(CompletedPort(order, at: records.now), order.numbers).flatMap { port in
+                    guard order.isReadable(by: caller) || caller.isCarrier(port?.losing) else {
+                        return .rejected(.notFound)
+                    }
+                    guard let port else { return .rejected(.portState(order.state.portState)) }
+                    return .done((port, order.numbers), isReplay: false)
                 }
-                return .done((port, order.numbers), isReplay: false)
             }
         case .number(let number):
             return await latest([number]).flatMap { found in
                 guard let record = found[0], !record.isAvailable(at: records.now) else {
                     return .rejected(.notAssigned)
                 }
-                guard record.shows(.port, to: caller) else { return .rejected(.notHolder) }
-                guard let port = CompletedPort(record.port) else { return .rejected(.portState(record.portState)) }
-                return .done((port, [number]), isReplay: false)
+                return await succeeded(CompletedPort(record.port), [number]).flatMap { port in
+                    guard record.shows(.port, to: caller) || caller.isCarrier(port?.losing) else {
+                        return .rejected(.notHolder)
+                    }
+                    guard let port else { return .rejected(.portState(record.portState)) }
+                    return .done((port, [number]), isReplay: false)
+                }
             }
         }
+    }
+
+    /// Returns a port with the losing carrier's successor in its place. A running merger does that itself.
+    private func succeeded(_ port: CompletedPort?, _ numbers: [TelephoneNumber]) async -> Answer<CompletedPort?> {
+        guard var port else { return .done(nil, isReplay: false) }
+        guard let chain = try? await mergers.succession(of: port.losing, at: port, for: numbers) else {
+            return .unavailable(.noQuorum)
+        }
+        port.losing = chain.last { $0.state != .running }?.scope.target ?? port.losing
+        return .done(port, isReplay: false)
     }
 
     /// Returns the numbers' records from a quorum read, each with its latest port that did not fail.

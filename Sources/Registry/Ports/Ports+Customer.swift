@@ -3,13 +3,14 @@ import Wire
 
 /// The bulk actions that a customer's users can apply to all of the customer's numbers.
 extension Ports {
-    /// The customer's numbers and pending ports, from this node's local replica.
+    /// The customer's numbers and pending ports, from this node's local replica. The ports include those of numbers that
+    /// a merger has moved to another carrier.
     public func overview(of id: CustomerID, caller: Caller) async -> Answer<CustomerOverview> {
         var overview = CustomerOverview()
         var ports: [String: PendingPort] = [:]
         var orders: [Identifier: PortOrderRecord?] = [:]
         let now = records.now
-        let scan = await scanNumbers(of: id, caller) { stored in
+        let scan = await scanNumbers(of: id, for: .cancelPort, caller) { stored in
             var record = stored.settled(at: now)
             var canStop = true
             if let orderID = record.boundOrder {
@@ -26,9 +27,11 @@ extension Ports {
             }
             // Once a port is due, the number no longer belongs to the customer, even if no node has recorded the port
             // yet.
-            guard record.customer == id else { return }
-            overview.numberCount += 1
-            if record.locks.contains(.subscriberPort) { overview.lockedCount += 1 }
+            guard caller.isServed(with: record) else { return }
+            if record.customer == id {
+                overview.numberCount += 1
+                if record.locks.contains(.subscriberPort) { overview.lockedCount += 1 }
+            }
             guard let port = record.port, port.isOpen else { return }
             ports[PendingPort.id(of: port, id), default: PendingPort(port, of: id, canStop: canStop)]
                 .add(record.number, port)
@@ -131,29 +134,42 @@ extension Ports {
             return .rejected(denial)
         }
         var all: [TelephoneNumber] = []
-        let scan = await scanNumbers(of: id, caller) { all.append($0.number) }
+        let scan = await scanNumbers(of: id, for: operation, caller) { all.append($0.number) }
         guard case .done(false, _) = scan else { return scan.map { _ in all } }
         let rule = "exceed the limit of \(records.limits.customerNumbersPerRequest) per action; select fewer at a time"
         return .rejected(.field(FieldError(field: "numbers", value: "", rule: rule)))
     }
 
-    /// Visits the customer's numbers in ascending order, up to the limit of one request.
+    /// Visits the customer's numbers, up to the limit of one request. If the caller may perform the operation on the
+    /// customer's numbers at other carriers, those follow.
     ///
-    /// - Returns: Whether all of the customer's numbers were visited.
-    private func scanNumbers(of id: CustomerID, _ caller: Caller, _ body: (NumberRecord) -> Void) async -> Answer<Bool>
-    {
+    /// - Returns: Whether all of the numbers were visited.
+    private func scanNumbers(
+        of id: CustomerID,
+        for operation: Numbering.Operation,
+        _ caller: Caller,
+        _ body: (NumberRecord) -> Void
+    ) async -> Answer<Bool> {
         if let denial = records.denial(of: .listOwnNumbers, caller: caller, resource: .init(customer: id)) {
             return .rejected(denial)
         }
-        var query = HoldingsQuery(limit: records.limits.pageSize)
-        var room = records.limits.customerNumbersPerRequest
-        while true {
-            let answer = await numbers.list(query, caller: caller)
-            guard case .done(let page, _) = answer else { return answer.map { _ in false } }
-            for entry in page.items.prefix(room) { body(entry.record) }
-            room -= page.items.count
-            guard room >= 0, let next = page.next else { return .done(room >= 0, isReplay: false) }
-            query.after = next
+        let others = caller.customers.filter {
+            $0 != id && records.denial(of: operation, caller: caller, resource: .init(customer: $0)) == nil
         }
+        var room = records.limits.customerNumbersPerRequest
+        for customer in [id] + others {
+            var reader = caller
+            (reader.ocn, reader.customer) = (customer.ocn, customer)
+            var query = HoldingsQuery(limit: records.limits.pageSize)
+            repeat {
+                let answer = await numbers.list(query, caller: reader)
+                guard case .done(let page, _) = answer else { return answer.map { _ in false } }
+                for entry in page.items.prefix(room) { body(entry.record) }
+                room -= page.items.count
+                guard room >= 0 else { return .done(false, isReplay: false) }
+                query.after = page.next
+            } while query.after != nil
+        }
+        return .done(true, isReplay: false)
     }
 }

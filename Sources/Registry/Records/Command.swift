@@ -40,6 +40,16 @@ struct Command<Record: StoredRecord>: Sendable {
         }
     }
 
+    /// A variant of this command for work that rests on an earlier read. It refuses to write unless the record still has
+    /// the provenance that was read, or still doesn't exist.
+    func ifUnchanged(since seen: Provenance?) -> Command {
+        Command(key: key) { [decide] current, version in
+            let decision = decide(current, version)
+            guard case .write = decision, current?.provenance != seen else { return decision }
+            return .refuse(.versionMismatch(current: version))
+        }
+    }
+
     /// Wraps this command to account for the port order that may affect it, so that commands need not know about
     /// orders. `order` is `nil` if the port order has not been read yet.
     func under(_ order: PortOrderRecord?, at now: Timestamp) -> Command {

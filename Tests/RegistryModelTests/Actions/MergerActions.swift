@@ -16,7 +16,10 @@ extension World {
         var body: Fields = ["from": source, "to": pick(carriers.filter { $0 != source })]
         if chance(70) { body["blocks"] = [pick(["1212736", "1212736-0"])] }
         guard let id = try await send(Request("POST /v1/mergers", body: body), as: administrator)["id"] else { return }
-        for request in [Request("GET /v1/mergers/{id}", id), Request("GET /v1/mergers")] {
+        let requests = [
+            Request("GET /v1/mergers/{id}", id), Request("GET /v1/mergers"), Request("POST /v1/mergers/{id}/stop", id),
+        ]
+        for request in requests {
             try await send(request, as: administrator)
         }
         for read in reads(ofNumber: number) { try await send(read, as: staff(of: pick(carriers))) }

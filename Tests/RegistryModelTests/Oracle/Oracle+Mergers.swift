@@ -36,6 +36,8 @@ extension Oracle {
                 marks[text]?.isErased = remaining.isEmpty
             }
         case .userMoved(let mail, let customer):
+            // A user that is only linked to the receiving carrier's record stays where it is.
+            guard customer.hasPrefix(to) else { return }
             guard let account = accounts[mail], account.party == .customer(from + customer.dropFirst(4)) else {
                 return report(.merger("gave a user to another customer"), "", about: mail)
             }

@@ -1,14 +1,9 @@
 import Foundation
 import Testing
 
-/// Runs sequences of steps, and keeps the shortest example of each breach that is not an open fault.
+/// Runs sequences of steps, and keeps the shortest example of each breach.
 struct Explorer {
     private(set) var examples: [Breach: Situation] = [:]
-    private let excused: [OpenFault]
-
-    init(excusing faults: [OpenFault] = OpenFault.all) {
-        excused = faults
-    }
 
     /// Returns the situation after the step, or `nil` if there is no reason to continue from there: the step had no
     /// effect, so a shorter sequence covers it, or it broke the records.
@@ -46,14 +41,13 @@ struct Explorer {
     }
 
     private mutating func note(_ situation: Situation, after earlier: Situation) {
-        for breach in situation.ledger.breaches.dropFirst(earlier.ledger.breaches.count)
-        where !excused.contains(where: { $0.explains(breach, after: situation.sequence) }) {
+        for breach in situation.ledger.breaches.dropFirst(earlier.ledger.breaches.count) {
             if situation.steps.count < examples[breach]?.steps.count ?? .max { examples[breach] = situation }
         }
     }
 
-    func report(where isIncluded: (Breach) -> Bool = { _ in true }) {
-        for (breach, situation) in examples.sorted(by: { "\($0.key)" < "\($1.key)" }) where isIncluded(breach) {
+    func report() {
+        for (breach, situation) in examples.sorted(by: { "\($0.key)" < "\($1.key)" }) {
             Issue.record(
                 """
                 \(breach)

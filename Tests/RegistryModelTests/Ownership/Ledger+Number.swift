@@ -116,13 +116,16 @@ extension Ledger {
     }
 
     private mutating func observePort(from old: NumberRecord, to new: NumberRecord, _ write: Supervisor.Write) {
-        guard let losing = old.ocn, let request = old.port else { return }
+        guard let request = old.port, let losing = request.order.flatMap({ orders[$0]?.losing }) ?? old.ocn else {
+            return
+        }
         if request.order == nil, !mayCompleteUnanswered, new.provenance.operation != .approvePort {
             report(.policyApplies, "a number moved without approval while silence refuses")
         }
+        let gaining = request.order.flatMap { orders[$0]?.gaining } ?? request.gaining
         port = Port(
             losing: losing,
-            gaining: request.gaining,
+            gaining: gaining,
             order: request.order,
             time: min(now, request.dueAt),
             tenure: tenure,
@@ -131,7 +134,7 @@ extension Ledger {
         )
         portedAtWrite = writeCount
         let events = ["port-completed", "port-order-completed"]
-        owe(events, toCarriers: [losing, request.gaining])
+        owe(events, toCarriers: [losing, gaining])
         owe(events, toOwnersOf: old)
     }
 

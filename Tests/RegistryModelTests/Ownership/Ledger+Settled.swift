@@ -2,10 +2,10 @@ import Numbering
 
 /// The invariants that hold only once all background work is done.
 extension Ledger {
-    mutating func checkSettled(sent: [(event: String, address: String)]) {
+    mutating func checkSettled(sent: [(event: String, address: String)], on node: UInt16) {
         checkReferences()
         checkMergedCarriers()
-        checkPendingWork()
+        checkPendingWork(on: node)
         for duty in duties {
             // A subscriber who has replaced the contact in the meantime can be told at the new one.
             let successor =
@@ -67,9 +67,12 @@ extension Ledger {
         }
     }
 
-    private mutating func checkPendingWork() {
+    private mutating func checkPendingWork(on node: UInt16) {
         let past = now.adding(milliseconds: -Time.minute)
         if mergers.contains(where: { $0.record.state == .running }) { report(.nothingPending, "a merger is running") }
+        if mergers.contains(where: { $0.record.deactivation?.confirmed.contains(node) == false }) {
+            report(.nothingPending, "a node has not confirmed a merger")
+        }
         for order in orders.values where order.state == .placing || order.state.isOpen && order.dueAt < past {
             report(.nothingPending, "an order is still \(order.state)")
         }

@@ -21,6 +21,7 @@ struct Ledger {
         /// The last version before the port, without what has been erased from it.
         var before: NumberRecord
         let versionBefore: Int
+        /// Whether a merger has moved the number, or has joined the port's two carriers.
         var hasMergerFollowed = false
     }
 
@@ -104,7 +105,10 @@ struct Ledger {
     }
 
     func isMergedAway(_ carrier: OCN) -> Bool {
-        mergers.contains { $0.record.scope.source == carrier && $0.record.scope.blocks.isEmpty && !$0.isSuperseded }
+        mergers.contains {
+            $0.record.scope.source == carrier && $0.record.scope.isWhole && $0.record.state != .stopped
+                && !$0.isSuperseded
+        }
     }
 
     /// Takes note of a write, and returns a line about it for the trace if it is of interest.
@@ -153,12 +157,10 @@ struct Ledger {
     private mutating func observe(_ record: MergerRecord) -> String? {
         let (source, target) = (record.scope.source, record.scope.target)
         let line = "merger of \(source) into \(target) is \(record.state)"
-        port?.hasMergerFollowed = true
         guard let index = mergers.firstIndex(where: { $0.record.id == record.id }) else {
             var merger = Merger(record: record, start: writeCount)
             for (index, other) in mergers.enumerated() {
                 let scope = other.record.scope
-                if scope.source == target { mergers[index].isSuperseded = true }
                 // Two carriers can be merged into a third at once.
                 guard other.record.state == .running,
                     scope.source == source || scope.source == target || scope.target == source
@@ -169,7 +171,16 @@ struct Ledger {
             mergers.append(merger)
             return line
         }
-        mergers[index].record = record
+        let former = exchange(&mergers[index].record, with: record)
+        // A merger that loses its claim is stopped before it does anything.
+        guard former.state == .running else { return nil }
+        guard record.state != .stopped else { return line }
+        for earlier in 0..<index where mergers[earlier].record.scope.source == target {
+            mergers[earlier].isSuperseded = true
+        }
+        if source == port?.gaining || source == port?.losing && target == port?.gaining {
+            port?.hasMergerFollowed = true
+        }
         guard record.state == .completed else { return nil }
         if mergers.contains(where: { $0.rivals.contains(record.id) && $0.record.state == .completed }) {
             report(.mergersExclude, "two ran at once and both completed")

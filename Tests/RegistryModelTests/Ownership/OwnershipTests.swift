@@ -73,7 +73,7 @@ struct OwnershipTests {
         "A node dies after each write of a job",
         arguments: [
             ("", .merger), ("", .partialMerger), ("openOrder", .merger), ("openOrder", .rivalMerger), ("", .openOrder),
-            ("port", .reversal), ("order", .reversal), ("order customer", .erasure),
+            ("port", .rivalMerger), ("port", .reversal), ("order", .reversal), ("order customer", .erasure),
         ] as [(String, OwnershipOperation)]
     )
     func deaths(before: String, job: OwnershipOperation) async throws {
@@ -83,7 +83,9 @@ struct OwnershipTests {
         var writes = 1
         while let situation = try await explorer.take(Step(job, .dies(afterWrites: writes)), from: start) {
             try await explorer.finish(situation)
-            let meanwhile: [OwnershipOperation] = [.port, .customer, .rename, .release, .erasure, .rivalMerger, .wait]
+            let meanwhile: [OwnershipOperation] = [
+                .port, .reversal, .customer, .rename, .release, .erasure, .rivalMerger, .stop, .wait,
+            ]
             try await explorer.explore(meanwhile, from: situation, depth: 1)
             writes += 1
         }
@@ -115,8 +117,7 @@ struct OwnershipTests {
 
     @Test("The sequence in E164_TEST_SEQUENCE")
     func chosenSequence() async throws {
-        // Open faults count too, so that they can be studied.
-        var explorer = Explorer(excusing: [])
+        var explorer = Explorer()
         for text in Self.sequence?.split(separator: ",") ?? [] {
             try await explorer.finish(explorer.follow(Step.sequence(String(text))))
         }

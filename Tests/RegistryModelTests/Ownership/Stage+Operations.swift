@@ -36,6 +36,9 @@ extension Stage {
         case .restMerger:
             guard let scope = ledger.mergers.last?.record.scope, !scope.blocks.isEmpty else { return }
             try await merge(scope.source, into: scope.target, on: node)
+        case .stop:
+            guard let merger = ledger.mergers.first(where: { $0.record.state == .running })?.record else { return }
+            try await send(Request("POST /v1/mergers/{id}/stop", merger.id.uuid), as: administrator, to: node)
         case .buyout: try await merge(holder, into: others[0], on: node)
         case .rivalMerger:
             guard let port = record.port else { return try await merge(others[1], into: holder, on: node) }
@@ -151,7 +154,7 @@ extension Stage {
         let isTimely = ledger.isReversible
         let isAllowed = isTimely && !port.hasMergerFollowed && record.state == .assigned && record.port?.isOpen != true
 
-        // After a merger, the carriers that made the port may be gone.
+        // After such a merger, the carriers that made the port may be gone.
         let asker =
             port.hasMergerFollowed ? cast.administrator : cast.managers[operation == .askBack ? port.losing : holder]
         var reply = try await send(request, as: asker, to: node)

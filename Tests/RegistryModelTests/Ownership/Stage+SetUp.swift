@@ -1,4 +1,5 @@
 import Numbering
+import Paxos
 import Registry
 import Testing
 
@@ -6,6 +7,8 @@ extension Stage {
     /// Gives each carrier a manager and two customers with a user each. The number belongs to the first customer, has had
     /// two caller names, and has a subscriber with a verified contact.
     func setUp() async throws -> Situation {
+        // Granting a block takes every node.
+        for id in [2, 3] as [UInt16] { _ = await self.node(NodeID(id)) }
         let node = await node(situation.home)
         let (administrator, first) = (cast.administrator, Cast.carriers[0])
         @discardableResult

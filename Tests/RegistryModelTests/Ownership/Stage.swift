@@ -9,12 +9,16 @@ import Replication
 actor Stage {
     struct Node {
         let id: NodeID
+        let registers: MemoryRegisters
         let server: TestServer
         let outbox: DevelopmentOutbox
         let isCurrent: Bool
     }
 
     var situation: Situation
+
+    /// The node that lags. It is away in all other steps, so it never confirms a merger that it then doesn't know of.
+    private static let straggler = NodeID(3)
 
     private let supervisor = Supervisor()
     private let registers: MemoryRegisters
@@ -38,7 +42,7 @@ actor Stage {
     /// none if the node finishes first.
     func perform(_ step: Step) async throws -> (situation: Situation, hadEffect: Bool) {
         let (before, writeCount, home) = (situation.store, ledger.writeCount, situation.home)
-        let other = NodeID(home.rawValue % 3 + 1)
+        let other = NodeID(3 - home.rawValue)
         situation.steps.append(step)
         situation.trace.append("\(step)")
         ledger.isTroubled = step.trouble != nil || !situation.isSettled
@@ -52,7 +56,7 @@ actor Stage {
             try await perform(step.operation, on: node(home))
             settles = step.trouble == nil
         case .lagging:
-            try await perform(step.operation, on: node(other, knowing: situation.earlierStore))
+            try await perform(step.operation, on: node(Self.straggler, knowing: situation.earlierStore))
         case .dies(let writes):
             supervisor.kill(home, afterWrites: writes)
             try await perform(step.operation, on: node(home))
@@ -68,7 +72,9 @@ actor Stage {
         guard delay > 0 || ledger.writeCount > writeCount else { return (situation, false) }
         situation.earlierStore = before
         situation.isSettled = false
-        return (settles ? try await settle() : snapshot(), true)
+        var next = settles ? try await settle() : snapshot()
+        if case .lagging = step.trouble { next.earlierStore = next.store }
+        return (next, true)
     }
 
     private func race(_ operation: OwnershipOperation, on node: Node) async throws {
@@ -86,11 +92,15 @@ actor Stage {
             await pass(seconds: 40)
             let writes = ledger.writeCount
             try await work(on: node)
+            if let straggler = nodes[Self.straggler] {
+                straggler.registers.catchUp()
+                try await work(on: straggler)
+            }
             if ledger.writeCount == writes { break }
         }
         await sendNotices()
         let sent = situation.sent
-        ledger.checkSettled(sent: sent)
+        ledger.checkSettled(sent: sent, on: node.id.rawValue)
         (situation.sent, situation.isSettled) = ([], true)
 
         // The probes write too, so only their findings are kept.
@@ -119,10 +129,13 @@ actor Stage {
         let outbox = DevelopmentOutbox { [clock] in clock.now }
         var sessions = SessionPolicy()
         (sessions.idle, sessions.absolute) = (Time.day, Time.day)
+        // Only one node looks for due work, so it is always that node's turn.
+        var limits = RegistryFixture.limits
+        limits.takeoverDelay = 0
         let registry = Registry(
             registers: registers,
             policy: ClusterPolicy(sessions: sessions),
-            limits: RegistryFixture.limits,
+            limits: limits,
             clock: { [clock] in clock.now },
             identifiers: identifiers,
             messenger: outbox,
@@ -132,7 +145,13 @@ actor Stage {
             )
         )
         await registry.start()
-        let node = Node(id: id, server: TestServer(registry), outbox: outbox, isCurrent: store == nil)
+        let node = Node(
+            id: id,
+            registers: registers,
+            server: TestServer(registry),
+            outbox: outbox,
+            isCurrent: store == nil
+        )
         nodes[id] = node
         return node
     }

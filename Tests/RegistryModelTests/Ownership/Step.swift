@@ -56,6 +56,8 @@ enum OwnershipOperation: String, CaseIterable {
     case offerBack
     /// The number's carrier is merged into the carrier that `port` would choose.
     case buyout
+    /// An administrator stops the merger that is running.
+    case stop
     /// The block's first holder allocates another number in it.
     case allocate
 

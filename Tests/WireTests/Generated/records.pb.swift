@@ -1468,6 +1468,11 @@ nonisolated struct WirePort: @unchecked Sendable {
     set {_uniqueStorage()._orderReschedulings = newValue}
   }
 
+  var isNotSimple: Bool {
+    get {_storage._isNotSimple}
+    set {_uniqueStorage()._isNotSimple = newValue}
+  }
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   nonisolated enum State: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -2197,6 +2202,7 @@ nonisolated struct WireMerger: @unchecked Sendable {
     set {_uniqueStorage()._blocks = newValue}
   }
 
+  /// Also set if the merger was stopped.
   var isCompleted: Bool {
     get {_storage._isCompleted}
     set {_uniqueStorage()._isCompleted = newValue}
@@ -2238,6 +2244,30 @@ nonisolated struct WireMerger: @unchecked Sendable {
     get {_storage._startedAt}
     set {_uniqueStorage()._startedAt = newValue}
   }
+
+  var isStopped: Bool {
+    get {_storage._isStopped}
+    set {_uniqueStorage()._isStopped = newValue}
+  }
+
+  /// Absent while the merger runs. If an ended merger has none, it ended with this version.
+  var endedAt: UInt64 {
+    get {_storage._endedAt ?? 0}
+    set {_uniqueStorage()._endedAt = newValue}
+  }
+  /// Returns true if `endedAt` has been explicitly set.
+  var hasEndedAt: Bool {_storage._endedAt != nil}
+  /// Clears the value of `endedAt`. Subsequent reads from it will return its default value.
+  mutating func clearEndedAt() {_uniqueStorage()._endedAt = nil}
+
+  var deactivation: WireDeactivation {
+    get {_storage._deactivation ?? WireDeactivation()}
+    set {_uniqueStorage()._deactivation = newValue}
+  }
+  /// Returns true if `deactivation` has been explicitly set.
+  var hasDeactivation: Bool {_storage._deactivation != nil}
+  /// Clears the value of `deactivation`. Subsequent reads from it will return its default value.
+  mutating func clearDeactivation() {_uniqueStorage()._deactivation = nil}
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -2834,6 +2864,12 @@ nonisolated struct WireOCN: @unchecked Sendable {
   /// Clears the value of `poolUse`. Subsequent reads from it will return its default value.
   mutating func clearPoolUse() {_uniqueStorage()._poolUse = nil}
 
+  /// The IDs of the mergers that last claimed the carrier.
+  var mergers: [Data] {
+    get {_storage._mergers}
+    set {_uniqueStorage()._mergers = newValue}
+  }
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
@@ -3218,6 +3254,12 @@ nonisolated struct WireAccount: @unchecked Sendable {
   var hasRecoveryCode: Bool {_storage._recoveryCode != nil}
   /// Clears the value of `recoveryCode`. Subsequent reads from it will return its default value.
   mutating func clearRecoveryCode() {_uniqueStorage()._recoveryCode = nil}
+
+  /// The IDs that mergers have given the customer at other carriers.
+  var linkedCustomers: [String] {
+    get {_storage._linkedCustomers}
+    set {_uniqueStorage()._linkedCustomers = newValue}
+  }
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -4642,7 +4684,7 @@ nonisolated extension WirePortProtection: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Port"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}state\0\u{1}gaining\0\u{1}losing\0\u{3}has_pin\0\u{3}requested_at\0\u{3}respond_by\0\u{3}due_at\0\u{3}conflict_until\0\u{1}silence\0\u{3}approved_at\0\u{1}cause\0\u{3}was_disputed\0\u{3}changed_at\0\u{3}changed_by\0\u{3}cancelled_in\0\u{2}A\u{1}order\0\u{1}details\0\u{3}former_cause\0\u{3}is_dismissed\0\u{3}order_reschedulings\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}state\0\u{1}gaining\0\u{1}losing\0\u{3}has_pin\0\u{3}requested_at\0\u{3}respond_by\0\u{3}due_at\0\u{3}conflict_until\0\u{1}silence\0\u{3}approved_at\0\u{1}cause\0\u{3}was_disputed\0\u{3}changed_at\0\u{3}changed_by\0\u{3}cancelled_in\0\u{2}A\u{1}order\0\u{1}details\0\u{3}former_cause\0\u{3}is_dismissed\0\u{3}order_reschedulings\0\u{3}is_not_simple\0")
 
   fileprivate class _StorageClass {
     var _state: WirePort.State = .idle
@@ -4665,6 +4707,7 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
     var _formerCause: WirePort.Cause = .none
     var _isDismissed: Bool = false
     var _orderReschedulings: UInt32 = 0
+    var _isNotSimple: Bool = false
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -4695,6 +4738,7 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
       _formerCause = source._formerCause
       _isDismissed = source._isDismissed
       _orderReschedulings = source._orderReschedulings
+      _isNotSimple = source._isNotSimple
     }
   }
 
@@ -4733,6 +4777,7 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
         case 82: try { try decoder.decodeSingularEnumField(value: &_storage._formerCause) }()
         case 83: try { try decoder.decodeSingularBoolField(value: &_storage._isDismissed) }()
         case 84: try { try decoder.decodeSingularUInt32Field(value: &_storage._orderReschedulings) }()
+        case 85: try { try decoder.decodeSingularBoolField(value: &_storage._isNotSimple) }()
         default: break
         }
       }
@@ -4805,6 +4850,9 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
       if _storage._orderReschedulings != 0 {
         try visitor.visitSingularUInt32Field(value: _storage._orderReschedulings, fieldNumber: 84)
       }
+      if _storage._isNotSimple != false {
+        try visitor.visitSingularBoolField(value: _storage._isNotSimple, fieldNumber: 85)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -4834,6 +4882,7 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
         if _storage._formerCause != rhs_storage._formerCause {return false}
         if _storage._isDismissed != rhs_storage._isDismissed {return false}
         if _storage._orderReschedulings != rhs_storage._orderReschedulings {return false}
+        if _storage._isNotSimple != rhs_storage._isNotSimple {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -5545,7 +5594,7 @@ nonisolated extension WireBlock: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
 
 nonisolated extension WireMerger: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Merger"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}source\0\u{1}target\0\u{1}blocks\0\u{3}is_completed\0\u{1}planned\0\u{1}moved\0\u{1}remaining\0\u{1}conflicts\0\u{3}started_at\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}source\0\u{1}target\0\u{1}blocks\0\u{3}is_completed\0\u{1}planned\0\u{1}moved\0\u{1}remaining\0\u{1}conflicts\0\u{3}started_at\0\u{3}is_stopped\0\u{3}ended_at\0\u{1}deactivation\0")
 
   fileprivate class _StorageClass {
     var _provenance: WireProvenance? = nil
@@ -5560,6 +5609,9 @@ nonisolated extension WireMerger: SwiftProtobuf.Message, SwiftProtobuf._MessageI
     var _remaining: WireMerger.Counts? = nil
     var _conflicts: [WireMerger.Conflict] = []
     var _startedAt: UInt64 = 0
+    var _isStopped: Bool = false
+    var _endedAt: UInt64? = nil
+    var _deactivation: WireDeactivation? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -5582,6 +5634,9 @@ nonisolated extension WireMerger: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       _remaining = source._remaining
       _conflicts = source._conflicts
       _startedAt = source._startedAt
+      _isStopped = source._isStopped
+      _endedAt = source._endedAt
+      _deactivation = source._deactivation
     }
   }
 
@@ -5612,6 +5667,9 @@ nonisolated extension WireMerger: SwiftProtobuf.Message, SwiftProtobuf._MessageI
         case 10: try { try decoder.decodeSingularMessageField(value: &_storage._remaining) }()
         case 11: try { try decoder.decodeRepeatedMessageField(value: &_storage._conflicts) }()
         case 12: try { try decoder.decodeSingularUInt64Field(value: &_storage._startedAt) }()
+        case 13: try { try decoder.decodeSingularBoolField(value: &_storage._isStopped) }()
+        case 14: try { try decoder.decodeSingularUInt64Field(value: &_storage._endedAt) }()
+        case 15: try { try decoder.decodeSingularMessageField(value: &_storage._deactivation) }()
         default: break
         }
       }
@@ -5660,6 +5718,15 @@ nonisolated extension WireMerger: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       if _storage._startedAt != 0 {
         try visitor.visitSingularUInt64Field(value: _storage._startedAt, fieldNumber: 12)
       }
+      if _storage._isStopped != false {
+        try visitor.visitSingularBoolField(value: _storage._isStopped, fieldNumber: 13)
+      }
+      try { if let v = _storage._endedAt {
+        try visitor.visitSingularUInt64Field(value: v, fieldNumber: 14)
+      } }()
+      try { if let v = _storage._deactivation {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 15)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -5681,6 +5748,9 @@ nonisolated extension WireMerger: SwiftProtobuf.Message, SwiftProtobuf._MessageI
         if _storage._remaining != rhs_storage._remaining {return false}
         if _storage._conflicts != rhs_storage._conflicts {return false}
         if _storage._startedAt != rhs_storage._startedAt {return false}
+        if _storage._isStopped != rhs_storage._isStopped {return false}
+        if _storage._endedAt != rhs_storage._endedAt {return false}
+        if _storage._deactivation != rhs_storage._deactivation {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -6359,7 +6429,7 @@ nonisolated extension WirePosition: SwiftProtobuf.Message, SwiftProtobuf._Messag
 
 nonisolated extension WireOCN: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".OCN"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}ocn\0\u{1}company\0\u{1}state\0\u{3}company_type\0\u{3}is_inactive\0\u{1}contacts\0\u{1}deactivation\0\u{4}3port_attempts\0\u{3}routing_number\0\u{3}area_routing\0\u{4}\u{1c}pool_use\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}ocn\0\u{1}company\0\u{1}state\0\u{3}company_type\0\u{3}is_inactive\0\u{1}contacts\0\u{1}deactivation\0\u{4}3port_attempts\0\u{3}routing_number\0\u{3}area_routing\0\u{4}\u{1c}pool_use\0\u{1}mergers\0")
 
   fileprivate class _StorageClass {
     var _provenance: WireProvenance? = nil
@@ -6375,6 +6445,7 @@ nonisolated extension WireOCN: SwiftProtobuf.Message, SwiftProtobuf._MessageImpl
     var _routingNumber: UInt64 = 0
     var _areaRouting: [WireAreaRouting] = []
     var _poolUse: WirePoolUse? = nil
+    var _mergers: [Data] = []
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -6398,6 +6469,7 @@ nonisolated extension WireOCN: SwiftProtobuf.Message, SwiftProtobuf._MessageImpl
       _routingNumber = source._routingNumber
       _areaRouting = source._areaRouting
       _poolUse = source._poolUse
+      _mergers = source._mergers
     }
   }
 
@@ -6429,6 +6501,7 @@ nonisolated extension WireOCN: SwiftProtobuf.Message, SwiftProtobuf._MessageImpl
         case 61: try { try decoder.decodeSingularUInt64Field(value: &_storage._routingNumber) }()
         case 62: try { try decoder.decodeRepeatedMessageField(value: &_storage._areaRouting) }()
         case 90: try { try decoder.decodeSingularMessageField(value: &_storage._poolUse) }()
+        case 91: try { try decoder.decodeRepeatedBytesField(value: &_storage._mergers) }()
         default: break
         }
       }
@@ -6480,6 +6553,9 @@ nonisolated extension WireOCN: SwiftProtobuf.Message, SwiftProtobuf._MessageImpl
       try { if let v = _storage._poolUse {
         try visitor.visitSingularMessageField(value: v, fieldNumber: 90)
       } }()
+      if !_storage._mergers.isEmpty {
+        try visitor.visitRepeatedBytesField(value: _storage._mergers, fieldNumber: 91)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -6502,6 +6578,7 @@ nonisolated extension WireOCN: SwiftProtobuf.Message, SwiftProtobuf._MessageImpl
         if _storage._routingNumber != rhs_storage._routingNumber {return false}
         if _storage._areaRouting != rhs_storage._areaRouting {return false}
         if _storage._poolUse != rhs_storage._poolUse {return false}
+        if _storage._mergers != rhs_storage._mergers {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -6955,7 +7032,7 @@ nonisolated extension WireAPIKey: SwiftProtobuf.Message, SwiftProtobuf._MessageI
 
 nonisolated extension WireAccount: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Account"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}mail\0\u{1}name\0\u{1}role\0\u{1}ocn\0\u{3}is_verified\0\u{3}is_disabled\0\u{3}created_at\0\u{1}password\0\u{3}password_attempts\0\u{3}access_code\0\u{3}session_generation\0\u{1}passkeys\0\u{1}customer\0\u{3}provider_name\0\u{3}password_reset_at\0\u{3}recovery_code\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}mail\0\u{1}name\0\u{1}role\0\u{1}ocn\0\u{3}is_verified\0\u{3}is_disabled\0\u{3}created_at\0\u{1}password\0\u{3}password_attempts\0\u{3}access_code\0\u{3}session_generation\0\u{1}passkeys\0\u{1}customer\0\u{3}provider_name\0\u{3}password_reset_at\0\u{3}recovery_code\0\u{3}linked_customers\0")
 
   fileprivate class _StorageClass {
     var _provenance: WireProvenance? = nil
@@ -6976,6 +7053,7 @@ nonisolated extension WireAccount: SwiftProtobuf.Message, SwiftProtobuf._Message
     var _providerName: WireProviderName? = nil
     var _passwordResetAt: UInt64? = nil
     var _recoveryCode: Data? = nil
+    var _linkedCustomers: [String] = []
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -7004,6 +7082,7 @@ nonisolated extension WireAccount: SwiftProtobuf.Message, SwiftProtobuf._Message
       _providerName = source._providerName
       _passwordResetAt = source._passwordResetAt
       _recoveryCode = source._recoveryCode
+      _linkedCustomers = source._linkedCustomers
     }
   }
 
@@ -7040,6 +7119,7 @@ nonisolated extension WireAccount: SwiftProtobuf.Message, SwiftProtobuf._Message
         case 16: try { try decoder.decodeSingularMessageField(value: &_storage._providerName) }()
         case 17: try { try decoder.decodeSingularUInt64Field(value: &_storage._passwordResetAt) }()
         case 18: try { try decoder.decodeSingularBytesField(value: &_storage._recoveryCode) }()
+        case 19: try { try decoder.decodeRepeatedStringField(value: &_storage._linkedCustomers) }()
         default: break
         }
       }
@@ -7106,6 +7186,9 @@ nonisolated extension WireAccount: SwiftProtobuf.Message, SwiftProtobuf._Message
       try { if let v = _storage._recoveryCode {
         try visitor.visitSingularBytesField(value: v, fieldNumber: 18)
       } }()
+      if !_storage._linkedCustomers.isEmpty {
+        try visitor.visitRepeatedStringField(value: _storage._linkedCustomers, fieldNumber: 19)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -7133,6 +7216,7 @@ nonisolated extension WireAccount: SwiftProtobuf.Message, SwiftProtobuf._Message
         if _storage._providerName != rhs_storage._providerName {return false}
         if _storage._passwordResetAt != rhs_storage._passwordResetAt {return false}
         if _storage._recoveryCode != rhs_storage._recoveryCode {return false}
+        if _storage._linkedCustomers != rhs_storage._linkedCustomers {return false}
         return true
       }
       if !storagesAreEqual {return false}

@@ -23,6 +23,7 @@ extension ProtobufReader {
             case .bytes(16): fields.providerName = try providerName()
             case .varint(17): fields.passwordResetAt = try time("password_reset_at")
             case .bytes(18): fields.recoveryCode = try byteArray()
+            case .bytes(19): fields.linkedCustomers.append(try customerID("linked_customers"))
             default: try skip(tag)
             }
         }
@@ -137,6 +138,7 @@ private struct AccountFields {
     var passkeys: [Passkey] = []
     var recoveryCode: [UInt8]?
     var customer: CustomerID?
+    var linkedCustomers: [CustomerID] = []
     var providerName: ProviderName?
     var passwordResetAt: Timestamp?
 
@@ -162,6 +164,7 @@ private struct AccountFields {
         record.recoveryCode = recoveryCode
         record.providerName = providerName
         record.passwordResetAt = passwordResetAt
+        record.linkedCustomers = linkedCustomers
         return record
     }
 }

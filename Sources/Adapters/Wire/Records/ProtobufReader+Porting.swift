@@ -72,6 +72,7 @@ extension ProtobufReader {
             case .bytes(81): fields.details = try reader.portDetails()
             case .varint(82): fields.formerCause = try reader.optionalCode("port.former_cause")
             case .varint(83): fields.isDismissed = try reader.flag()
+            case .varint(85): fields.isSimple = try !reader.flag()
             case .varint(84): fields.orderReschedulings = try reader.number("port.order_reschedulings")
             default: try reader.skip(tag)
             }
@@ -128,6 +129,7 @@ private struct PortFields {
     var details = PortDetails.none
     var formerCause: PortCause?
     var isDismissed = false
+    var isSimple = true
 
     func port() throws(WireError) -> NumberPort {
         guard let gaining else { throw .missing("port.gaining") }
@@ -154,6 +156,7 @@ private struct PortFields {
             formerCause: formerCause
         )
         port.isDismissed = isDismissed
+        port.isSimple = isSimple
         return port
     }
 }

@@ -72,6 +72,7 @@ extension ProtobufReader {
         var standardRouting: TelephoneNumber?
         var areaRouting: [CarrierRouting.Area] = []
         var poolUse: PoolUse?
+        var mergers: [Identifier] = []
         var deactivation: Deactivation?
         while let tag = try tag() {
             if try head.read(tag, &self) { continue }
@@ -87,11 +88,12 @@ extension ProtobufReader {
             case .varint(61): standardRouting = try telephoneNumber("routing_number")
             case .bytes(62): areaRouting.append(try self.areaRouting())
             case .bytes(90): poolUse = try self.poolUse()
+            case .bytes(91): mergers.append(try identifier("mergers"))
             default: try skip(tag)
             }
         }
         guard let ocn else { throw .missing("ocn") }
-        return OCNRecord(
+        var record = OCNRecord(
             ocn: ocn,
             company: company,
             state: state,
@@ -105,6 +107,8 @@ extension ProtobufReader {
             provenance: try head.resolvedProvenance(),
             requests: try head.resolvedRequests()
         )
+        record.mergers = mergers
+        return record
     }
 
     mutating func carrierCertificate() throws(WireError) -> CarrierCertificate {
@@ -201,7 +205,7 @@ extension ProtobufReader {
         return position
     }
 
-    private mutating func deactivation() throws(WireError) -> Deactivation {
+    mutating func deactivation() throws(WireError) -> Deactivation {
         var reader = try message()
         var began: UInt64 = 0
         var confirmed: [UInt16] = []

@@ -36,6 +36,7 @@ extension ProtobufWriter {
         code(82, port.formerCause)
         flag(83, port.isDismissed)
         varint(84, UInt64(port.orderReschedulings))
+        flag(85, !port.isSimple)
     }
 
     mutating func write(_ details: PortDetails) {

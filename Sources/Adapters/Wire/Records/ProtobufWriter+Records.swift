@@ -5,7 +5,7 @@ extension ProtobufWriter {
     static let lastNumberField: UInt32 = 66
     static let lastBlockField: UInt32 = 9
     static let lastAreaCodeField: UInt32 = 14
-    static let lastOCNField: UInt32 = 90
+    static let lastOCNField: UInt32 = 91
     static let lastAPIKeyField: UInt32 = 16
     static let lastCarrierCertificateField: UInt32 = 5
 
@@ -97,6 +97,7 @@ extension ProtobufWriter {
                 $0.varint(3, UInt64(use.last))
             }
         }
+        for merger in record.mergers { presentBytes(91, high: merger.high, low: merger.low) }
     }
 
     mutating func write(_ record: CarrierCertificate) {
@@ -197,7 +198,7 @@ extension ProtobufWriter {
         varint(4, UInt64(entry.preference))
     }
 
-    private mutating func write(_ deactivation: Deactivation) {
+    mutating func write(_ deactivation: Deactivation) {
         varint(1, deactivation.began)
         packed(2, deactivation.confirmed)
         packed(3, deactivation.fenced)

@@ -1,7 +1,7 @@
 import Numbering
 
 extension RecordCodec {
-    private static let lastMergerField: UInt32 = 12
+    private static let lastMergerField: UInt32 = 15
 
     /// Encodes the record, preserving any fields in `base` that a newer release wrote.
     public static func encode(_ record: MergerRecord, over base: [UInt8]? = nil) -> [UInt8] {
@@ -11,7 +11,8 @@ extension RecordCodec {
         writer.ocn(4, record.scope.source)
         writer.ocn(5, record.scope.target)
         for block in record.scope.blocks { writer.presentString(6, block.description) }
-        writer.flag(7, record.state == .completed)
+        // An older node must not resume a stopped merger.
+        writer.flag(7, record.state != .running)
         writer.write(8, record.planned)
         writer.write(9, record.moved)
         writer.write(10, record.remaining)
@@ -23,6 +24,9 @@ extension RecordCodec {
             }
         }
         writer.varint(12, record.startedAt.millisecondsSinceEpoch)
+        writer.flag(13, record.state == .stopped)
+        writer.time(14, record.endedAt)
+        if let deactivation = record.deactivation { writer.message(15) { $0.write(deactivation) } }
         return finish(&writer, base, lastKnownField: lastMergerField)
     }
 
@@ -60,10 +64,12 @@ extension ProtobufReader {
         var source: OCN?
         var target: OCN?
         var blocks: [BlockPrefix] = []
-        var isCompleted = false
+        var (hasEnded, isStopped) = (false, false)
         var (planned, moved, remaining) = (MergerCounts(), MergerCounts(), MergerCounts())
         var conflicts: [MergerConflict] = []
         var startedAt = Timestamp.epoch
+        var endedAt: Timestamp?
+        var deactivation: Deactivation?
         while let tag = try tag() {
             if try head.read(tag, &self) { continue }
             switch tag {
@@ -73,12 +79,15 @@ extension ProtobufReader {
             case .bytes(6):
                 guard let block = BlockPrefix(try string()) else { throw .invalid("blocks") }
                 blocks.append(block)
-            case .varint(7): isCompleted = try flag()
+            case .varint(7): hasEnded = try flag()
             case .bytes(8): planned = try mergerCounts()
             case .bytes(9): moved = try mergerCounts()
             case .bytes(10): remaining = try mergerCounts()
             case .bytes(11): if let conflict = try mergerConflict() { conflicts.append(conflict) }
             case .varint(12): startedAt = try time("started_at")
+            case .varint(13): isStopped = try flag()
+            case .varint(14): endedAt = try time("ended_at")
+            case .bytes(15): deactivation = try self.deactivation()
             default: try skip(tag)
             }
         }
@@ -88,7 +97,7 @@ extension ProtobufReader {
         var record = MergerRecord(
             id: id,
             scope: MergerScope(source: source, target: target, blocks: blocks),
-            state: isCompleted ? .completed : .running,
+            state: isStopped ? .stopped : hasEnded ? .completed : .running,
             planned: planned,
             conflicts: conflicts,
             startedAt: startedAt,
@@ -97,6 +106,8 @@ extension ProtobufReader {
         record.requests = try head.resolvedRequests()
         record.moved = moved
         record.remaining = remaining
+        record.endedAt = endedAt
+        record.deactivation = deactivation
         return record
     }
 

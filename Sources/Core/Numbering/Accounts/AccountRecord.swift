@@ -12,6 +12,8 @@ public struct AccountRecord: LogInRecord {
     public var ocn: OCN?
     /// The customer that the user belongs to, or `nil` if the role is not `.customer`.
     public var customer: CustomerID?
+    /// The IDs that mergers have given the user's customer at other carriers. See `customers`.
+    public var linkedCustomers: [CustomerID] = []
     /// Whether the user has verified the email address by entering a code that was sent to it.
     public var isVerified: Bool
     /// Whether the account is disabled. Disabling an account also disables its password, its sessions and its API keys.
@@ -66,7 +68,15 @@ public struct AccountRecord: LogInRecord {
     public var caller: Caller {
         var caller = Caller(role: role, ocn: ocn, actor: mail.text, account: mail, customer: customer)
         caller.credential.passwordResetAt = passwordResetAt
+        caller.credential.linkedCustomers = Array(customers.dropFirst())
         return caller
+    }
+
+    /// The ID of the user's customer, followed by its IDs at other carriers. Links no longer count once the account
+    /// belongs to a different customer.
+    public var customers: [CustomerID] {
+        guard let customer else { return [] }
+        return [customer] + linkedCustomers.filter { $0.code == customer.code }
     }
 
     public var resource: AuthorizationTable.Resource {

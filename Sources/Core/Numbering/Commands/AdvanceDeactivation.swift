@@ -49,7 +49,10 @@ public struct AdvanceDeactivation: Sendable {
         }
         var record = current
         record.deactivation = deactivation.waitingFor(.fence, voters: voters).isEmpty ? nil : deactivation
-        record.provenance = context.provenance(of: operation, after: current.provenance)
+        // A merger's record goes on saying which node ran it.
+        if operation != .mergeCarriers {
+            record.provenance = context.provenance(of: operation, after: current.provenance)
+        }
         return .write(record)
     }
 }

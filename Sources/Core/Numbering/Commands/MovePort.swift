@@ -234,8 +234,7 @@ public struct MovePort: Sendable {
         case .restore:
             restore(&port, at: time)
         case .resubmit where move.to == .requested && !wasConflict:
-            port.setDeadlines(days: policy.simpleDays, policy, calendar, at: time)
-            port.silence = policy.silence
+            port.setDeadlines(policy, calendar, at: time)
             port.wasDisputed = false
         case .resubmit:
             postpone(&port, at: time)

@@ -48,6 +48,7 @@ public struct PutOCN: Sendable {
             provenance: context.provenance(of: operation, after: current?.provenance),
             requests: current?.requests ?? RequestRing()
         )
+        record.mergers = current?.mergers ?? []
         if let refusal = Self.refusal(of: record) ?? context.mismatch(with: version, of: current?.provenance) {
             return .refuse(refusal)
         }

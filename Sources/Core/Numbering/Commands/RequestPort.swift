@@ -155,28 +155,22 @@ public struct RequestPort: Sendable {
             hasPIN: false,
             requestedAt: time,
             dueAt: time,
-            silence: policy.silence,
             changedAt: time,
             changedBy: context.party(.gaining),
             details: details
         )
         record.gainingRoutingNumber = gainingRecord?.routing.routingNumber(for: number)
-        let days = isSimple ? policy.simpleDays : policy.otherDays
-        record.port?.setDeadlines(days: days, policy, calendar, at: time)
+        record.port?.isSimple = isSimple
+        record.port?.setDeadlines(policy, calendar, at: time)
         return record
     }
 }
 
 extension NumberPort {
     /// Sets the deadlines of a request that the losing carrier must answer, counted from `time`.
-    ///
-    /// `days` is the number of business days until the port is due.
-    mutating func setDeadlines(
-        days: Int,
-        _ policy: PortingPolicy,
-        _ calendar: BusinessCalendar,
-        at time: Timestamp
-    ) {
+    mutating func setDeadlines(_ policy: PortingPolicy, _ calendar: BusinessCalendar, at time: Timestamp) {
+        let days = isSimple ? policy.simpleDays : policy.otherDays
+        silence = policy.silence
         respondBy = calendar.end(ofBusinessDays: min(policy.responseDays, days), after: time)
         dueAt = calendar.end(ofBusinessDays: days, after: time)
         approvedAt = nil

@@ -57,10 +57,10 @@ public struct FieldEdit: Hashable, Sendable {
 
     /// Creates an edit that sets the customer by ID. `text` is the ID or reference that the request used for the
     /// customer.
-    init(_ customer: CustomerID, named text: String) {
+    init(_ customer: CustomerID?, named text: String) {
         field = .customer
         self.text = text
-        value = .customer(.id(customer))
+        value = .customer(customer.map(CustomerName.id) ?? .reference(text))
         isDerived = false
     }
 

@@ -74,8 +74,9 @@ public struct NumberChanges: Hashable, Sendable {
         return id
     }
 
-    /// Returns the same changes with the customer resolved to its ID.
-    public func naming(_ customer: CustomerID) -> NumberChanges {
+    /// Returns the same changes with the customer resolved to its ID. With `nil`, commands refuse the customer, unless
+    /// the request is a retry.
+    public func naming(_ customer: CustomerID?) -> NumberChanges {
         guard let edit = edits.first(where: { $0.field == .customer }) else {
             return self
         }

@@ -26,14 +26,17 @@ extension NumberRecord {
     public func events(after former: NumberRecord?) -> [NumberEvent] {
         var events: [NumberEvent] = []
         let changedPort = changedPort(after: former)
+        let isMerged = provenance.operation == .mergeCarriers
         if let changedPort {
-            events.append(
-                NumberEvent(kind: .port, carriers: [changedPort.losing, changedPort.gaining].compactMap(\.self))
-            )
+            // A carrier whose port-in went to another in a merger must learn that it is gone.
+            let replaced = isMerged && former?.port?.gaining != changedPort.gaining ? former?.port?.gaining : nil
+            let carriers = [changedPort.losing, changedPort.gaining, replaced].compactMap(\.self)
+            events.append(NumberEvent(kind: .port, carriers: carriers))
         }
-        let holder = holder
+        // A merger also moves the numbers that are not in use.
+        let holder = isMerged ? ocn : holder
         let isMoved = changedPort?.state == .completed
-        let formerHolder = isMoved ? holder : former?.holder
+        let formerHolder = isMoved ? holder : isMerged ? former?.ocn : former?.holder
         if formerHolder != holder {
             if let formerHolder { events.append(NumberEvent(kind: .release, carriers: [formerHolder])) }
             if let holder { events.append(NumberEvent(kind: .allocate, carriers: [holder])) }

@@ -1,4 +1,4 @@
-/// Applies a carrier merger to one number: moves the number, or its pending port-in, and keeps its route.
+/// Applies a carrier merger to one number: moves the number, or its pending or failed port-in, and keeps its route.
 ///
 /// A merger is not a port. The number keeps its state, locks, credentials, certificate and every field, and no lock
 /// prevents the move. Running the command again has no effect.
@@ -26,7 +26,8 @@ public struct MergeNumber: Sendable {
         var record = merged(settled)
         let kept = keptLRN(from: settled, to: record)
         if let kept { record.routingNumber = kept }
-        guard record != settled else { return .repeated(current) }
+        // A port-out that is due is stored too, so that the old carrier is seen to have nothing left.
+        guard record != settled || record.ocn != current.ocn else { return .repeated(current) }
         record.provenance = step.provenance(after: current.provenance, isPinned: kept != nil)
         return .write(record)
     }
@@ -67,6 +68,8 @@ public struct MergeNumber: Sendable {
             } else if let order = port.order, !movedOrders.contains(order) {
                 return record
             }
+        } else if record.mayHideLastPort, record.port?.gaining == scope.source, record.ocn != scope.target {
+            record.port?.gaining = scope.target
         }
         guard record.ocn == scope.source else { return record }
         record.ocn = scope.target

@@ -1,11 +1,13 @@
 /// A carrier merger's progress. Every step of a merger is idempotent and finds its own work, so the record needs no
 /// position for another node to take over. See `docs/guides/MERGERS.md`.
-public struct MergerRecord: RegistryRecord {
+public struct MergerRecord: DeactivatableRecord {
     public enum State: String, CaseIterable, Sendable {
         /// The result of a dry run, which is never stored.
         case planned
         case running
         case completed
+        /// The merger ended early. What it had moved stays moved.
+        case stopped
     }
 
     public let id: Identifier
@@ -19,6 +21,10 @@ public struct MergerRecord: RegistryRecord {
     /// The conflicts that were found when the merger started.
     public var conflicts: [MergerConflict]
     public var startedAt: Timestamp
+    /// When the merger completed or was stopped.
+    public var endedAt: Timestamp?
+    /// The fence after a completed merger, until every voter has moved what it knows was left behind.
+    public var deactivation: Deactivation?
     /// Who saved the progress last, and when. The node in the provenance is the one that runs the merger.
     public var provenance: Provenance
     public var requests = RequestRing()
@@ -50,7 +56,7 @@ public struct MergerCounts: Hashable, Sendable {
         case customers
         /// The accounts of customers' users.
         case users
-        /// Pending single-number ports, both port-ins and port-outs.
+        /// Single-number ports that are pending or can be resubmitted, and unanswered reversals.
         case ports
         case portOrders
     }
@@ -93,7 +99,7 @@ public struct MergerConflict: Hashable, Sendable {
                     + "moved, and its numbers end up with the receiving carrier."
             case .splitCustomer:
                 "A customer has numbers both inside and outside the chosen blocks. Both carriers get a record of the "
-                    + "customer, and its users stay with the old carrier."
+                    + "customer. Its users stay with the old carrier, and can see and stop ports of the moved numbers."
             case .duplicateReference:
                 "The receiving carrier has another customer with the same reference. Both keep the reference, and must "
                     + "be named by ID until one is changed."
@@ -132,7 +138,7 @@ extension MergerRecord: ErasableRecord {}
 extension MergerRecord: ClassifiedRecord {
     public static let open = PropertyClass(
         .managed,
-        ["id", "scope", "state", "planned", "moved", "remaining", "conflicts", "startedAt"]
+        ["id", "scope", "state", "planned", "moved", "remaining", "conflicts", "startedAt", "endedAt", "deactivation"]
     )
 
     /// Only system administrators can see a merger.

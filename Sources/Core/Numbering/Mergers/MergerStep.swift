@@ -1,5 +1,5 @@
-/// The changes that a merger makes to customers, their users and port orders, and the mark that it leaves on every
-/// record.
+/// The changes that a merger makes to customers, their users, reversals and port orders, and the mark that it leaves on
+/// every record.
 ///
 /// Nodes run these commands, and running one again has no effect. They are not added to a record's list of recent
 /// requests.
@@ -31,13 +31,33 @@ public struct MergerStep: Sendable {
 
     // MARK: - Customers
 
-    /// Creates the receiving carrier's record of a customer. A record from an earlier merger is kept.
-    public func copy(_ customer: CustomerRecord, over current: CustomerRecord?) -> Decision<CustomerRecord> {
-        if let current, !current.isRemoved { return .repeated(current) }
-        guard !customer.isErased else { return .refuse(.notFound) }
+    /// Creates or updates the receiving carrier's record of a customer. If both carriers have one, each field keeps the
+    /// value that a carrier set last, according to the `earlier` versions of both records.
+    ///
+    /// The command always writes, which keeps a stale node from removing this record in an opposite merger.
+    public func copy(
+        _ customer: CustomerRecord,
+        over current: CustomerRecord?,
+        earlier: [CustomerRecord] = []
+    ) -> Decision<CustomerRecord> {
+        guard !customer.isRemoved else { return .refuse(.notFound) }
         var record = customer
+        func keepLatest<Value: Equatable>(_ field: WritableKeyPath<CustomerRecord, Value>) {
+            /// A value that a merger has copied yields to any that a carrier has set.
+            func rank(of latest: CustomerRecord) -> (Int, Timestamp) {
+                let same = earlier.reversed().filter { $0.id == latest.id }.prefix {
+                    $0[keyPath: field] == latest[keyPath: field]
+                }
+                let origin = (same.last ?? latest).provenance
+                return (origin.operation == .mergeCarriers ? 0 : 1, origin.time)
+            }
+            guard let current, !current.isRemoved, rank(of: current) > rank(of: customer) else { return }
+            record[keyPath: field] = current[keyPath: field]
+        }
+        keepLatest(\.name)
+        keepLatest(\.reference)
+        keepLatest(\.contact)
         record.id = scope.successor(of: customer.id)
-        record.isRemoved = false
         record.requests = current?.requests ?? RequestRing()
         record.provenance = provenance(after: current?.provenance)
         return .write(record)
@@ -52,12 +72,40 @@ public struct MergerStep: Sendable {
         return .write(record)
     }
 
-    /// Moves one of a customer's users. The password, passkeys and sessions stay valid.
+    /// Links one of a customer's users to the receiving carrier's record of the customer.
+    public func link(_ current: AccountRecord?, of customer: CustomerID) -> Decision<AccountRecord> {
+        guard var record = current else { return .refuse(.notFound) }
+        let (known, successor) = (record.customers, scope.successor(of: customer))
+        guard known.contains(customer), !known.contains(successor) else { return .repeated(record) }
+        record.linkedCustomers = known.dropFirst() + [successor]
+        record.provenance = provenance(after: record.provenance)
+        return .write(record)
+    }
+
+    /// Moves one of a customer's users. The password, passkeys and sessions stay valid, and so does the old ID, which
+    /// earlier versions of the numbers name.
     public func move(_ current: AccountRecord?, of customer: CustomerID) -> Decision<AccountRecord> {
         guard var record = current else { return .refuse(.notFound) }
         guard record.customer == customer else { return .repeated(record) }
-        record.ocn = scope.target
-        record.customer = scope.successor(of: customer)
+        let successor = scope.successor(of: customer)
+        record.linkedCustomers = record.customers.filter { $0 != successor }
+        (record.ocn, record.customer) = (scope.target, successor)
+        record.provenance = provenance(after: record.provenance)
+        return .write(record)
+    }
+
+    // MARK: - Reversals
+
+    /// Whether the receiving carrier takes the old carrier's place in a reversal that nobody has answered.
+    public func moves(_ reversal: PortReversalRecord) -> Bool {
+        reversal.state(at: context.now) == .requested && reversal.port.losing == scope.source
+            && reversal.port.gaining != scope.target && reversal.numbers.allSatisfy(scope.covers)
+    }
+
+    public func move(reversal current: PortReversalRecord?) -> Decision<PortReversalRecord> {
+        guard var record = current else { return .refuse(.notFound) }
+        guard moves(record) else { return .repeated(record) }
+        record.port.losing = scope.target
         record.provenance = provenance(after: record.provenance)
         return .write(record)
     }
@@ -76,7 +124,13 @@ public struct MergerStep: Sendable {
     }
 
     public func fate(of order: PortOrderRecord) -> OrderFate {
-        guard order.state.isOpen, order.gaining == scope.source || order.losing == scope.source else { return .stays }
+        guard order.gaining == scope.source || order.losing == scope.source else { return .stays }
+        guard order.state.isOpen else {
+            // An order that has ported numbers stays as it happened, but one that has failed can still be corrected.
+            let isFailed = order.needsCorrection && order.state != .completed
+            let isWanted = order.gaining == scope.source && order.losing != scope.target
+            return isFailed && isWanted && order.failedNumbers.allSatisfy(scope.covers) ? .moves : .stays
+        }
         let covered = order.numbers.count(where: scope.covers)
         guard covered > 0 else { return .stays }
         if scope.joins(order.gaining, order.losing) { return .shrinks }
@@ -88,10 +142,11 @@ public struct MergerStep: Sendable {
         var order = current.settled(at: context.now)
         switch fate(of: order) {
         case .stays, .splits: return .repeated(current)
+        // Some of the numbers may already show the port as completed.
+        case _ where order.state == .moving: return .refuse(.portTooLate(since: order.closesAt))
         case .moves:
             if order.gaining == scope.source { order.gaining = scope.target } else { order.losing = scope.target }
         case .shrinks:
-            guard order.state != .moving else { return .refuse(.portTooLate(since: order.closesAt)) }
             let time = max(context.now, order.updatedAt)
             let numbers = order.numbers.filter(scope.covers)
             // Numbers that leave for an obstacle cause no notices.

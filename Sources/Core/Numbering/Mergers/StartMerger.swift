@@ -48,7 +48,8 @@ public struct StartMerger: Sendable {
     }
 }
 
-/// Saves a merger's progress, unless another node has saved since `version`.
+/// Saves a merger's progress, unless another node has saved since `version`. A merger that was stopped in the meantime
+/// gets its final counts.
 public struct SaveMerger: Sendable {
     public var context: CommandContext
     public var merger: MergerRecord
@@ -64,9 +65,39 @@ public struct SaveMerger: Sendable {
     public func decide(current: MergerRecord?, version: UInt64) -> Decision<MergerRecord> {
         guard let current else { return .refuse(.notFound) }
         if current.provenance.requestID == context.requestID { return .repeated(current) }
-        guard version == self.version else { return .refuse(.versionMismatch(current: version)) }
-        var record = merger
+        let isStopped = current.state == .stopped
+        guard version == self.version + (isStopped ? 1 : 0) else { return .refuse(.versionMismatch(current: version)) }
+        var record = isStopped ? current : merger
+        record.moved = merger.moved
         record.provenance = context.provenance(of: .mergeCarriers, after: current.provenance)
+        if record.state == .completed {
+            record.endedAt = record.updatedAt
+            record.deactivation = Deactivation(began: version + 1)
+        }
+        return .write(record)
+    }
+}
+
+/// Ends a running merger. Stopping it again has no effect.
+public struct StopMerger: Sendable {
+    public var context: CommandContext
+
+    public init(context: CommandContext) {
+        self.context = context
+    }
+
+    /// Decides the outcome from the merger's current record and version.
+    public func decide(current: MergerRecord?, version: UInt64) -> Decision<MergerRecord> {
+        if let denial = context.denial(of: .mergeCarriers, resource: .common) { return .refuse(denial) }
+        guard var record = current else { return .refuse(.notFound) }
+        guard record.state != .stopped else { return .repeated(record) }
+        guard record.state == .running else {
+            let rule = "has already completed, so it can't be stopped"
+            return .refuse(.field(FieldError(field: "merger", value: "", rule: rule)))
+        }
+        record.state = .stopped
+        record.provenance = context.provenance(of: .mergeCarriers, after: record.provenance)
+        record.endedAt = record.updatedAt
         return .write(record)
     }
 }

@@ -17,7 +17,11 @@ extension NumberRecord {
         switch order.fate(of: number) {
         case .waits: break
         case .moves(let time):
-            if time <= now { record.completePort(at: time, by: nil) }
+            guard time <= now else { break }
+            // A merger may have changed a carrier in only one of the two records so far.
+            record.port?.gaining = order.gaining
+            record.port?.losing = order.losing
+            record.completePort(at: time, by: nil)
         case .left(let removal):
             record.port?.move(
                 to: removal?.state.portState ?? order.state.portState,

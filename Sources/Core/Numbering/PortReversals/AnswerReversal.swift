@@ -63,6 +63,8 @@ public struct FinishReversal: Sendable {
     public var skipped: [String: [TelephoneNumber]]
     /// Whether another reversal has returned the numbers, which also completes a request that nobody answered.
     public var isObsolete = false
+    /// The carrier that got the numbers, if a merger may have replaced the losing carrier since the approval.
+    public var losing: OCN?
 
     public init(context: CommandContext, skipped: [String: [TelephoneNumber]]) {
         self.context = context
@@ -77,6 +79,7 @@ public struct FinishReversal: Sendable {
             record.numbers = record.numbers.subtracting(numbers)
             record.skipped[code] = record.skipped[code, default: []].merged(with: numbers)
         }
+        if let losing { record.port.losing = losing }
         record.state = record.numbers.isEmpty ? .failed : .completed
         record.provenance = context.provenance(of: .reversePort, after: record.provenance)
         return .write(record)

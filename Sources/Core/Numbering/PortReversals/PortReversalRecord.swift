@@ -36,7 +36,7 @@ public struct PortReversalRecord: RegistryRecord {
     }
 
     public let id: Identifier
-    public let port: CompletedPort
+    public var port: CompletedPort
     /// Whether the reversal was requested for the whole of `port.order`, as opposed to one number.
     public let isWholeOrder: Bool
     public let cause: Cause
@@ -117,7 +117,8 @@ public enum ReversalSubject: Hashable, Sendable, CustomStringConvertible {
 /// Identifies a port that has taken place, so that a reversal never affects a later port of the same number.
 public struct CompletedPort: Hashable, Sendable {
     public let gaining: OCN
-    public let losing: OCN
+    /// The losing carrier, or its successor after a merger. Two values that differ only here are the same port.
+    public var losing: OCN
     public let order: Identifier?
     public let portedAt: Timestamp
 
@@ -142,6 +143,12 @@ public struct CompletedPort: Hashable, Sendable {
 
     /// The end of the reversal window.
     public func reversibleUntil(_ policy: PortingPolicy) -> Timestamp { portedAt.adding(days: policy.reversalDays) }
+
+    public static func == (one: CompletedPort, other: CompletedPort) -> Bool {
+        (one.gaining, one.order, one.portedAt) == (other.gaining, other.order, other.portedAt)
+    }
+
+    public func hash(into hasher: inout Hasher) { hasher.combine(portedAt) }
 }
 
 extension NumberPort {

@@ -45,6 +45,8 @@ public struct NumberPort: Hashable, Sendable {
     public var formerCause: PortCause?
     /// Whether the gaining carrier decided not to correct the failed port (`DismissPort`).
     public var isDismissed = false
+    /// Whether the port was requested as a simple port, which decides its due date when it is resubmitted.
+    public var isSimple = true
 
     public init(
         state: PortState,

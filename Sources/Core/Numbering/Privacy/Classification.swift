@@ -29,10 +29,12 @@ extension OCNRecord: ClassifiedRecord {
     )
     public static let contactAccess = FieldAccess.managed
     public static let narrower = [
-        NarrowerProperties<OCNRecord>(PropertyClass(contactAccess, ["contacts", "portAttempts", "poolUse"])) {
+        NarrowerProperties<OCNRecord>(PropertyClass(contactAccess, ["contacts", "portAttempts", "poolUse", "mergers"]))
+        {
             $0.contacts = []
             $0.portAttempts = nil
             $0.poolUse = nil
+            $0.mergers = []
         }
     ]
 
@@ -105,7 +107,7 @@ extension AccountRecord: ClassifiedRecord {
         .personalAccount,
         [
             "mail", "name", "role", "ocn", "customer", "isVerified", "isDisabled", "createdAt", "passwordAttempts",
-            "sessionGeneration", "passkeys", "recoveryCode", "providerName", "passwordResetAt",
+            "sessionGeneration", "passkeys", "recoveryCode", "providerName", "passwordResetAt", "linkedCustomers",
         ]
     )
     public static let secrets = ["password", "accessCode"]

@@ -56,7 +56,7 @@ public enum DeactivationStep: String, CaseIterable, Sendable {
     case fence
 }
 
-/// A record that allocations depend on and that therefore needs two-phase deactivation: an OCN, area code or block.
+/// A record that withdraws a right to allocate, and so needs two-phase deactivation: an OCN, area code, block or merger.
 public protocol DeactivatableRecord: RegistryRecord {
     /// The two-phase deactivation in progress, or `nil` if there is none.
     var deactivation: Deactivation? { get set }

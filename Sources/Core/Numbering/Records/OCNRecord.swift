@@ -19,6 +19,8 @@ public struct OCNRecord: DeactivatableRecord {
     public var portAttempts: PortAttempts?
     /// How much of the company's monthly open pool quota has been used, or `nil` if no quota has been applied.
     public var poolUse: PoolUse?
+    /// The mergers that last claimed the carrier (`ClaimCarrier`), some of which may have ended.
+    public var mergers: [Identifier] = []
     public var provenance: Provenance
     public var requests: RequestRing
 

@@ -81,7 +81,12 @@ public enum AuthorizationTable {
                 throw .otherAccount
             }
         case .ownCustomer:
-            guard let customer = caller.customer, customer == resource.customer else {
+            // A carrier doesn't manage the users that its customer has at another carrier, so they can only watch its
+            // numbers and keep them from leaving.
+            let isProtective = operation == .readHistory || operation == .cancelPort
+            guard let customer = resource.customer,
+                customer == caller.customer || isProtective && caller.customers.contains(customer)
+            else {
                 throw .otherNumber
             }
         case .firstNumber:

@@ -39,11 +39,14 @@ public struct Caller: Hashable, Sendable {
     /// The carrier that the caller acts for, or `nil` if the caller is a subscriber or customer.
     public var carrier: OCN? { role.isServed ? nil : ocn }
 
+    /// The ID of the caller's customer, followed by the IDs that mergers have given it at other carriers.
+    public var customers: [CustomerID] { customer.map { [$0] + credential.linkedCustomers } ?? [] }
+
     /// Whether the caller is the number's subscriber or customer.
     public func isServed(with record: NumberRecord) -> Bool {
         switch role {
         case .subscriber: number == record.number
-        case .customer: customer != nil && customer == record.customer
+        case .customer: record.customer.map(customers.contains) ?? false
         case .carrier, .ocnManager, .systemAdministrator, .auditor: false
         }
     }

@@ -9,6 +9,8 @@ public struct Credential: Emptiable, Hashable, Sendable {
     public var withheldScopes: [Operation] = []
     /// When the account's password was last reset with a one-time code.
     public var passwordResetAt: Timestamp?
+    /// The IDs of the user's customer at other carriers. See `AccountRecord.customers`.
+    public var linkedCustomers: [CustomerID] = []
 
     /// A credential with no details.
     public static let none = Credential()

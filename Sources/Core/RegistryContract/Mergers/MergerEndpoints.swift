@@ -12,6 +12,9 @@ public struct MergerEndpoints: EndpointGroup {
     public let show = Endpoint<String, API.NoQuery, API.Merger>(
         .get, "/v1/mergers/{id}", "Show a carrier merger's progress"
     )
+    public let stop = Endpoint<String, API.Nothing, API.Merger>(
+        .post, "/v1/mergers/{id}/stop", "Stop a running merger. What it has moved stays moved"
+    )
 }
 
 extension API {
@@ -56,7 +59,8 @@ extension API {
         public let numbers = Member("numbers", .count)
         public let customers = Member("customers", .count)
         public let users = Member("users", .count, "The accounts of customers' users.")
-        public let ports = Member("ports", .count, "Pending single-number ports.")
+        public let ports = Member(
+            "ports", .count, "Ports that are pending or can be resubmitted, and unanswered reversals.")
         public let portOrders = Member("portOrders", .count)
     }
 

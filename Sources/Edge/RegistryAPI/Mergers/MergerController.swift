@@ -10,7 +10,7 @@ struct MergerController: Controller {
 
     var routes: [Route] {
         let api = API.v1.mergers
-        return [Route(api.start, start), Route(api.list, list), Route(api.show, show)]
+        return [Route(api.start, start), Route(api.list, list), Route(api.show, show), Route(api.stop, stop)]
     }
 
     private func start(_ call: APIRequest, _ body: Model<API.MergerRequest>) async throws(Problem) -> Reply<API.Merger>
@@ -37,6 +37,12 @@ struct MergerController: Controller {
     private func show(_ call: APIRequest) async throws(Problem) -> Reply<API.Merger> {
         let caller = try call.identifiedCaller()
         return Reply(model(try await registry.mergers.show(try call.identifier(of: "merger"), caller: caller).get()))
+    }
+
+    private func stop(_ call: APIRequest) async throws(Problem) -> Reply<API.Merger> {
+        let command = try call.command()
+        let answer = await registry.mergers.stop(try call.identifier(of: "merger"), command)
+        return Reply(model(try answer.get(call.requestID)), isReplay: answer.isReplay)
     }
 
     private func model(_ entry: Versioned<MergerRecord>) -> Model<API.Merger> {

@@ -4,7 +4,7 @@ import Numbering
 import Registry
 import RegistryHTTP
 
-/// `/mergers`: a system administrator reviews a carrier merger, starts it and follows its progress.
+/// `/mergers`: a system administrator reviews a carrier merger, starts it, follows its progress and can stop it.
 struct MergerPages: Sendable {
     let mergers: Mergers
     /// The same service for dry runs.
@@ -19,6 +19,7 @@ struct MergerPages: Sendable {
             PageRoute(.post, "/mergers/review", access, handle: review),
             PageRoute(.post, "/mergers", access, handle: start),
             PageRoute(.get, "/mergers/{id}", access, handle: show),
+            PageRoute(.post, "/mergers/{id}/stop", access, handle: stop),
         ]
     }
 
@@ -64,6 +65,16 @@ struct MergerPages: Sendable {
         return request.page("merger", title: "Carrier merger", Self.model(merger, request.site))
     }
 
+    private func stop(_ request: PageRequest) async throws -> Response {
+        guard let id = Identifier(uuid: try request.parameter("id")) else { throw Explanation.notFound }
+        let answer = await mergers.stop(id, try request.command())
+        if case .rejected(.field) = answer {
+            return request.redirect("/mergers/\(id.uuid)", notice: "The merger had already completed.")
+        }
+        _ = try answer.value(request.site)
+        return request.redirect("/mergers/\(id.uuid)")
+    }
+
     private static func scope(_ request: PageRequest) throws -> MergerScope {
         guard let source = try request.ocn("from") else { throw Explanation.field("from", "is required") }
         guard let target = try request.ocn("to") else { throw Explanation.field("to", "is required") }
@@ -103,8 +114,8 @@ struct MergerPages: Sendable {
             "again": "/mergers?from=\(scope.source)&to=\(scope.target)&blocks=\(blocks.percentEncoded)",
             "scope": scope.isWhole ? "Whole carrier" : CountWords.counted(scope.blocks.count, "chosen block"),
             "state": merger.state.rawValue.capitalizedFirst,
-            "class": merger.state == .completed ? "tag-ok" : "tag-violet",
-            "isPlanned": isPlanned, "isRunning": merger.state == .running,
+            "class": merger.state == .completed ? "tag-ok" : merger.state == .stopped ? "tag-warn" : "tag-violet",
+            "isPlanned": isPlanned, "isRunning": merger.state == .running, "isStopped": merger.state == .stopped,
             "isBlocked": merger.conflicts.contains(where: \.kind.isBlocking),
             "isEmpty": merger.planned.isZero && !merger.conflicts.contains { $0.kind == .portBetweenCarriers },
             "canDeactivate": scope.isWhole && merger.state == .completed
@@ -124,7 +135,7 @@ extension MergerCounts.Kind {
         case .numbers: "Numbers"
         case .customers: "Customers"
         case .users: "Customers' users"
-        case .ports: "Pending ports"
+        case .ports: "Ports"
         case .portOrders: "Port orders"
         }
     }

@@ -13,7 +13,7 @@ struct MergerCommand: AsyncParsableCommand {
             A merger moves blocks, numbers in every state, customers and pending ports. Routes and references don't \
             change. If the node that runs a merger fails, another node finishes it.
             """,
-        subcommands: [MergerStart.self, MergerShow.self, MergerList.self]
+        subcommands: [MergerStart.self, MergerShow.self, MergerList.self, MergerStop.self]
     )
 }
 
@@ -102,7 +102,7 @@ struct MergerShow: AsyncParsableCommand {
     @Argument(help: "The merger's ID.")
     var id: String
 
-    @Flag(help: "Follow the merger until it has completed.")
+    @Flag(help: "Follow the merger until it has ended.")
     var wait = false
 
     @OptionGroup(title: "Output") var output: OutputOptions
@@ -113,6 +113,31 @@ struct MergerShow: AsyncParsableCommand {
             let printer = MergerPrinter(output: output)
             if wait { return try await printer.follow(id, client) }
             printer.show(try await client.v1.mergers.show(id))
+        }
+    }
+}
+
+/// `e164 merger stop`.
+struct MergerStop: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "stop",
+        abstract: "Stop a running merger.",
+        discussion: """
+            What has moved stays moved. To move the rest, start the same merger again.
+            Example:
+              e164 merger stop 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10
+            """
+    )
+
+    @Argument(help: "The merger's ID.")
+    var id: String
+
+    @OptionGroup(title: "Output") var output: OutputOptions
+    @OptionGroup(title: "Cluster") var client: ClientOptions
+
+    func run() async throws {
+        try await client.run { client in
+            MergerPrinter(output: output).show(try await client.v1.mergers.stop(id))
         }
     }
 }

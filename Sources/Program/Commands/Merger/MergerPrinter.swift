@@ -27,6 +27,10 @@ struct MergerPrinter {
         }
         bar.end()
         show(merger)
+        guard merger.state != .stopped else {
+            Terminal.complain("The merger was stopped. Start it again to move the rest.")
+            throw ExitStatus.refused.code
+        }
         guard let remaining = merger.remaining, Self.kinds.contains(where: { $0.count(remaining) > 0 }) else { return }
         Terminal.complain("\(merger.from) still has records. Repeat the merger with --dry-run to see why.")
         throw ExitStatus.refused.code
@@ -34,7 +38,7 @@ struct MergerPrinter {
 
     private static let kinds: [(name: String, count: @Sendable (Model<API.MergerTotals>) -> Int)] = [
         ("blocks", { $0.blocks }), ("numbers", { $0.numbers }), ("customers", { $0.customers }),
-        ("customers' users", { $0.users }), ("pending ports", { $0.ports }), ("port orders", { $0.portOrders }),
+        ("customers' users", { $0.users }), ("ports", { $0.ports }), ("port orders", { $0.portOrders }),
     ]
 
     static func lines(_ merger: Model<API.Merger>) -> [String] {

@@ -1,0 +1,134 @@
+import Numbering
+import Replication
+import Wire
+
+/// Answers what mergers mean for a carrier: which merger has claimed it, and who its successor is. The answers rest on
+/// quorum reads, so they also hold on a lagging node.
+struct CarrierMergers {
+    let records: Records
+
+    /// How often a claim is tried while other mergers claim the same carrier.
+    private static let attempts = 5
+
+    // MARK: - Claims
+
+    /// Claims both carriers for a merger, or returns the running merger that is in the way.
+    func claim(for merger: MergerRecord) async throws -> Versioned<MergerRecord>? {
+        // With a fixed order, one of two opposite mergers always wins.
+        carriers: for ocn in [merger.scope.source, merger.scope.target].sorted() {
+            for _ in 0..<Self.attempts {
+                let ids = try await claims(on: ocn)
+                if ids.contains(merger.id) { continue carriers }
+                let others = try await read(ids)
+                if let rival = others.first(where: { $0.record.excludes(merger.scope) }) { return rival }
+                let claim = ClaimCarrier(
+                    context: records.context(records.ownRequest),
+                    merger: merger.id,
+                    checked: ids.reduce(into: [:]) { checked, id in
+                        checked[id] = others.contains { $0.record.id == id && $0.record.state == .running }
+                    }
+                )
+                if try await records.run(RegisterKeys.key(ocn), claim.decide).finalRefusal() == nil {
+                    continue carriers
+                }
+            }
+            throw Setback.temporary("other mergers keep claiming a carrier")
+        }
+        return nil
+    }
+
+    /// Returns a running merger that would keep a new one from starting.
+    func rival(of scope: MergerScope) async throws -> Versioned<MergerRecord>? {
+        for ocn in [scope.source, scope.target] {
+            if let rival = try await all(of: ocn).first(where: { $0.record.excludes(scope) }) { return rival }
+        }
+        return nil
+    }
+
+    /// Whether a later merger has given the old carrier of a completed merger something again.
+    func isSuperseded(_ merger: MergerRecord) async throws -> Bool {
+        try await all(of: merger.scope.source).map(\.record).contains {
+            $0.scope.target == merger.scope.source && $0.end >= merger.end && ($0.state != .stopped || !$0.moved.isZero)
+        }
+    }
+
+    // MARK: - Successors
+
+    /// Returns the mergers that would have moved the numbers if `carrier` had kept them at the time of a port, in order.
+    /// The last one names the carrier's successor, and may still be running.
+    func succession(of carrier: OCN, at port: CompletedPort, for numbers: [TelephoneNumber]) async throws
+        -> [MergerRecord]
+    {
+        var chain: [MergerRecord] = []
+        var (holder, time) = (carrier, port.portedAt)
+        func isNext(_ merger: MergerRecord) -> Bool {
+            // A stopped merger counts only if it got as far as the port's order.
+            merger.scope.source == holder && merger.end >= time && numbers.allSatisfy(merger.scope.covers)
+                && (merger.state != .stopped || merger.scope.target == port.losing)
+                && !chain.contains { $0.id == merger.id }
+        }
+        while chain.last?.state != .running, let next = try await all(of: holder).map(\.record).first(where: isNext) {
+            chain.append(next)
+            (holder, time) = (next.scope.target, next.end)
+        }
+        return chain
+    }
+
+    /// Returns earlier versions of numbers as they would be now if they had gone through the mergers, and gives the
+    /// successor a record of their customers.
+    func follow(_ chain: [MergerRecord], with formers: [NumberRecord]) async throws -> [NumberRecord] {
+        var numbers = formers
+        for merger in chain {
+            let inventory = MergerInventory(records: records, id: merger.id, scope: merger.scope)
+            let owners = Set(numbers.compactMap(\.customer)).filter { $0.ocn == merger.scope.source }
+            _ = try await inventory.copy(owners, known: [:])
+            for index in numbers.indices { numbers[index].port = nil }
+            numbers = inventory.commands(for: numbers, movedOrders: []).map { record, merge in
+                if case .write(let merged) = merge.decide(current: record, version: 0) { merged } else { record }
+            }
+        }
+        return numbers
+    }
+
+    // MARK: - Reading
+
+    private func claims(on ocn: OCN) async throws -> [Identifier] {
+        try await records.latest(RegisterKeys.key(ocn), as: OCNRecord.self).value()?.record.mergers ?? []
+    }
+
+    /// Returns a carrier's mergers in the order in which they ended. Its record names only the latest ones, and none that
+    /// an earlier release ran, so the local replica adds the others.
+    private func all(of ocn: OCN) async throws -> [Versioned<MergerRecord>] {
+        let claimed = try await claims(on: ocn)
+        let limit = records.limits.pageSize
+        let listed = await records.registers.scanIndex(prefix: RegistryIndex.mergers, after: nil, limit: limit)
+            .compactMap(RegistryIndex.trailingID).filter { id in
+                guard !claimed.contains(id), let scope = local(id)?.record.scope else { return false }
+                return scope.source == ocn || scope.target == ocn
+            }
+        return try await read(listed.reversed() + claimed).sorted { $0.record.end < $1.record.end }
+    }
+
+    private func read(_ ids: [Identifier]) async throws -> [Versioned<MergerRecord>] {
+        var found: [Versioned<MergerRecord>] = []
+        for id in ids {
+            // A merger that has ended never runs again.
+            if let known = local(id), known.record.state != .running {
+                found.append(known)
+            } else if let latest = try await records.latest(RegisterKeys.key(merger: id), as: MergerRecord.self).value()
+            {
+                found.append(latest)
+            }
+        }
+        return found
+    }
+
+    private func local(_ id: Identifier) -> Versioned<MergerRecord>? { records.local(RegisterKeys.key(merger: id)) }
+}
+
+extension MergerRecord {
+    /// When the merger ended. Earlier releases didn't store the time.
+    var end: Timestamp { state == .running ? .latest : endedAt ?? updatedAt }
+
+    fileprivate func excludes(_ other: MergerScope) -> Bool { state == .running && scope.interferes(with: other) }
+}

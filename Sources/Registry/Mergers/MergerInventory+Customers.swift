@@ -1,0 +1,90 @@
+import Numbering
+import Paxos
+import Replication
+import Wire
+
+/// Finds the old carrier's customers, and gives the receiving carrier a record of them.
+extension MergerInventory {
+    /// How many of a customer's versions are read to find out which carrier changed a field last.
+    private static let historyDepth: UInt64 = 1_000
+
+    /// Returns all of the old carrier's customers, including removed ones.
+    func customers() async throws -> [CustomerRecord] {
+        var customers: [CustomerRecord] = []
+        var last: RegisterKey?
+        repeat {
+            try Task.checkCancellation()
+            let prefix = RegisterKeys.prefix(.customer) + "\(scope.source)-"
+            let page = await records.registers.scan(prefix: prefix, after: last, limit: Self.pageSize)
+            customers += page.compactMap { CustomerRecord(content: $0.accepted.version.content) }
+            last = page.count == Self.pageSize ? page.last?.key : nil
+        } while last != nil
+        return customers
+    }
+
+    /// Whether a customer has a number that satisfies `isWanted`.
+    func hasNumber(_ customer: CustomerID, where isWanted: (NumberRecord) -> Bool) async throws -> Bool {
+        var isFound = false
+        try await forRows(RegistryIndex.numbers(of: customer, digits: "")) { rows in
+            guard !isFound else { return }
+            isFound = await numbers(rows.compactMap { RegistryIndex.read($0)?.number }).contains {
+                $0.customer == customer && isWanted($0)
+            }
+        }
+        return isFound
+    }
+
+    func customer(_ id: CustomerID) -> CustomerRecord? {
+        records.local(RegisterKeys.key(id), as: CustomerRecord.self)?.record
+    }
+
+    /// The accounts of the old carrier's customers.
+    var users: [CustomerID?: [AccountRecord]] {
+        Dictionary(grouping: records.tables.accounts.map(\.record).filter { $0.ocn == scope.source }, by: \.customer)
+    }
+
+    /// Copies the latest version of each customer to the receiving carrier, and links its users to the copy.
+    ///
+    /// - Returns: The versions that the receiving carrier now has. `known` is the result of earlier calls.
+    func copy(_ ids: Set<CustomerID>, known: [CustomerID: Provenance]) async throws -> [CustomerID: Provenance] {
+        let reads = ids.sorted { $0.code < $1.code }.map { id in
+            Command<CustomerRecord>(key: RegisterKeys.key(id)) { current, _ in
+                current.map { .repeated($0) } ?? .refuse(.notFound)
+            }
+        }
+        let step = step
+        var copied: [CustomerID: Provenance] = [:]
+        var copies: [Command<CustomerRecord>] = []
+        for answer in await records.dryRun(reads) where answer.refusal != .notFound {
+            guard let customer = try answer.value(), !customer.isRemoved else { continue }
+            copied[customer.id] = customer.provenance
+            guard known[customer.id] != customer.provenance else { continue }
+            let successor = scope.successor(of: customer.id)
+            let earlier = self.customer(successor) == nil ? [] : await versions(of: [customer.id, successor])
+            copies.append(
+                Command(key: RegisterKeys.key(successor)) { current, _ in
+                    step.copy(customer, over: current, earlier: earlier)
+                }
+            )
+        }
+        for answer in await records.run(copies) { _ = try answer.value() }
+
+        let links = records.tables.accounts.map(\.record).compactMap { user -> Command<AccountRecord>? in
+            guard let id = user.customers.first(where: { copied[$0] != nil }), case .write = step.link(user, of: id)
+            else { return nil }
+            return Command(key: RegisterKeys.key(user.mail)) { current, _ in step.link(current, of: id) }
+        }
+        for answer in await records.run(links) { _ = try answer.finalRefusal() }
+        return copied
+    }
+
+    private func versions(of ids: [CustomerID]) async -> [CustomerRecord] {
+        var found: [CustomerRecord] = []
+        for key in ids.map({ RegisterKeys.key($0) }) {
+            guard let last = records.registers.local(key)?.version.number else { continue }
+            let versions = await records.registers.history(key, last - min(last, Self.historyDepth) + 1...last)
+            found += versions.compactMap { CustomerRecord(content: $0.content) }
+        }
+        return found
+    }
+}

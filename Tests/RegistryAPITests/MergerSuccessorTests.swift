@@ -1,0 +1,141 @@
+import Formats
+import HTTPTypes
+import Numbering
+import Registry
+import RegistryTestSupport
+import Testing
+
+@Suite("The receiving carrier of a merger takes the old carrier's place")
+struct MergerSuccessorTests: MergerFixture {
+    let owned: OwnedNumber
+    private let third: String
+
+    init() async throws {
+        owned = try await OwnedNumber()
+        third = try await owned.thirdCarrier()
+    }
+
+    private func portToThird() async throws {
+        let pin = try await owned.pin(as: owned.acme)
+        try await api.must(.post, OwnedNumber.path + "/port", as: third, #"{"pin": "\#(pin)"}"#)
+        try #require(try record(OwnedNumber.number).ocn?.description == "6529")
+        api.core.clock.advance(seconds: 60)
+    }
+
+    // MARK: - Reversals
+
+    @Test("The successor reverses a port, and gets the number with its customer and LRN", arguments: [false, true])
+    func reversal(isAskedFirst: Bool) async throws {
+        try await api.must(.patch, "/v1/ocns/9104", as: root, #"{"routingNumber": "+12127360000"}"#)
+        let customer = try #require(try record(OwnedNumber.number).customer)
+        try await portToThird()
+        let reverse = OwnedNumber.path + "/port/reverse"
+        if isAskedFirst { try await api.must(.post, reverse, as: third, "{}") }
+        try await merge()
+        try await api.must(.patch, "/v1/ocns/9104", as: root, #"{"status": "inactive"}"#)
+
+        let asked = try await api.must(.post, reverse, as: owned.telnyx, "{}")
+        #expect(asked["losing"]?.string == "073H", "\(asked.text)")
+        if !isAskedFirst { try await api.must(.post, reverse, as: third, "{}") }
+        let back = try record(OwnedNumber.number)
+        #expect(back.ocn == RegistryFixture.telnyx && back.cnam == "ACME SALES")
+        #expect(back.customer?.description == "073H-\(customer.code)")
+        #expect(api.core.registry.routes.route(of: back.number).lrn == RegistryFixture.number("+12127360000"))
+        #expect(try await api.must(.get, "/v1/port-reversals", as: owned.telnyx)["items"]?.elements?.count == 1)
+    }
+
+    @Test("After a partial merger, a reversal brings the number's customer to the receiving carrier")
+    func reversalAfterPartialMerger() async throws {
+        try await allocate("+12127370001", #"{"customer": "acme"}"#)
+        try await portToThird()
+        try await merge("1212736")
+        try await api.must(.post, OwnedNumber.path + "/port/reverse", as: root, "{}")
+        let customer = try #require(try record(OwnedNumber.number).customer)
+        #expect(try await api.must(.get, "/v1/customers/\(customer)", as: owned.telnyx)["name"]?.string == "Acme")
+    }
+
+    // MARK: - Failed ports
+
+    @Test("The successor resubmits a rejected port and corrects a rejected order")
+    func failedPorts() async throws {
+        for number in ["+12127360100", "+12127360200"] { try await allocate(number, as: third) }
+        let (single, cause) = ("/v1/numbers/+12127360100/port", #"{"cause": "not-authorised"}"#)
+        try await api.must(.post, single, as: owned.verizon, "{}")
+        let order = try await api.orderPort(of: ["+12127360200"], as: owned.verizon)
+        for path in [single, order] { try await api.must(.post, path + "/reject", as: third, cause) }
+        let notices = await api.noticeNames()
+
+        let merger = try await merge()
+        #expect(merger["moved"] == merger["planned"] && merger["moved"]?["portOrders"] == 1, "\(merger.text)")
+        #expect(await api.noticeNames() == notices)
+        try await api.must(.post, single + "/resubmit", as: owned.telnyx, "{}")
+        let id = order.split(separator: "/")[2]
+        let correction = #"{"corrects": "\#(id)", "dueAt": "\#(api.core.clock.now.adding(days: 14))"}"#
+        #expect(try await api.must(.post, "/v1/port-orders", as: owned.telnyx, correction)["gaining"]?.string == "073H")
+    }
+
+    // MARK: - Customers
+
+    @Test("A split customer's users can see and stop a port at the other carrier, and nothing more")
+    func linkedUsers() async throws {
+        try await allocate("+12127370001", #"{"customer": "acme"}"#)
+        try await allocate("+12127360002", #"{"customer": "acme"}"#)
+        let customer = try #require(try record(OwnedNumber.number).customer)
+        try await merge("1212736")
+        try await api.must(.post, OwnedNumber.path + "/port", as: third, "{}")
+        _ = try await api.orderPort(of: ["+12127360002"], as: third)
+        for event in ["port-requested", "port-order-requested"] {
+            #expect(await owned.notified(of: event).contains(.mail(try #require(MailAddress("cat@acme.example")))))
+        }
+        for action in ["/pin", "/release", "/lock"] {
+            #expect(try await api.ask(.post, OwnedNumber.path + action, as: owned.acme).status == 403)
+        }
+
+        #expect(try await api.must(.get, OwnedNumber.path, as: owned.acme)["port"]?["state"]?.string == "requested")
+        let overview = try await api.must(.get, "/v1/customers/\(customer)/ports", as: owned.acme)
+        #expect(
+            overview.text.contains(OwnedNumber.number) && overview.text.contains("+12127360002"),
+            "\(overview.text)"
+        )
+        try await api.must(.post, "/v1/customers/\(customer)/ports/stop", as: owned.acme, "{}")
+        #expect(try [OwnedNumber.number, "+12127360002"].map { try record($0).portState } == [.cancelled, .cancelled])
+    }
+
+    @Test("When the rest of a split customer follows, each field has the value that either carrier set last")
+    func changesToSplitCustomer() async throws {
+        try await allocate("+12127370001", #"{"customer": "acme"}"#)
+        let old = try #require(try record(OwnedNumber.number).customer)
+        try await merge("1212736")
+        let path = "/v1/customers/073H-\(old.code)"
+        api.core.clock.advance(seconds: 60)
+        try await api.must(.patch, path, as: owned.telnyx, #"{"reference": "T-17"}"#)
+        api.core.clock.advance(seconds: 60)
+        try await api.must(.patch, "/v1/customers/\(old)", as: owned.verizon, #"{"name": "Acme Holdings"}"#)
+        try await merge()
+        let customer = try await api.must(.get, path, as: owned.telnyx)
+        #expect(customer["name"]?.string == "Acme Holdings" && customer["reference"]?.string == "T-17")
+    }
+
+    @Test("A retry gets the original response after its customer has moved, and a new request does not")
+    func retries() async throws {
+        let requests = [
+            (HTTPRequest.Method.post, "/v1/numbers/+12127360002/allocate", #"{"customer": "acme"}"#),
+            (.patch, OwnedNumber.path, #"{"customer": "bolt"}"#),
+            (
+                .post, "/v1/orders",
+                #"{"operation": "allocate", "numbers": ["+12127360003"], "fields": {"customer": "acme"}}"#
+            ),
+        ]
+        func statuses(_ key: String) async throws -> [Int] {
+            var statuses: [Int] = []
+            for (index, (method, path, body)) in requests.enumerated() {
+                statuses.append(try await api.ask(method, path, as: owned.verizon, body, key: "\(key)-\(index)").status)
+            }
+            return statuses
+        }
+        let first = try await statuses("first")
+        try await merge()
+        #expect(try await statuses("first") == first && first.allSatisfy { $0 < 300 })
+        #expect(try await statuses("second") == [422, 422, 422])
+    }
+}
