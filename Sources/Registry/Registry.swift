@@ -11,6 +11,7 @@ import Wire
 /// other state is in the replicated records, so any node can serve any request.
 public final class Registry: Sendable {
     public let records: Records
+    public let orderBook: OrderBook
     public let customers: Customers
     public let numbers: Numbers
     public let ports: Ports
@@ -113,9 +114,10 @@ public final class Registry: Sendable {
         secrets = Secrets(records: records, hasher: hasher)
         let ended = EndedCertificates(records: records, checker: certificates)
         self.certificates = Certificates(records: records, ended: ended, checker: certificates, signer: revocation)
+        orderBook = OrderBook(records: records)
         customers = Customers(records: records)
         numbers = Numbers(
-            records: records,
+            orderBook: orderBook,
             customers: customers,
             places: places,
             certificates: certificates,
@@ -125,14 +127,20 @@ public final class Registry: Sendable {
         portOrders = PortOrders(records: records, ports: ports)
         portReversals = PortReversals(records: records, ports: ports, portOrders: portOrders)
         portQueue = PortQueue(records: records, customers: customers, portOrders: portOrders, reversals: portReversals)
-        erasures = Erasures(records: records, customers: customers)
+        let noticeSources = NoticeSources()
+        erasures = Erasures(
+            records: records,
+            customers: customers,
+            reversals: portReversals,
+            noticeSources: noticeSources
+        )
         mergers = Mergers(records: records, erasures: erasures, scheduler: scheduler)
         deactivations = Deactivations(records: records, mergers: mergers, scheduler: scheduler)
         ocns = OCNs(records: records, deactivations: deactivations)
         areaCodes = AreaCodes(records: records, deactivations: deactivations)
         blocks = Blocks(records: records, deactivations: deactivations)
         blockRequests = BlockRequests(records: records, blocks: blocks, messenger: messenger)
-        routes = Routes(records: records)
+        routes = Routes(records: records, orderBook: orderBook)
         directory = NumberDirectory(records: records, routes: routes)
         freeNumbers = FreeNumbers(records: records, blockHolders: blockHolders, places: places)
         orders = Orders(records: records, numbers: numbers, freeNumbers: freeNumbers, scheduler: scheduler)
@@ -152,7 +160,7 @@ public final class Registry: Sendable {
             customers: customers,
             numbers: numbers,
             dryRunNumbers: Numbers(
-                records: Records(forDryRunsOf: records),
+                orderBook: OrderBook(records: Records(forDryRunsOf: records)),
                 customers: customers,
                 places: places,
                 certificates: certificates,
@@ -162,9 +170,9 @@ public final class Registry: Sendable {
             messenger: messenger
         )
         reports = Reports(records: records, blocks: blocks, blockHolders: blockHolders)
-        changes = Changes(records: records)
-        messages = Messages(records: records, messenger: messenger)
-        hooks = Hooks(records: records)
+        changes = Changes(records: records, numbers: numbers)
+        messages = Messages(records: records, messenger: messenger, noticeSources: noticeSources)
+        hooks = Hooks(records: records, orderBook: orderBook)
         cluster = Cluster(records: records, audit: audit, backup: backup)
         nodes = Nodes(records: records, scheduler: scheduler)
         policies = Policies(records: records)

@@ -210,6 +210,8 @@ public final class BlockRequests: Sendable {
             messenger.send(event, to: .mail(account, name: records.tables.account(account)?.record.name ?? ""))
             return
         }
-        for person in records.desk(of: record.ocn) { messenger.send(event, to: .mail(person.mail, name: person.name)) }
+        for person in Recipients(records).desk(of: record.ocn) {
+            messenger.send(event, to: .mail(person.mail, name: person.name))
+        }
     }
 }

@@ -6,9 +6,11 @@ import Wire
 /// The registry's change feed.
 public final class Changes: Sendable {
     let records: Records
+    let numbers: Numbers
 
-    init(records: Records) {
+    init(records: Records, numbers: Numbers) {
         self.records = records
+        self.numbers = numbers
     }
 
     /// Where to start following the change feed.
@@ -55,8 +57,8 @@ public final class Changes: Sendable {
             Self.content(entry.register).flatMap { kinds.contains($0.0.kind) ? (entry.position, $0) : nil }
         }
         let numbers = listed.compactMap { if case .number(let entry) = $0.1.0 { entry.record } else { nil } }
-        let expired = await records.expire(numbers)
-        await records.fetchOrderReferences(of: numbers)
+        let expired = await self.numbers.expire(numbers)
+        await self.numbers.orderBook.fetchReferences(of: numbers)
         let changes = listed.compactMap { position, change -> RegistryChange? in
             var (content, provenance, ocn) = change
             if case .number(let stored) = content, let entry = expired[stored.record.number] {

@@ -47,7 +47,7 @@ public final class Cluster: Sendable {
             return .failure(.notPossible(error))
         }
         guard status.canChange else { return .failure(.unavailable) }
-        let outlook = await records.outlook(for: next)
+        let outlook = await outlook(for: next)
         // If this node has been cut off in the meantime, another node may see a majority.
         guard outlook.hasMajority else {
             return .failure(records.status.canChange ? .noMajority(outlook) : .unavailable)

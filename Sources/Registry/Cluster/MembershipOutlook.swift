@@ -31,16 +31,16 @@ public struct MembershipOutlook: Hashable, Sendable {
     }
 }
 
-extension Records {
+extension Cluster {
     /// How long a membership change waits to hear from the members. A busy node counts as reachable for as long.
     private static let rollCall = Duration.seconds(3)
 
     /// Finds out which nodes of a future membership are available.
     func outlook(for membership: Membership) async -> MembershipOutlook {
-        let earlier = status
+        let earlier = records.status
         let deadline = ContinuousClock.now + Self.rollCall
         while true {
-            let latest = status
+            let latest = records.status
             let outlook = MembershipOutlook(membership, status: latest, earlier: earlier)
             let isComplete = latest.reachablePeers.allSatisfy {
                 latest.peers[$0]?.lastHeard != earlier.peers[$0]?.lastHeard

@@ -33,7 +33,7 @@ public final class NumberDirectory: Sendable {
             return .rejected(.rateLimited(until: until))
         }
         let now = records.now
-        guard let record = records.localNumber(RegisterKeys.key(number), at: now),
+        guard let record = routes.orderBook.localNumber(RegisterKeys.key(number), at: now),
             let ocn = routes.route(of: number).ocn
         else {
             return records.newerData.isFound ? .unreadable : .rejected(.notAssigned)

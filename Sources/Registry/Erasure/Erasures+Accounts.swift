@@ -43,7 +43,7 @@ extension Erasures {
             }
         }
         for mail in addresses {
-            let answer = await records.erase(RegisterKeys.key(mail), records.ownRequest(of: caller)) {
+            let answer = await eraseRecord(RegisterKeys.key(mail), records.ownRequest(of: caller)) {
                 (account: AccountRecord, current) in
                 // One of these accounts may have changed another, so also erase each email address where it appears as
                 // the author of a change.
@@ -104,7 +104,7 @@ extension Erasures {
         _ type: Record.Type,
         _ caller: Caller
     ) async -> Answer<ErasureReport> {
-        await records.erase(key, records.ownRequest(of: caller)) { (_: Record, current) in
+        await eraseRecord(key, records.ownRequest(of: caller)) { (_: Record, current) in
             .success(ErasureScope(rules: addresses.map { ErasureRule(address: $0, through: current.number) }))
         }
     }

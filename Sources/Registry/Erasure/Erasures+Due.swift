@@ -25,8 +25,8 @@ extension Erasures {
             guard let session = SessionRecord(content: current.content), case .number(let number, _) = session.holder,
                 session.expiresAt <= cutoff, !(session.client + session.network).isEmpty
             else { return nil }
-            return await records.checkHolds(on: [number]).flatMap { _ in
-                await records.erase(key, records.ownRequest) { (_: SessionRecord, _) in
+            return await checkHolds(on: [number]).flatMap { _ in
+                await eraseRecord(key, records.ownRequest) { (_: SessionRecord, _) in
                     .success(ErasureScope(rules: [rule]))
                 }
             }
@@ -43,7 +43,7 @@ extension Erasures {
         _ current: Version,
         as type: Record.Type
     ) async -> Bool {
-        await !records.survey(key, current, ErasureScope(rules: rules), as: type).rules.isEmpty
+        await !survey(key, current, ErasureScope(rules: rules), as: type).rules.isEmpty
     }
 
     func eraseAccounts(closedBy cutoff: Timestamp) async -> Bool {

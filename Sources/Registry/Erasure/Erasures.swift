@@ -11,12 +11,16 @@ import Wire
 public final class Erasures: Sendable {
     let records: Records
     let customers: Customers
+    let reversals: PortReversals
+    let noticeSources: NoticeSources
     /// Whether this node is searching its store for an email address. A node runs only one such search at a time.
     let isSearching = Atomic(false)
 
-    init(records: Records, customers: Customers) {
+    init(records: Records, customers: Customers, reversals: PortReversals, noticeSources: NoticeSources) {
         self.records = records
         self.customers = customers
+        self.reversals = reversals
+        self.noticeSources = noticeSources
     }
 
     // MARK: - Numbers
@@ -40,7 +44,7 @@ public final class Erasures: Sendable {
         let caller = request.caller
         if let denial = denial(of: caller, for: caller.carrier) { return .rejected(denial) }
         let key = RegisterKeys.key(number)
-        return await records.erase(key, request) { (_: NumberRecord, current) in
+        return await eraseRecord(key, request) { (_: NumberRecord, current) in
             let plan = await plan(key, current, before: cutoff ?? .latest)
             if let carrier = caller.carrier, !plan.involves(carrier) { return .failure(.notHolder) }
             // Only an explicit request from an administrator can override a legal hold.
@@ -58,7 +62,7 @@ public final class Erasures: Sendable {
         }
         if records.isTimeCertain { plan.expireReservation(by: records.now) }
         if let port = plan.tenures.reversiblePort, let number = RegisterKeys.number(key) {
-            plan.isPortReversible = await records.isReversible(port.id, of: number)
+            plan.isPortReversible = await reversals.isReversible(port.id, of: number)
         }
         return plan
     }
@@ -78,7 +82,7 @@ public final class Erasures: Sendable {
         if let denial = denial(of: caller, for: caller.carrier) { return .rejected(denial) }
         // Reading the port order records any deadline that has passed. If that write fails, the check below treats the
         // order as still open.
-        if !records.isDryRun { _ = await records.portOrder(id) }
+        if !records.isDryRun { _ = await PortOrderRecord.latest(id, in: records) }
         let key = RegisterKeys.key(portOrder: id)
         var numbers: [TelephoneNumber] = []
         func scope(_ order: PortOrderRecord, _ version: UInt64) -> Result<ErasureScope, Refusal> {
@@ -92,8 +96,8 @@ public final class Erasures: Sendable {
             return .success(ErasureScope(rules: [ErasureRule(.portOrder, through: version)]))
         }
         if let failure = await check(key, request, scope) { return failure }
-        return await records.checkHolds(on: overridesHolds ? [] : numbers).flatMap { _ in
-            await records.erase(key, request) { scope($0, $1.number) }
+        return await checkHolds(on: overridesHolds ? [] : numbers).flatMap { _ in
+            await eraseRecord(key, request) { scope($0, $1.number) }
         }
     }
 
@@ -119,7 +123,7 @@ public final class Erasures: Sendable {
         let users = records.tables.accounts.map(\.record).filter { $0.customer == id && $0.isDisabled }
         return await erase(accounts: users.map(\.mail), caller).flatMap { people in
             let last = RegistryRequest(id: request.id, caller: caller)
-            return await records.erase(key, last) { scope($0, $1.number) }.map { report in
+            return await eraseRecord(key, last) { scope($0, $1.number) }.map { report in
                 var report = report
                 report.subjects.formUnion(people.subjects)
                 report.accounts = people.accounts

@@ -41,9 +41,9 @@ extension Hooks {
         for entry in page.entries where RegisterKeys.kind(of: entry.register.key) == .number {
             versions += await self.versions(of: entry.register, since: time)
         }
-        await records.fetchOrderReferences(of: versions.map(\.record))
+        await orderBook.fetchReferences(of: versions.map(\.record))
         for index in versions.indices {
-            versions[index].orderReference = versions[index].record.port?.order.flatMap(records.reference)
+            versions[index].orderReference = versions[index].record.port?.order.flatMap(orderBook.reference)
         }
         return NumberVersionPage(versions: versions, next: page.next)
     }

@@ -44,11 +44,13 @@ public final class Hooks: Sendable {
     public static let limit = 20
 
     let records: Records
+    let orderBook: OrderBook
     private let seal: SecretSeal
     private let deliveries = Mutex<(any HookDeliveries)?>(nil)
 
-    init(records: Records) {
+    init(records: Records, orderBook: OrderBook) {
         self.records = records
+        self.orderBook = orderBook
         seal = SecretSeal(records: records)
     }
 

@@ -112,7 +112,7 @@ final class MergerRun {
         let portOuts = RegistryIndex.portOrders(.losing, isEnded: false, of: scope.target)
         movedOrders = Set(try await inventory.orders(under: [portOuts]).map(\.id))
         for known in try await inventory.sourceOrders() {
-            let (order, step) = (try await records.portOrder(known.id).value().record, inventory.step)
+            let (order, step) = (try await PortOrderRecord.latest(known.id, in: records).value().record, inventory.step)
             let fate = step.fate(of: order)
             guard fate == .moves || fate == .shrinks, inventory.predates(order) else { continue }
             // Binding compares each number's carrier with the order's. Both states end within a minute.

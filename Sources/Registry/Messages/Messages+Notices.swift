@@ -24,7 +24,7 @@ extension Messages {
     ///
     /// If `isPatient` is true, versions that this node lacks are fetched from peers.
     public func notices(since time: Timestamp, seen: Set<[UInt8]>, isPatient: Bool = true) async -> [NoticeBatch] {
-        records.noticeSources.forget(at: records.now)
+        noticeSources.forget(at: records.now)
         var batches: [NoticeBatch] = []
         for cause in await noticeCauses(since: time, seen: seen, isPatient: isPatient) {
             batches.append(NoticeBatch(row: cause.row, provenance: cause.record.provenance, notices: notices(cause)))
@@ -38,7 +38,7 @@ extension Messages {
 
     /// Returns the addresses that receive a carrier's notices.
     public func addresses(of ocn: OCN?) -> [ContactAddress] {
-        ocn.map { records.desk(of: $0).map { .mail($0.mail) } } ?? []
+        ocn.map { Recipients(records).desk(of: $0).map { .mail($0.mail) } } ?? []
     }
 
     func company(_ ocn: OCN) -> String { records.tables.company(of: ocn) ?? "OCN \(ocn)" }
@@ -67,7 +67,7 @@ extension Messages {
             var addresses = [owned.lineAddress] + owned.contacts.addresses
             if case .contactChanged = notice.event, let former = owned.contacts.former { addresses.append(former) }
             return addresses
-        case .customer: return owned.customer.map { records.people(of: $0).map { .mail($0.mail) } } ?? []
+        case .customer: return owned.customer.map { Recipients(records).people(of: $0).map { .mail($0.mail) } } ?? []
         case .carrier: return addresses(of: cause.record.ocn)
         case .losingCarrier: return addresses(of: notice.losing)
         case .gainingCarrier: return addresses(of: notice.gaining)
@@ -78,7 +78,7 @@ extension Messages {
 
     private func notices(_ cause: PortOrderCause) async -> [AddressedNotice] {
         let order = cause.order
-        let due = records.zone(of: order).clock(order.dueAt)
+        let due = TimeZones.zone(of: order, in: records).clock(order.dueAt)
         var addressed: [AddressedNotice] = []
         for notice in order.notices(after: cause.former) {
             let all = OrderedNumbers(

@@ -78,7 +78,7 @@ extension Messages {
                 let needsLine = own.isEmpty && record.password != nil
                 if let customer = record.customer {
                     if people[customer] == nil {
-                        people[customer] = records.people(of: customer).map { .mail($0.mail) }
+                        people[customer] = Recipients(records).people(of: customer).map { .mail($0.mail) }
                     }
                     own += people[customer] ?? []
                 }

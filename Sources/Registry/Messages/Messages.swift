@@ -18,10 +18,12 @@ public struct NoticeCause: Sendable {
 public final class Messages: Sendable {
     let records: Records
     let messenger: any Messenger
+    let noticeSources: NoticeSources
     private let deliveries = Mutex<(any MessageDeliveries)?>(nil)
 
-    init(records: Records, messenger: any Messenger) {
+    init(records: Records, messenger: any Messenger, noticeSources: NoticeSources) {
         self.records = records
+        self.noticeSources = noticeSources
         self.messenger = messenger
     }
 
@@ -89,12 +91,12 @@ public final class Messages: Sendable {
             guard isPatient || found?.number ?? 0 > version else { return nil }
             found = await records.registers.history(key, version...version).first { $0.number == version }
         }
-        return found.flatMap { Record(content: records.noticeSources.content(of: key, version: version) ?? $0.content) }
+        return found.flatMap { Record(content: noticeSources.content(of: key, version: version) ?? $0.content) }
     }
 
     /// A notice follows its event within minutes, so it needs only a number's latest versions.
     func recentTenures(of number: TelephoneNumber) async -> Tenures {
-        await records.tenures(of: RegisterKeys.key(number), depth: 64)
+        await Tenures.read(RegisterKeys.key(number), in: records, depth: 64)
     }
 
     // MARK: - Delivery status
@@ -156,7 +158,7 @@ public final class Messages: Sendable {
     /// Registers the source of delivery status.
     public func show(_ deliveries: any MessageDeliveries) {
         self.deliveries.withLock { $0 = deliveries }
-        records.noticeSources.isSending.store(true, ordering: .relaxed)
+        noticeSources.isSending.store(true, ordering: .relaxed)
     }
 
     /// The peers that this node can reach.

@@ -28,15 +28,15 @@ enum NumberAction: Sendable {
 
     /// Returns the `PortOrderExit` that this action uses to remove a number from its port order, or `nil` if the action
     /// never ends a port.
-    func exit(_ records: Records, _ caller: Caller) -> PortOrderExit? {
+    func exit(_ orderBook: OrderBook, _ caller: Caller) -> PortOrderExit? {
         switch self {
-        case .lock: PortOrderExit(records: records, caller: caller)
+        case .lock: PortOrderExit(orderBook, caller: caller)
         case .unlock, .suspend, .resume: nil
         }
     }
 }
 
-extension Records {
+extension Numbers {
     func perform(
         _ action: NumberAction,
         on number: TelephoneNumber,
@@ -46,10 +46,10 @@ extension Records {
         if case .unlock(let locks?) = action, locks.contains(.registryUpdate),
             request.caller.role == .systemAdministrator
         {
-            isOnHold = await tenures(of: RegisterKeys.key(number)).isOnHold
+            isOnHold = await Tenures.read(RegisterKeys.key(number), in: records).isOnHold
         }
-        let command = action.command(on: number, context(request), isOnHold: isOnHold)
-        guard let exit = action.exit(self, request.caller) else { return await run(command) }
+        let command = action.command(on: number, records.context(request), isOnHold: isOnHold)
+        guard let exit = action.exit(orderBook, request.caller) else { return await records.run(command) }
         return await exit.run(command, on: number)
     }
 
@@ -62,7 +62,7 @@ extension Records {
         on numbers: [TelephoneNumber],
         exit: PortOrderExit? = nil
     ) async -> [OrderReport.Result] {
-        let results = zip(numbers, await runInBulk(commands)).map {
+        let results = zip(numbers, await records.runInBulk(commands)).map {
             OrderReport.Result(number: $0, outcome: Orders.outcome($1))
         }
         guard let exit else { return results }

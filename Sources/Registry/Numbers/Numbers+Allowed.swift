@@ -14,7 +14,7 @@ extension Numbers {
         let order = offer == .lock || offer == .quarantine ? nil : entry.record.boundOrder
         let refusal = records.refusal(for: caller, on: entry) { request in
             var command = command(for: offer, entry.record, records.context(request))
-            if let order = order.flatMap(records.localPortOrder) { command = command.under(order, at: records.now) }
+            if let order = order.flatMap(orderBook.localPortOrder) { command = command.under(order, at: records.now) }
             return command.decide
         }
         // A rate limit ends soon, and its error says when.

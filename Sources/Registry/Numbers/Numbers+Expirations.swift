@@ -37,8 +37,8 @@ extension Numbers {
                 // Neighboring numbers go to the same node, which can then change them as one range.
                 return Due(since: end, by: .inTurn(record.number.value / 1_000))
             },
-            batch: { [records] items in
-                let commands = items.compactMap { RegisterKeys.number($0.key) }.map { records.expiration(of: $0) }
+            batch: { [self] items in
+                let commands = items.compactMap { RegisterKeys.number($0.key) }.map { expiration(of: $0) }
                 var setbacks: [RegisterKey: Setback] = [:]
                 for case (let command, .other(let answer)) in zip(commands, await records.runInBulk(commands)) {
                     setbacks[command.key] = answer.setback
@@ -47,11 +47,9 @@ extension Numbers {
             }
         )
     }
-}
 
-extension Records {
-    fileprivate func expiration(of number: TelephoneNumber) -> Command<NumberRecord> {
-        let expire = ExpireNumber(context: context(ownRequest), gusi: identifiers.gusi())
+    private func expiration(of number: TelephoneNumber) -> Command<NumberRecord> {
+        let expire = ExpireNumber(context: records.context(records.ownRequest), gusi: records.identifiers.gusi())
         return Command(key: RegisterKeys.key(number), decide: expire.decide)
     }
 
@@ -59,12 +57,12 @@ extension Records {
     ///
     /// - Returns: The current versions of those numbers, except for any that could not be written.
     @discardableResult
-    func expire(_ records: [NumberRecord]) async -> [TelephoneNumber: Versioned<NumberRecord>] {
-        let now = now
-        let lapsed = records.filter { $0.hasLapsed(at: now) }
-        guard !lapsed.isEmpty, isTimeCertain else { return [:] }
+    func expire(_ numbers: [NumberRecord]) async -> [TelephoneNumber: Versioned<NumberRecord>] {
+        let now = records.now
+        let lapsed = numbers.filter { $0.hasLapsed(at: now) }
+        guard !lapsed.isEmpty, records.isTimeCertain else { return [:] }
         var expired: [TelephoneNumber: Versioned<NumberRecord>] = [:]
-        for case .done(let entry, _) in await run(lapsed.map { expiration(of: $0.number) }) {
+        for case .done(let entry, _) in await records.run(lapsed.map { expiration(of: $0.number) }) {
             expired[entry.record.number] = entry
         }
         return expired

@@ -70,7 +70,7 @@ extension Numbers {
     /// the version belongs to another owner.
     func view(of key: RegisterKey, for caller: Caller) async -> (NumberRecord, UInt64) -> NumberRecord? {
         guard caller.role.isServed else { return { record, _ in record } }
-        let tenures = await records.tenures(of: key, depth: Self.ownersDepth)
+        let tenures = await Tenures.read(key, in: records, depth: Self.ownersDepth)
         return { tenures.version($0, $1, shownTo: caller) }
     }
 

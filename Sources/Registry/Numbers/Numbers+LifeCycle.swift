@@ -76,12 +76,12 @@ extension Numbers {
     /// Takes a number out of service.
     public func suspend(_ number: TelephoneNumber, _ request: RegistryRequest) async -> Answer<Versioned<NumberRecord>>
     {
-        await records.perform(.suspend, on: number, request)
+        await perform(.suspend, on: number, request)
     }
 
     /// Returns a number to service for its holder.
     public func resume(_ number: TelephoneNumber, _ request: RegistryRequest) async -> Answer<Versioned<NumberRecord>> {
-        await records.perform(.resume, on: number, request)
+        await perform(.resume, on: number, request)
     }
 
     /// Records that a number was delegated to another carrier or a reseller.
@@ -109,7 +109,7 @@ extension Numbers {
         _ locks: NumberLocks?,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<NumberRecord>> {
-        await records.perform(.lock(locks), on: number, request)
+        await perform(.lock(locks), on: number, request)
     }
 
     /// Removes locks from a number. If `locks` is `nil`, removes the lock that belongs to the caller's role.
@@ -118,7 +118,7 @@ extension Numbers {
         _ locks: NumberLocks?,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<NumberRecord>> {
-        await records.perform(.unlock(locks), on: number, request)
+        await perform(.unlock(locks), on: number, request)
     }
 
     // MARK: - Quarantine
@@ -136,7 +136,7 @@ extension Numbers {
             gusi: records.identifiers.gusi()
         )
         let command = Command(key: RegisterKeys.key(number), decide: quarantine.decide)
-        return await PortOrderExit(records: records, caller: request.caller).run(command, on: number)
+        return await PortOrderExit(orderBook, caller: request.caller).run(command, on: number)
     }
 
     // MARK: - Making commands

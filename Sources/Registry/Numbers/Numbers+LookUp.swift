@@ -38,7 +38,7 @@ extension Numbers {
         findings.reserveCapacity(numbers.count)
         for number in numbers {
             let key = RegisterKeys.key(number)
-            let record = records.localNumber(key, at: now)
+            let record = orderBook.localNumber(key, at: now)
             var finding = NumberFinding(number: number)
             if let record, !record.isAvailable(at: now) {
                 finding.state = record.effectiveState(at: now)
@@ -68,7 +68,9 @@ extension Numbers {
         guard let record else { return .noData }
         // The number's history is usually not needed, because the holder is still the same.
         if record.state == .assigned || record.state == .suspended, record.createdAt < time { return .no }
-        if record.updatedAt >= time, let last = await records.lastDisconnection(of: key), last.updatedAt >= time {
+        if record.updatedAt >= time, let last = await NumberRecord.lastDisconnection(of: key, in: records),
+            last.updatedAt >= time
+        {
             return .yes
         }
         // The records begin when the first known holder got the number, which a migrated inventory can state.

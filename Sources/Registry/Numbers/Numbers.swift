@@ -8,6 +8,7 @@ import Wire
 /// the data that those commands need.
 public final class Numbers: Sendable {
     let records: Records
+    let orderBook: OrderBook
     let customers: Customers
     var policy: NumberingPolicy { records.tables.policy.numbering }
     let quota: PoolQuota
@@ -17,13 +18,14 @@ public final class Numbers: Sendable {
     private let anonymousLookups = RateLimiter()
 
     init(
-        records: Records,
+        orderBook: OrderBook,
         customers: Customers,
         places: any PlaceDirectory,
         certificates: any NumberCertificateChecking,
         endedCertificates: EndedCertificates
     ) {
-        self.records = records
+        records = orderBook.records
+        self.orderBook = orderBook
         self.customers = customers
         // A dry run does not use up any quota.
         quota = PoolQuota(records: records)
@@ -147,7 +149,7 @@ public final class Numbers: Sendable {
                 if entry.record.port?.isOpen ?? false { return await completed(entry).map { .held($0) } }
                 // The number is available even if its expiration cannot be stored, as on a node with a full disk.
                 if entry.record.hasLapsed(at: records.now) {
-                    entry = await records.expire([entry.record])[number] ?? entry
+                    entry = await expire([entry.record])[number] ?? entry
                 }
             }
             guard entry.record.isAvailable(at: records.now) else { return .done(.held(entry), isReplay: false) }
@@ -265,7 +267,7 @@ public final class Numbers: Sendable {
     /// Brings a number that was just read up to date, first writing any port transition that a deadline or a port order
     /// has caused.
     private func completed(_ entry: Versioned<NumberRecord>) async -> Answer<Versioned<NumberRecord>> {
-        if let id = entry.record.boundOrder { return await records.settled(entry, under: id) }
+        if let id = entry.record.boundOrder { return await orderBook.settled(entry, under: id) }
         guard entry.record.settled(at: records.now) != entry.record else { return .done(entry, isReplay: false) }
         return await completePort(of: entry.record.number)
     }

@@ -105,7 +105,7 @@ extension Orders {
     }
 
     private func items(_ action: NumberAction, _ numbers: [TelephoneNumber], _ context: CommandContext) -> [Item] {
-        let exit = action.exit(records, context.caller)
+        let exit = action.exit(self.numbers.orderBook, context.caller)
         return numbers.map { Item(number: $0, command: action.command(on: $0, context), exit: exit) }
     }
 

@@ -176,7 +176,7 @@ extension Orders {
         if let refusal = item.refusal { return .init(number: item.number, outcome: .rejected(refusal)) }
         let entry = records.local(item.command.key, as: NumberRecord.self)
         let outcome: OrderReport.Outcome
-        let order = entry?.record.boundOrder.flatMap(records.localPortOrder)
+        let order = entry?.record.boundOrder.flatMap(self.numbers.orderBook.localPortOrder)
         switch item.command.under(order, at: records.now).decide(entry?.record, entry?.version ?? 0) {
         case .repeated: outcome = isUndone ? .released : .done(version: entry?.version ?? 0)
         case .refuse(let refusal): outcome = .rejected(refusal)

@@ -97,8 +97,12 @@ public final class Orders: Sendable {
     func decide(_ items: [Item]) async -> [OrderReport.Result] {
         let items = await counted(items)
         let open = items.filter { $0.earlyOutcome == nil }
-        var decided = await records.results(of: open.map(\.command), on: open.map(\.number), exit: open.first?.exit)
-            .makeIterator()
+        var decided = await self.numbers.results(
+            of: open.map(\.command),
+            on: open.map(\.number),
+            exit: open.first?.exit
+        )
+        .makeIterator()
         let results = items.map { item in
             OrderReport.Result(number: item.number, outcome: item.earlyOutcome ?? decided.next()?.outcome ?? .unknown)
         }

@@ -10,11 +10,12 @@ import Wire
 /// caller's. After the refusal, both single and bulk actions use this type to remove all affected numbers in one change
 /// to the order and then run the commands again.
 final class PortOrderExit: Sendable {
-    private let records: Records
+    private let orderBook: OrderBook
+    private var records: Records { orderBook.records }
     private let caller: Caller
 
-    init(records: Records, caller: Caller) {
-        self.records = records
+    init(_ orderBook: OrderBook, caller: Caller) {
+        self.orderBook = orderBook
         self.caller = caller
     }
 
@@ -38,7 +39,7 @@ final class PortOrderExit: Sendable {
         await resolve(results) { removal, indices in
             await records.run(removal).flatMap { order in
                 var outcomes: [OrderReport.Outcome] = []
-                for part in indices.parts(of: Records.portOrderPart) {
+                for part in indices.parts(of: OrderBook.partSize) {
                     let retries = part.map { retry(commands[$0], after: order.record) }
                     for (command, outcome) in zip(retries, await records.outcomes(of: retries)) {
                         outcomes.append(Orders.outcome(.other(command.answer(outcome))))
@@ -61,7 +62,7 @@ final class PortOrderExit: Sendable {
     func cancel(blockedIn results: [OrderReport.Result]) async -> [OrderReport.Result] {
         await resolve(results) { removal, indices in
             await records.run(removal).flatMap { order in
-                await records.settleFirst(indices.map { results[$0].number }, under: order.record)
+                await orderBook.settleFirst(indices.map { results[$0].number }, under: order.record)
                 return .done(indices.map { _ in OrderReport.Outcome.done(version: 0) }, isReplay: false)
             }
         }

@@ -62,7 +62,7 @@ extension PortOrders {
 
     /// Reads the order that a draft corrects. `gaining` is the draft's gaining carrier, if it is known.
     func original(_ id: Identifier, gaining: OCN?, _ caller: Caller) async -> Answer<PortOrderRecord> {
-        switch await records.portOrder(id) {
+        switch await PortOrderRecord.latest(id, in: records) {
         case .done(let entry, _)
         where entry.record.gaining == gaining ?? entry.record.gaining
             && records.denial(of: .requestPort, caller: caller, resource: .init(ocn: entry.record.gaining)) == nil:

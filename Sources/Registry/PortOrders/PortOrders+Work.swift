@@ -42,7 +42,7 @@ extension PortOrders {
                 guard let order = records.local(RegisterKeys.key(portOrder: id), as: PortOrderRecord.self)?.record,
                     order.state != .placing
                 else { continue }
-                guard await records.settle(order.numbers, under: order) else { return false }
+                guard await orderBook.settle(order.numbers, under: order) else { return false }
             }
             last = rows.count == 64 ? rows.last : nil
         } while last != nil
@@ -52,7 +52,7 @@ extension PortOrders {
     /// Advances an order as far as is currently possible.
     private func advance(_ id: Identifier) async throws {
         // Reading the order also records its time-based transitions.
-        let entry = try await records.portOrder(id).value()
+        let entry = try await PortOrderRecord.latest(id, in: records).value()
         if entry.record.state == .placing {
             _ = try await bind(entry)
         } else if entry.record.hasLooseEnds {
@@ -71,7 +71,7 @@ extension PortOrders {
             policy: ports.policy
         )
         var unbound: [String: [TelephoneNumber]] = [:]
-        for part in order.asked.parts(of: Records.portOrderPart) {
+        for part in order.asked.parts(of: OrderBook.partSize) {
             let commands = part.map { Command(key: RegisterKeys.key($0), decide: bind.decide) }
             for case (let number, .other(let answer)) in zip(part, await records.runInBulk(commands)) {
                 if let refusal = try answer.finalRefusal() { unbound[refusal.code, default: []].append(number) }
@@ -80,7 +80,7 @@ extension PortOrders {
         let ask = AdvancePortOrder(context: records.context(records.ownRequest), step: .ask(without: unbound))
         let next = try await records.run(RegisterKeys.key(portOrder: order.id), ask.decide).value()
         // An order with a PIN is already approved.
-        await records.settleFirst(next.record.agreed, under: next.record)
+        await orderBook.settleFirst(next.record.agreed, under: next.record)
         return next
     }
 
@@ -89,7 +89,7 @@ extension PortOrders {
         let order = entry.record
         // Decide this first: the due date may pass while the numbers are being updated.
         let isLastStep = order.state != .moving || order.dueAt <= records.now
-        guard await records.settle(order.numbers + order.removals.flatMap(\.numbers), under: order) else {
+        guard await orderBook.settle(order.numbers + order.removals.flatMap(\.numbers), under: order) else {
             throw Setback.temporary("some numbers could not be updated yet")
         }
         guard isLastStep else { return }

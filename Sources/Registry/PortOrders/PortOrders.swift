@@ -6,6 +6,7 @@ import Wire
 public final class PortOrders: Sendable {
     let records: Records
     let ports: Ports
+    var orderBook: OrderBook { ports.orderBook }
 
     init(records: Records, ports: Ports) {
         self.records = records
@@ -165,7 +166,7 @@ public final class PortOrders: Sendable {
     func latest(_ numbers: [TelephoneNumber]) async -> Answer<[NumberRecord?]> {
         var found: [NumberRecord?] = []
         found.reserveCapacity(numbers.count)
-        for part in numbers.parts(of: Records.portOrderPart) {
+        for part in numbers.parts(of: OrderBook.partSize) {
             let commands = part.map { number in
                 Command<NumberRecord>(key: RegisterKeys.key(number)) { current, _ in
                     current.map { .repeated($0) } ?? .refuse(.notAssigned)
@@ -200,7 +201,7 @@ public final class PortOrders: Sendable {
     /// Returns a port order, limited to the parts that the caller may see. The gaining and losing carriers, system
     /// administrators and auditors can read a port order.
     public func show(_ id: Identifier, caller: Caller) async -> Answer<Versioned<PortOrderRecord>> {
-        let answer = await records.portOrder(id)
+        let answer = await PortOrderRecord.latest(id, in: records)
         guard case .done(let entry, _) = answer else { return answer }
         guard mayRead(entry.record, caller) else { return .rejected(.notFound) }
         return answer.map { $0.visible(to: caller) }
@@ -213,7 +214,7 @@ public final class PortOrders: Sendable {
     }
 
     /// Returns the time zone for displaying an order's times.
-    public func zone(of order: PortOrderRecord) -> CivilZone { records.zone(of: order) }
+    public func zone(of order: PortOrderRecord) -> CivilZone { TimeZones.zone(of: order, in: records) }
 
     /// Returns the business calendar for the location of an order's numbers.
     public func calendar(of numbers: [TelephoneNumber]) -> BusinessCalendar {

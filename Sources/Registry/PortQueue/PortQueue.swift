@@ -85,7 +85,9 @@ public final class PortQueue: Sendable {
     }
 
     /// Returns the time zone in which an entry's times are shown, which is that of its first number.
-    public func zone(of entry: PortEntry) -> CivilZone { entry.numbers.first.map { records.zone(of: $0) } ?? .utc }
+    public func zone(of entry: PortEntry) -> CivilZone {
+        entry.numbers.first.map { TimeZones.zone(of: $0, in: records) } ?? .utc
+    }
 
     /// Reads the ports that a search names exactly, which finds them even if they are beyond a snapshot's limit.
     private func named(by search: PortSearch, of ocn: OCN?) async -> [PortEntry] {

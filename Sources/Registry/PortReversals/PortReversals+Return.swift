@@ -23,7 +23,7 @@ extension PortReversals {
         do {
             reversal.port.losing =
                 try await succession(of: reversal.port.losing, reversal).last?.scope.target ?? reversal.port.losing
-            for part in reversal.numbers.parts(of: Records.portOrderPart) {
+            for part in reversal.numbers.parts(of: OrderBook.partSize) {
                 let refusals = try await giveBack(Array(part), reversal)
                 for number in part {
                     if let refusal = refusals[number] { skipped[refusal.code, default: []].append(number) }
@@ -59,7 +59,7 @@ extension PortReversals {
             for number in open {
                 let key = RegisterKeys.key(number)
                 let current = records.registers.local(key)?.version
-                let tenures = await records.tenures(of: key, through: current)
+                let tenures = await Tenures.read(key, in: records, through: current)
                 // An interrupted run may have returned the number, which may have changed again since.
                 guard tenures.reversal(of: reversal.port) == nil else { continue }
                 // If the port is due but not stored yet, the current record is the one before the port. If the number has
@@ -142,7 +142,7 @@ extension PortReversals {
         let latest = records.local(RegisterKeys.key(number), as: NumberRecord.self)?.record.port
         if CompletedPort(latest) == port { return latest?.isReversed == true }
         // A later port has replaced this one in the number's record.
-        return await records.reversals(about: .number(number)).contains {
+        return await reversals(about: .number(number)).contains {
             $0.record.port == port && $0.record.state == .completed
         }
     }

@@ -126,7 +126,7 @@ public final class PortReversals: Sendable {
     ) async -> Answer<(port: CompletedPort, numbers: [TelephoneNumber])> {
         switch subject {
         case .order(let id):
-            return await records.portOrder(id).flatMap { entry in
+            return await PortOrderRecord.latest(id, in: records).flatMap { entry in
                 let order = entry.record
                 return await succeeded(CompletedPort(order, at: records.now), order.numbers).flatMap { port in
                     guard order.isReadable(by: caller) || caller.isCarrier(port?.losing) else {
@@ -169,7 +169,7 @@ public final class PortReversals: Sendable {
             for stored in found {
                 var record = stored?.settled(at: records.now)
                 if let hiding = record, hiding.mayHideLastPort {
-                    record = hiding.recalling(await records.tenures(of: RegisterKeys.key(hiding.number)).lastPort)
+                    record = hiding.recalling(await Tenures.read(RegisterKeys.key(hiding.number), in: records).lastPort)
                 }
                 recalled.append(record)
             }
@@ -243,7 +243,7 @@ public final class PortReversals: Sendable {
 
     /// Returns the latest reversals of a number or a port order that the caller can see, newest first.
     public func reversals(about subject: ReversalSubject, caller: Caller) async -> [Versioned<PortReversalRecord>] {
-        await records.reversals(about: subject).filter { $0.record.isReadable(by: caller) }
+        await reversals(about: subject).filter { $0.record.isReadable(by: caller) }
     }
 
     func entries(_ rows: some Sequence<[UInt8]>) -> [Versioned<PortReversalRecord>] {

@@ -84,7 +84,7 @@ extension Ports {
             }
             guard portID == nil || !attempts.isEmpty else { return .rejected(.notFound) }
             let pending = attempts.filter { if case .rejected(.portState) = $0.outcome { false } else { true } }
-            let exit = PortOrderExit(records: records, caller: request.caller)
+            let exit = PortOrderExit(orderBook, caller: request.caller)
             return .done(await exit.cancel(blockedIn: pending), isReplay: false)
         }
     }
@@ -101,7 +101,7 @@ extension Ports {
             let context = context(forMany: request)
             let commands = all.map { action.command(on: $0, context) }
             let results = await runInParts(commands, on: all)
-            guard let exit = action.exit(records, request.caller) else { return .done(results, isReplay: false) }
+            guard let exit = action.exit(orderBook, request.caller) else { return .done(results, isReplay: false) }
             return .done(await exit.rerun(commands, blockedIn: results), isReplay: false)
         }
     }
@@ -114,7 +114,7 @@ extension Ports {
     ) async -> [OrderReport.Result] {
         var results: [OrderReport.Result] = []
         for part in commands.indices.parts(of: records.limits.pageSize) {
-            results += await records.results(of: Array(commands[part]), on: Array(numbers[part]))
+            results += await self.numbers.results(of: Array(commands[part]), on: Array(numbers[part]))
         }
         return results
     }

@@ -101,7 +101,7 @@ extension Ports {
     private func tell(_ id: CustomerID, _ count: Int) {
         let name = numbers.customers.local(id)?.record.name
         let event = NotificationEvent.customerPINSet(customer: name ?? id.description, count: count)
-        for person in records.people(of: id) + records.desk(of: id.ocn) {
+        for person in Recipients(records).people(of: id) + Recipients(records).desk(of: id.ocn) {
             messenger.send(event, to: .mail(person.mail, name: person.name))
         }
     }

@@ -12,16 +12,16 @@ extension Ports {
         remarks: String? = nil,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<PortOrderRecord>> {
-        let present = await records.portOrder(id)
+        let present = await PortOrderRecord.latest(id, in: records)
         guard case .done(let entry, _) = present else { return present }
         let order = entry.record
         var change = change(of: order, step, numbers: numbers, request)
         change.remarks = remarks
-        change.customer = await records.customer(of: numbers, for: request.caller)
+        change.customer = await orderBook.customer(of: numbers, for: request.caller)
         let answer: Answer<Versioned<PortOrderRecord>> =
             await records.run(RegisterKeys.key(portOrder: id), change.decide)
         if case .done(let changed, _) = answer, !records.isDryRun {
-            await records.settleFirst(change.numbers ?? order.numbers, under: changed.record)
+            await orderBook.settleFirst(change.numbers ?? order.numbers, under: changed.record)
         }
         let caller = request.caller
         guard caller.role.isServed else { return answer.map { $0.visible(to: caller) } }

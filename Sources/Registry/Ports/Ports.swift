@@ -6,6 +6,7 @@ import Wire
 public final class Ports: Sendable {
     let records: Records
     let numbers: Numbers
+    var orderBook: OrderBook { numbers.orderBook }
     let secrets: Secrets
     let messenger: any Messenger
     public var policy: PortingPolicy { records.tables.policy.porting }
@@ -194,7 +195,7 @@ public final class Ports: Sendable {
         // requests do.
         let generation = records.inFlight.enter()
         defer { records.inFlight.leave(generation) }
-        if let order = records.localNumber(RegisterKeys.key(number), at: records.now)?.boundOrder {
+        if let order = orderBook.localNumber(RegisterKeys.key(number), at: records.now)?.boundOrder {
             return await move(of: number, step, in: order, request)
         }
         var gaining: OCN?
@@ -250,6 +251,6 @@ public final class Ports: Sendable {
 
     /// Returns the business calendar for a number's location, which governs the deadlines of the number's port.
     public func calendar(of number: TelephoneNumber) -> BusinessCalendar {
-        BusinessCalendar(zone: records.zone(of: number), holidays: policy.holidays)
+        BusinessCalendar(zone: TimeZones.zone(of: number, in: records), holidays: policy.holidays)
     }
 }

@@ -50,14 +50,6 @@ struct Command<Record: StoredRecord>: Sendable {
         }
     }
 
-    /// Wraps this command to account for the port order that may affect it, so that commands need not know about
-    /// orders. `order` is `nil` if the port order has not been read yet.
-    func under(_ order: PortOrderRecord?, at now: Timestamp) -> Command {
-        Command(key: key) { [decide] current, version in
-            Record.decide(current, version, at: now, under: order, by: decide)
-        }
-    }
-
     /// Converts an outcome to the result for the caller.
     func answer(_ outcome: Outcome, written: WrittenRecord<Record>? = nil) -> Answer<Versioned<Record>> {
         switch outcome {

@@ -62,6 +62,26 @@ extension Records {
                 return hash == secret.hash ? nil : TableChange(field: secret.name, old: nil, new: "changed")
             }
     }
+
+    /// The number of versions that are loaded into memory at once.
+    private static let versionPage: UInt64 = 240
+
+    /// Visits a record's readable versions from `start` to `last`, oldest first, a page at a time.
+    func forEachVersion<Record: StoredRecord>(
+        of key: RegisterKey,
+        _ current: Version,
+        from start: UInt64 = 1,
+        through last: UInt64,
+        _ body: (Record, UInt64) -> Void
+    ) async {
+        let end = min(last, current.number - 1)
+        for first in stride(from: start, through: end, by: Int(Self.versionPage)) {
+            for version in await registers.history(key, first...min(end, first + Self.versionPage - 1)) {
+                if let record = Record(content: version.content) { body(record, version.number) }
+            }
+        }
+        if last >= current.number, let record = Record(content: current.content) { body(record, current.number) }
+    }
 }
 
 /// Describes which record's history to read, and the permission that reading it requires.

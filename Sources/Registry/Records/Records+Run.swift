@@ -17,17 +17,7 @@ extension Records {
     }
 
     func run<Record>(_ command: Command<Record>) async -> Answer<Versioned<Record>> {
-        let command = restricted(command)
-        var answer = await attempt(command.under(nil, at: now))
-        // A number can move to a different port order between attempts.
-        for _ in 0..<3 {
-            guard case .rejected(.portOrderUnread(let id)) = answer else { break }
-            switch await portOrder(id) {
-            case .done(let order, _): answer = await attempt(command.under(order.record, at: now))
-            case let other: return other.withoutValue() ?? answer
-            }
-        }
-        return answer
+        await restricted(command).runUnderOrder(in: self)
     }
 
     /// Runs a command once, without resolving port orders.
@@ -44,7 +34,7 @@ extension Records {
 
     /// Runs commands concurrently and returns their answers in the same order.
     func run<Record>(_ commands: [Command<Record>]) async -> [Answer<Versioned<Record>>] {
-        let answers = await underOrders(restricted(commands), { $0.refusal }) { commands in
+        let answers = await Command.underOrders(restricted(commands), in: self, { $0.refusal }) { commands in
             zip(commands, await outcomes(of: commands)).map { $0.answer($1) }
         }
         for case .done(let entry, _) in answers { take(entry) }
@@ -53,7 +43,7 @@ extension Records {
 
     /// Runs commands in bulk without reading the new records back, for callers that do not need them.
     func runInBulk<Record>(_ commands: [Command<Record>]) async -> [BulkAnswer<Record>] {
-        await underOrders(restricted(commands), { $0.refusal }) { commands in
+        await Command.underOrders(restricted(commands), in: self, { $0.refusal }) { commands in
             zip(commands, await outcomes(of: commands)).map { command, outcome in
                 guard case .chosen(let accepted) = outcome else { return .other(command.answer(outcome)) }
                 return .written(version: accepted.version.number)
@@ -83,7 +73,7 @@ extension Records {
 
     /// Returns the result that a command would have, based on a quorum read. Nothing is written.
     func dryRun<Record>(_ commands: [Command<Record>]) async -> [Answer<Record?>] {
-        await underOrders(restricted(commands), { $0.refusal }) { commands in
+        await Command.underOrders(restricted(commands), in: self, { $0.refusal }) { commands in
             let changes = commands.map { (key: $0.key, change: Change.identity) }
             let outcomes = await registers.propose(changes, timeout: limits.batchTimeout)
             return zip(commands, outcomes).map { $0.observed.dryRun($1) }

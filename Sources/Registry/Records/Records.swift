@@ -15,13 +15,9 @@ public final class Records: Sendable {
     let registers: any Registers
     let roster: Roster
     let newerData: NewerData
-    /// A cache of the port orders that contain recently accessed numbers.
-    let portOrders = KnownPortOrders()
-    let orderReferences = KnownOrderReferences()
     /// The commands in progress, which deactivations wait for.
     let inFlight = CommandsInFlight()
     let majority = MajorityReads()
-    let noticeSources = NoticeSources()
     private let clock: @Sendable () -> Timestamp
     /// Whether this is a dry run, which must not update `tables`.
     let isDryRun: Bool

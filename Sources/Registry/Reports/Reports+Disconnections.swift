@@ -113,7 +113,9 @@ extension Reports {
         // Aging numbers were listed earlier in the report, so skip them here.
         if isPast, present?.state == .aging { return nil }
         // A number can have had several carriers. List it once, with the carrier that released it last.
-        guard let last = await records.lastDisconnection(of: key), query.ocn.map({ $0 == last.ocn }) ?? true else {
+        guard let last = await NumberRecord.lastDisconnection(of: key, in: records),
+            query.ocn.map({ $0 == last.ocn }) ?? true
+        else {
             return nil
         }
         if isPast, RegistryIndex.pastHolder(of: row) != last.ocn { return nil }

@@ -14,6 +14,7 @@ public final class Routes: Sendable {
     }
 
     let records: Records
+    let orderBook: OrderBook
     /// See `NumberingPolicy.routesByBlock`.
     var routesByBlock: Bool { records.tables.policy.routesByBlock }
     private let hasCaughtUp = Atomic(false)
@@ -21,8 +22,9 @@ public final class Routes: Sendable {
     /// The maximum number of changes by which a node can lag a peer when it starts answering queries.
     private static let greatestLag: UInt64 = 1_000
 
-    init(records: Records) {
+    init(records: Records, orderBook: OrderBook) {
         self.records = records
+        self.orderBook = orderBook
     }
 
     /// Whether this node's replica can serve queries. Check it after the lookups, which may find unreadable data.
@@ -57,7 +59,7 @@ public final class Routes: Sendable {
     public func entry(of number: TelephoneNumber) -> Entry {
         let now = records.now
         // A port that is due takes effect here even if no node has recorded its completion yet.
-        let record = records.localNumber(RegisterKeys.key(number), at: now)
+        let record = orderBook.localNumber(RegisterKeys.key(number), at: now)
         let route = route(of: number, record: record, at: now)
         guard let record, route.ocn != nil else { return Entry(route: route, reachability: [], type: nil) }
         return Entry(route: route, reachability: record.reachability, type: record.type)

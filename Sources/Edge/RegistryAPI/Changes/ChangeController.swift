@@ -12,7 +12,7 @@ struct ChangeController: Controller {
     let registry: Registry
     let configuration: APIConfiguration
 
-    var writer: ChangeWriter { ChangeWriter(records: records, numbers: numbers) }
+    var writer: ChangeWriter { ChangeWriter(records: records, orderBook: registry.orderBook, numbers: numbers) }
     var routes: [Route] { [Route(API.v1.changes.list, list)] }
 
     private func list(_ call: APIRequest, _ query: Model<API.ChangeQuery>) async throws(Problem) -> Reply<

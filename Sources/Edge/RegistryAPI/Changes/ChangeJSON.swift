@@ -9,6 +9,7 @@ import RegistryHTTP
 /// This writes `API.Change` and `API.ChangePage` by hand, because a snapshot has millions of number records.
 struct ChangeWriter: Sendable {
     let records: Records
+    let orderBook: OrderBook
     let numbers: Numbers
 
     /// Writes a page of changes. `next` is never null, because the feed can always be resumed.
@@ -48,7 +49,7 @@ struct ChangeWriter: Sendable {
                 entry,
                 assignee: entry.record.ocn.flatMap(records.tables.company),
                 position: numbers.position(of: entry.record),
-                orderReference: records.orderReference(of: entry.record, for: caller),
+                orderReference: orderBook.reference(of: entry.record, for: caller),
                 caller: caller,
                 now: now
             )

@@ -15,7 +15,7 @@ import RegistryHTTP
 struct SnapshotController: Controller {
     let registry: Registry
 
-    var writer: ChangeWriter { ChangeWriter(records: records, numbers: numbers) }
+    var writer: ChangeWriter { ChangeWriter(records: records, orderBook: registry.orderBook, numbers: numbers) }
     var routes: [Route] { [Route(API.v1.changes.snapshot, latest)] }
 
     /// The number of records per chunk. Each chunk is compressed separately.

@@ -108,7 +108,7 @@ struct NumberController: Controller {
             entry,
             assignee: assignee,
             position: numbers.position(of: entry.record),
-            orderReference: records.orderReference(of: entry.record, for: caller),
+            orderReference: registry.orderBook.reference(of: entry.record, for: caller),
             caller: caller,
             now: now
         )
@@ -184,9 +184,9 @@ struct NumberController: Controller {
                 assignee: assignee,
                 position: position,
                 certificateAddress: entry.record.certificate.flatMap {
-                    records.address(of: $0, entry.record.number)
+                    registry.certificates.address(of: $0, entry.record.number)
                 },
-                orderReference: records.orderReference(of: entry.record, for: caller),
+                orderReference: registry.orderBook.reference(of: entry.record, for: caller),
                 caller: caller,
                 now: now
             )

@@ -71,7 +71,7 @@ struct OCNCertificateController: Controller {
             $0.notBefore = certificate.notBefore
             $0.notAfter = certificate.notAfter
             $0.serial = certificate.serialNumber
-            $0.url = isRemoved ? nil : records.address(of: certificate, record.ocn)
+            $0.url = isRemoved ? nil : registry.certificates.address(of: certificate, record.ocn)
             $0.removedAt = record.removedAt
             $0.pem = certificate.pemChain
             $0.version = entry.version

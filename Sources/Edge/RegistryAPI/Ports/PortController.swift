@@ -103,7 +103,7 @@ struct PortController: Controller {
             $0.number(
                 entry,
                 assignee: assignee,
-                orderReference: records.orderReference(of: entry.record, for: caller),
+                orderReference: registry.orderBook.reference(of: entry.record, for: caller),
                 caller: caller,
                 now: records.now,
                 isForPortDesk: true

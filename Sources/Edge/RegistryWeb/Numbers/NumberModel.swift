@@ -45,7 +45,7 @@ struct NumberModel {
             model["certificate"] =
                 [
                     "status": certificate.status(at: request.now).rawValue, "fingerprint": certificate.fingerprintText,
-                    "address": site.records.address(of: certificate, record.number) ?? "",
+                    "address": site.certificates.address(of: certificate, record.number) ?? "",
                     "serial": certificate.serialNumber, "until": site.timeModel(certificate.notAfter),
                 ] as Model
         }

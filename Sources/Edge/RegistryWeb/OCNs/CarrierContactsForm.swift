@@ -31,7 +31,7 @@ enum CarrierContactsForm {
 
     /// Describes who gets the carrier's port notices. Returns `nil` if there are no recipients.
     private static func recipients(_ record: OCNRecord, namingManagers: Bool, _ records: Records) -> String? {
-        let addresses = records.desk(of: record.ocn).map(\.mail.text).joined(separator: ", ")
+        let addresses = Recipients(records).desk(of: record.ocn).map(\.mail.text).joined(separator: ", ")
         guard !addresses.isEmpty else { return nil }
         if record.contacts.contains(where: { MailAddress($0.mail) != nil }) {
             return "Port notices go to \(addresses)."

@@ -54,7 +54,7 @@ enum CertificateModel {
         return [
             "status": status.rawValue, "isGood": status == .valid, "until": site.timeModel(certificate.notAfter),
             "fingerprint": certificate.fingerprintText,
-            "address": site.records.address(of: certificate, record.ocn) ?? "",
+            "address": site.certificates.address(of: certificate, record.ocn) ?? "",
         ]
     }
 }

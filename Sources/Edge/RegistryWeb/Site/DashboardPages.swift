@@ -76,7 +76,7 @@ struct DashboardPages: Sendable {
     private func alerts(_ caller: Caller, _ request: PageRequest) async -> [Model] {
         var alerts: [(text: String, href: String, action: String)] = []
         if let ocn = caller.ocn {
-            if request.records.desk(of: ocn).isEmpty {
+            if Recipients(request.records).desk(of: ocn).isEmpty {
                 let text =
                     "Nobody at your company gets email about ports, and unanswered port-outs can be auto-approved."
                 alerts.append((text, "/ocns/\(ocn)", "View contacts"))

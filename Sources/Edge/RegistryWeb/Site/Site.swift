@@ -17,6 +17,7 @@ package final class Site: Sendable {
     /// Counts the ports that need the visitor's attention.
     let portQueue: PortQueue
     let portReversals: PortReversals
+    let certificates: Certificates
     /// Counts the block requests that await a decision.
     let blockRequests: BlockRequests
     /// Provides customer names for number lists.
@@ -36,6 +37,7 @@ package final class Site: Sendable {
         ports = registry.ports
         portQueue = registry.portQueue
         portReversals = registry.portReversals
+        certificates = registry.certificates
         blockRequests = registry.blockRequests
         customers = registry.customers
         orders = registry.orders

@@ -2,16 +2,16 @@ import Numbering
 import Paxos
 import Replication
 
-extension Records {
+extension NumberRecord {
     /// Returns the version in which the number last began aging, unless the carrier then reclaimed the number before it
     /// became available. Histories can be long, so this method searches backward from the latest version.
-    func lastDisconnection(of key: RegisterKey) async -> NumberRecord? {
-        guard var end = registers.local(key)?.version.number else { return nil }
+    static func lastDisconnection(of key: RegisterKey, in records: Records) async -> NumberRecord? {
+        guard var end = records.registers.local(key)?.version.number else { return nil }
         var aging: NumberRecord?
         var later: NumberRecord?
         while end > 0 {
             let first = end - min(end - 1, 63)
-            for version in await registers.history(key, first...end).reversed() {
+            for version in await records.registers.history(key, first...end).reversed() {
                 guard let record = NumberRecord(content: version.content) else { continue }
                 if record.state == .aging {
                     // After a merger, the receiving carrier answers for the disconnection.

@@ -11,9 +11,8 @@ struct ErasureScope: Sendable {
     var plan: NumberErasurePlan?
 }
 
-extension Records {
-    /// The number of versions that an erasure loads into memory at once.
-    private static let erasurePage: UInt64 = 240
+/// Erases data from a single record of any kind.
+extension Erasures {
     /// The maximum number of attempts at an erasure. An erasure starts over if the record changed or this node's
     /// replica is behind.
     private static let erasureAttempts = 8
@@ -29,7 +28,7 @@ extension Records {
     ///   - request: The erasure request. `scope` must check the caller's permissions.
     ///   - scope: Chooses the erasure rules based on the current record and version, or refuses the erasure.
     /// - Returns: What was erased. If there was nothing to erase, nothing is written.
-    func erase<Record: StoredRecord & ErasableRecord>(
+    func eraseRecord<Record: StoredRecord & ErasableRecord>(
         _ key: RegisterKey,
         _ request: RegistryRequest,
         scope: (Record, Version) async -> Result<ErasureScope, Refusal>
@@ -38,14 +37,14 @@ extension Records {
         for attempt in 0..<Self.erasureAttempts {
             if attempt > 0 { try? await Task.sleep(for: .milliseconds(50 * attempt)) }
             let current: Version
-            switch await registers.read(key, timeout: limits.commandTimeout) {
+            switch await records.registers.read(key, timeout: records.limits.commandTimeout) {
             case .chosen(let accepted), .unchanged(.some(let accepted)): current = accepted.version
             case .unchanged(nil): return .rejected(Record.self == NumberRecord.self ? .notAssigned : .notFound)
             case .refused(let reason): return .unavailable(reason)
             case .unknown: return .unavailable(.noQuorum)
             }
             // This node can read the history only up to its local version, so that version must be current.
-            guard registers.local(key)?.version.number ?? 0 >= current.number else { continue }
+            guard records.registers.local(key)?.version.number ?? 0 >= current.number else { continue }
             guard let record = Record(content: current.content) else { return .unreadable }
             let chosen: ErasureScope
             switch await scope(record, current) {
@@ -55,15 +54,15 @@ extension Records {
             if let expected = request.expectedVersion, expected != current.number {
                 return .rejected(.versionMismatch(current: current.number))
             }
-            if let refusal = upgradeNeeded(for: .third) { return .rejected(refusal) }
+            if let refusal = records.upgradeNeeded(for: .third) { return .rejected(refusal) }
             let (report, rules) = await survey(key, current, chosen, as: Record.self)
-            guard !rules.isEmpty, !isDryRun else { return .done(report, isReplay: false) }
+            guard !rules.isEmpty, !records.isDryRun else { return .done(report, isReplay: false) }
             // Preparing can take a second, so doing it in every attempt would never let a busy record be erased.
             if !isPrepared, record is NumberRecord || record is PortOrderRecord {
                 isPrepared = true
-                await noticeSources.prepareErasure(of: key, current, writtenAt: record.provenance.time, self)
+                await noticeSources.prepareErasure(of: key, current, writtenAt: record.provenance.time, records)
             }
-            let next = record.successor(ordering: rules, version: current.number, context(request))
+            let next = record.successor(ordering: rules, version: current.number, records.context(request))
             let earlier = ErasureCodec.rules(in: current.content)
             let content = ErasureCodec.content(
                 next.content(over: current.content),
@@ -71,7 +70,7 @@ extension Records {
             )
             guard content.count <= RecordCodec.byteLimit else { return .unreadable }
             let change = Change(remembered: nil) { $0 == current ? content : nil }
-            switch await registers.propose(key, change, timeout: limits.commandTimeout) {
+            switch await records.registers.propose(key, change, timeout: records.limits.commandTimeout) {
             case .chosen: return .done(report, isReplay: false)
             case .unchanged(let base):
                 if base?.version.content == content { return .done(report, isReplay: false) }
@@ -94,7 +93,7 @@ extension Records {
         guard let last = end else { return (report, []) }
         var needed: Set<ErasureRule> = []
         var missing = Set(1...last)
-        await forEachVersion(of: key, current, through: last) { (record: Record, version) in
+        await records.forEachVersion(of: key, current, through: last) { (record: Record, version) in
             missing.remove(version)
             var record = record
             let effective = scope.rules.filter { !record.erase(by: [$0], version: version).isEmpty }
@@ -119,20 +118,27 @@ extension Records {
         return (report, rules)
     }
 
-    /// Visits a record's readable versions from `start` to `last`, oldest first, a page at a time.
-    func forEachVersion<Record: StoredRecord>(
-        of key: RegisterKey,
-        _ current: Version,
-        from start: UInt64 = 1,
-        through last: UInt64,
-        _ body: (Record, UInt64) -> Void
-    ) async {
-        let end = min(last, current.number - 1)
-        for first in stride(from: start, through: end, by: Int(Self.erasurePage)) {
-            for version in await registers.history(key, first...min(end, first + Self.erasurePage - 1)) {
-                if let record = Record(content: version.content) { body(record, version.number) }
+    /// Refuses if one of the numbers is under a legal hold. The numbers are read from a quorum, because an erasure
+    /// can't be undone and this node may not have heard of a hold yet.
+    func checkHolds(on numbers: [TelephoneNumber]) async -> Answer<Void> {
+        for part in numbers.parts(of: OrderBook.partSize) {
+            let changes = part.map { (key: RegisterKeys.key($0), change: Change.identity) }
+            for (change, outcome) in zip(
+                changes,
+                await records.registers.propose(changes, timeout: records.limits.batchTimeout)
+            ) {
+                switch outcome {
+                case .chosen(let accepted), .unchanged(.some(let accepted)):
+                    guard NumberRecord(content: accepted.version.content) != nil else { return .unreadable }
+                    if await Tenures.read(change.key, in: records, through: accepted.version).isOnHold {
+                        return .rejected(.locked(.registryUpdate))
+                    }
+                case .unchanged(nil): break
+                case .refused(let reason): return .unavailable(reason)
+                case .unknown: return .unavailable(.noQuorum)
+                }
             }
         }
-        if last >= current.number, let record = Record(content: current.content) { body(record, current.number) }
+        return .done((), isReplay: false)
     }
 }

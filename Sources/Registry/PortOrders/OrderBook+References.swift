@@ -6,32 +6,33 @@ import Wire
 
 /// Looks up the reference of a number's port order. Only the order stores the reference, so that erasing the order
 /// leaves no copy in the histories of its numbers.
-extension Records {
+extension OrderBook {
     /// Returns the reference of the order that a number's port belongs to, if it has one and the caller may see it.
-    public func orderReference(of record: NumberRecord, for caller: Caller?) -> String? {
+    public func reference(of record: NumberRecord, for caller: Caller?) -> String? {
         guard let port = record.port, let id = port.order, port.showsDetails(to: caller) else { return nil }
         return reference(ofOrder: id)
     }
 
-    /// Returns an order's reference from the local replica, or from an earlier `fetchOrderReferences`.
+    /// Returns an order's reference from the local replica, or from an earlier `fetchReferences`.
     func reference(ofOrder id: Identifier) -> String? {
-        let known = orderReferences[id]
-        guard let stored = registers.local(RegisterKeys.key(portOrder: id))?.version,
+        let known = references[id]
+        guard let stored = records.registers.local(RegisterKeys.key(portOrder: id))?.version,
             stored.number > known?.version ?? 0
         else { return known?.reference }
         let reference = PortOrderRecord(content: stored.content)?.reference
-        orderReferences[id] = (stored.number, reference)
+        references[id] = (stored.number, reference)
         return reference
     }
 
     /// Reads the numbers' orders from a quorum if they have not reached this node yet. A version in the change feed or
     /// a webhook event is delivered only once, so it must not lack its reference.
-    func fetchOrderReferences(of numbers: [NumberRecord]) async {
-        for id in Set(numbers.compactMap { $0.port?.order }) where orderReferences[id] == nil {
+    func fetchReferences(of numbers: [NumberRecord]) async {
+        for id in Set(numbers.compactMap { $0.port?.order }) where references[id] == nil {
             let key = RegisterKeys.key(portOrder: id)
-            guard registers.local(key) == nil, case .done(let order?, _) = await latest(key, as: PortOrderRecord.self)
+            guard records.registers.local(key) == nil,
+                case .done(let order?, _) = await records.latest(key, as: PortOrderRecord.self)
             else { continue }
-            orderReferences[id] = (order.version, order.record.reference)
+            references[id] = (order.version, order.record.reference)
         }
     }
 }

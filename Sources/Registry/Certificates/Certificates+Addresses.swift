@@ -2,7 +2,7 @@ public import Numbering
 import Paxos
 import Replication
 
-extension Records {
+extension Certificates {
     /// Returns the URL of a carrier's certificate (`x5u`), or `nil` if this node's address is unknown.
     ///
     /// The URL includes the fingerprint, so verifiers do not confuse a renewed certificate with a cached one.
@@ -16,7 +16,7 @@ extension Records {
     }
 
     private func address(_ path: String) -> String? {
-        let status = status
+        let status = records.status
         let own = (status.next ?? status.membership).members.first { $0.node == status.node }
         return own.flatMap { $0.api.hasPrefix("http") ? $0.api + path : nil }
     }

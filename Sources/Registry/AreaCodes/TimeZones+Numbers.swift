@@ -1,0 +1,16 @@
+import Numbering
+
+extension TimeZones {
+    /// The time zone of a number's area code.
+    static func zone(of number: TelephoneNumber, in records: Records) -> CivilZone {
+        let area = records.tables.areaCode(of: number)
+        return civilZone(area?.timeZone, place: area?.place, around: records.now)
+    }
+
+    /// Returns the time zone in which a port order's times are shown, which is the time zone of the order's first
+    /// number.
+    static func zone(of order: PortOrderRecord, in records: Records) -> CivilZone {
+        let first = [order.asked.first, order.agreed.first].compactMap(\.self).min { $0.value < $1.value }
+        return (first ?? order.removals.first?.numbers.first).map { zone(of: $0, in: records) } ?? .utc
+    }
+}

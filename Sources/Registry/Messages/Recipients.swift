@@ -1,0 +1,47 @@
+import Numbering
+import Wire
+
+/// Finds the people who get a carrier's or a customer's notices.
+public struct Recipients {
+    private let records: Records
+
+    public init(_ records: Records) {
+        self.records = records
+    }
+
+    /// Returns the recipients of a carrier's notices: the contacts that have an email address. If no contact has an
+    /// email address, the carrier's OCN managers get the notices.
+    public func desk(of ocn: OCN) -> [(mail: MailAddress, name: String)] {
+        let contacts = (records.tables.ocn(ocn)?.record.contacts ?? []).compactMap { contact in
+            MailAddress(contact.mail).map { (mail: $0, name: contact.name) }
+        }
+        guard contacts.isEmpty else { return contacts }
+        return records.tables.accounts.map(\.record).filter {
+            $0.role == .ocnManager && $0.ocn == ocn && !$0.isDisabled
+        }
+        .map { (mail: $0.mail, name: $0.name) }
+    }
+
+    /// Returns the recipients of customer-wide notifications: the customer's account holders and the contacts that its
+    /// carrier has on file, without duplicate email addresses.
+    func people(of id: CustomerID) -> [(mail: MailAddress, name: String)] {
+        var people = records.tables.accounts.map(\.record).filter { $0.customers.contains(id) && !$0.isDisabled }.map {
+            (mail: $0.mail, name: $0.name)
+        }
+        var customer = records.local(RegisterKeys.key(id), as: CustomerRecord.self)?.record
+        // A merger may have moved the customer between an event and its notice.
+        for claim in records.tables.ocn(id.ocn)?.record.mergers ?? [] where customer?.isRemoved == true {
+            guard let scope = records.local(RegisterKeys.key(merger: claim), as: MergerRecord.self)?.record.scope,
+                scope.source == id.ocn
+            else { continue }
+            customer =
+                records.local(RegisterKeys.key(scope.successor(of: id)), as: CustomerRecord.self)?.record ?? customer
+        }
+        if let contact = customer?.contact, let mail = MailAddress(contact.mail),
+            !people.contains(where: { $0.mail == mail })
+        {
+            people.append((mail: mail, name: contact.name))
+        }
+        return people
+    }
+}

@@ -1,0 +1,94 @@
+import Numbering
+import Replication
+import Wire
+
+/// Resolves the state of numbers that are bound to port orders.
+public final class OrderBook: Sendable {
+    /// How many of an order's numbers are changed concurrently.
+    static let partSize = 500
+
+    let records: Records
+    let references = KnownOrderReferences()
+    /// A cache of the port orders that contain recently accessed numbers.
+    private let known = KnownPortOrders()
+
+    init(records: Records) {
+        self.records = records
+    }
+
+    // MARK: - Quorum reads
+
+    /// Returns the current state of a number that is bound to an order, for display. Any effect of the order is first
+    /// written to the number's record.
+    func settled(
+        _ entry: Versioned<NumberRecord>,
+        under id: Identifier
+    ) async -> Answer<Versioned<NumberRecord>> {
+        switch await PortOrderRecord.latest(id, in: records) {
+        case .done(let order, _):
+            let settle = SettleNumber(context: records.context(records.ownRequest), order: order.record)
+            let answer: Answer<Versioned<NumberRecord>> =
+                settle.isDone(for: entry.record)
+                ? .done(entry, isReplay: false)
+                : await records.attempt(Command(key: RegisterKeys.key(entry.record.number), decide: settle.decide))
+            return answer.map { Versioned($0.record.showing(order.record), version: $0.version) }
+        case let other: return other.withoutValue() ?? .unavailable(.noQuorum)
+        }
+    }
+
+    /// Returns the caller's customer if all of the numbers belong to it, and `nil` otherwise.
+    func customer(of numbers: [TelephoneNumber]?, for caller: Caller) async -> CustomerID? {
+        guard caller.role == .customer, let numbers, !numbers.isEmpty else { return nil }
+        for number in numbers {
+            guard case .done(let entry?, _) = await records.latest(RegisterKeys.key(number), as: NumberRecord.self),
+                caller.isServed(with: entry.record)
+            else { return nil }
+        }
+        return caller.customer
+    }
+
+    /// Writes an order's latest step to the numbers that were bound to it.
+    ///
+    /// Nodes that do this work concurrently start at different positions in the list and skip numbers that are already
+    /// done.
+    ///
+    /// - Returns: Whether all the numbers are now up to date.
+    func settle(_ numbers: [TelephoneNumber], under order: PortOrderRecord) async -> Bool {
+        let settle = SettleNumber(context: records.context(records.ownRequest), order: order)
+        let start = numbers.count * (records.voters.firstIndex(of: records.node) ?? 0) / max(records.voters.count, 1)
+        let rotated = numbers[start...] + numbers[..<start]
+        for part in rotated.parts(of: Self.partSize) {
+            let open = part.map { RegisterKeys.key($0) }.filter { key in
+                records.local(key, as: NumberRecord.self).map { !settle.isDone(for: $0.record) } ?? true
+            }
+            let commands = open.map { Command(key: $0, decide: settle.decide) }
+            for (command, outcome) in zip(commands, await records.outcomes(of: commands)) {
+                if case .chosen = outcome { continue }
+                do { _ = try command.answer(outcome).finalRefusal() } catch { return false }
+            }
+        }
+        return true
+    }
+
+    /// Writes a step that was just taken to the first of the numbers that it affects, so that the caller's next list
+    /// shows the step. Background work updates the remaining numbers.
+    func settleFirst(_ numbers: some Sequence<TelephoneNumber>, under order: PortOrderRecord) async {
+        guard order.hasLooseEnds else { return }
+        _ = await settle(Array(numbers.prefix(Self.partSize)), under: order)
+    }
+
+    // MARK: - Local reads
+
+    /// Returns a number's current state from the local replica, for routing queries. The lookup needs no quorum, and
+    /// reads a port order at most once per second.
+    func localNumber(_ key: RegisterKey, at now: Timestamp) -> NumberRecord? {
+        guard let record = records.localForRouting(key, as: NumberRecord.self)?.settled(at: now) else { return nil }
+        guard let id = record.boundOrder, let order = localPortOrder(id) else { return record }
+        return record.settled(at: now, under: order)
+    }
+
+    /// Returns a port order from the local replica. The result may be cached briefly.
+    func localPortOrder(_ id: Identifier) -> PortOrderRecord? {
+        known.order(id) { records.localForRouting(RegisterKeys.key(portOrder: id), as: PortOrderRecord.self) }
+    }
+}
