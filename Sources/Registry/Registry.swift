@@ -273,7 +273,7 @@ public final class Registry: Sendable {
     ///
     /// Neither a task's schedule nor an item's backoff applies, so the pass includes the daily tasks. It leaves out
     /// items that were given up, and items for which it is still another node's turn.
-    public func runDueWork() async {
+    package func runDueWork() async {
         for task in tasks { await scheduler.runOnce(task) }
     }
 }

@@ -45,6 +45,13 @@ struct APIFixture: Sendable {
         return APIFixture(core, registry: core.registry(on: registers), streams: StreamSettings())
     }
 
+    /// Another node of the cluster, which hears of nothing that happens from now on.
+    func lagging() async -> APIFixture {
+        let peer = await core.peer(NodeID(2))
+        peer.registers.fallBehind()
+        return APIFixture(core, registry: peer.registry, streams: StreamSettings())
+    }
+
     private init(
         _ core: RegistryFixture,
         registry: Registry,

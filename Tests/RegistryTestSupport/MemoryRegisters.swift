@@ -167,6 +167,11 @@ public final class MemoryRegisters: Registers {
         state.withLock { _ = $0.behind.removeValue(forKey: node) }
     }
 
+    /// Gives this node's store everything that it missed, a moment before the node is notified of it.
+    public func catchUpSilently() {
+        state.withLock { $0.behind[node] = $0.store }
+    }
+
     /// Changes of this register wait until `resume`.
     public func pause(_ key: RegisterKey) {
         state.withLock { _ = $0.paused.insert(key) }

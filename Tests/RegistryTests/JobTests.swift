@@ -2,6 +2,7 @@ import Numbering
 import Registry
 import RegistryTestSupport
 import Testing
+import Wire
 
 @Suite("Orders as jobs")
 struct JobTests {
@@ -88,6 +89,27 @@ struct JobTests {
         _ = try await fixture.registry.orders.submit(range(1_200, all: true), RegistryFixture.request("fits", caller))
         let fits = try await end(fixture, "fits", caller)
         #expect(fits.step == .done && fits.counts.done == 1_200)
+    }
+
+    @Test("An all-or-nothing job releases allocations that its node's replica doesn't show yet")
+    func undoingWhileBehind() async throws {
+        let fixture = try await RegistryFixture()
+        let (registers, caller, last) = (fixture.registers, fixture.verizonCaller, try #require(first.advanced(by: 2)))
+        // Let the job check its numbers, and hold it before it allocates the first.
+        registers.pause(RegisterKeys.key(last))
+        _ = try await fixture.registry.orders.submit(range(3, all: true), RegistryFixture.request("job", caller))
+        await registers.arrival(RegisterKeys.key(last))
+        registers.pause(RegisterKeys.key(first))
+        registers.resume(RegisterKeys.key(last))
+        await registers.arrival(RegisterKeys.key(first))
+        let theirs = RegistryFixture.request("t", fixture.telnyxCaller)
+        _ = await fixture.registry.numbers.allocate(last, to: nil, changes: .none, theirs)
+        registers.fallBehind()
+        registers.resume(RegisterKeys.key(first))
+
+        #expect(try await end(fixture, "job", caller).step == .undone)
+        registers.catchUp()
+        #expect(try await holdings(fixture, caller) == 0)
     }
 
     @Test("A job picks numbers one part at a time, and stops when none are left")

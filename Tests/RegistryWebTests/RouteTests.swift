@@ -1,11 +1,29 @@
 import HTTPTypes
 import Numbering
+import Paxos
 import Registry
 import RegistryTestSupport
 import Testing
 
 @Suite("Where calls go, on the pages")
 struct RouteTests {
+    @Test("A line that is deleted in the form is cleared even if the node has not heard of it")
+    func staleLine() async throws {
+        let web = try await WebFixture()
+        let path = "/ocns/9104/routing"
+        let peer = await web.core.peer(NodeID(2))
+        web.core.registers.fallBehind()
+        var draft = OCNDraft()
+        draft.areaRouting[try #require(AreaCode("907"))] = RegistryFixture.number("+19075550000")
+        let request = RegistryFixture.request("line", web.core.verizonCaller)
+        _ = await peer.registry.ocns.put(RegistryFixture.verizon, draft, mustExist: true, request)
+
+        #expect(
+            try await web.post(path, as: .carrier, ["old.routing": "907 +19075550000", "routing": ""]).status == 303
+        )
+        #expect(peer.registry.records.tables.ocn(RegistryFixture.verizon)?.record.routing.areas == [])
+    }
+
     @Test("A carrier says where its calls go on its own page, in place of what was there")
     func carrier() async throws {
         let web = try await WebFixture()

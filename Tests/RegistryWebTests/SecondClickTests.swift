@@ -62,4 +62,22 @@ struct SecondClickTests {
         let second = try await web.post(path, as: .systemAdministrator, values)
         #expect(second.status == 422 && second.text.contains("must be entered again"))
     }
+
+    @Test("An old identity provider form doesn't accept unverified addresses again")
+    func unverifiedAddresses() async throws {
+        let web = try await WebFixture()
+        let path = "/ocns/9104/identity-provider"
+        let settings = ["issuer": "https://login.example", "clientID": "registry", "acceptUnverifiedEmail": "1"]
+        try #require(try await web.post(path, as: .systemAdministrator, settings).status == 303)
+        func form() async throws -> [String: String] {
+            let page = try await web.ask(.get, "/ocns/9104", as: .systemAdministrator)
+            return try #require(PageForm.all(in: page.text, at: "/ocns/9104").first { $0.action == path }).values
+        }
+        var (old, strict) = (try await form(), try await form())
+        strict["acceptUnverifiedEmail"] = nil
+        try #require(try await web.post(path, as: .systemAdministrator, strict).status == 303)
+        old["clientID"] = "renamed"
+        try #require(try await web.post(path, as: .systemAdministrator, old).status == 303)
+        #expect(try await form()["acceptUnverifiedEmail"] == nil)
+    }
 }

@@ -31,6 +31,9 @@ extension APIKeys {
     }
 
     /// Returns the descendants that are not stored as revoked.
+    ///
+    /// A key that this node has not heard of yet is missed. It still names its revoked maker, so authentication refuses
+    /// it, even if the caller asked to keep the descendants.
     private func descendants(of id: String) -> [APIKeyRecord] {
         records.tables.apiKeys.map(\.record).filter { $0.makers.contains(id) && $0.revokedAt == nil }
     }

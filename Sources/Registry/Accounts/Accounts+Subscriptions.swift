@@ -161,6 +161,8 @@ extension Accounts {
     /// Whether this node knows of a number whose subscriber has verified this email address. See rule A2 of
     /// `docs/concepts/RULES.md`.
     private func hasNumber(_ mail: MailAddress, besides wanted: TelephoneNumber) async -> Bool {
+        // Sign-ups on several nodes at once can each pass this check. Each needs its own verification code, and counts
+        // against the registrar's quota if the number is in the open pool.
         let start = RegistryIndex.numbers(byContact: mail)
         let rows = await records.registers.scanIndex(prefix: start, after: nil, limit: 100)
         return rows.contains { row in

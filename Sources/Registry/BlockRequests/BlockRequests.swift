@@ -41,6 +41,7 @@ public final class BlockRequests: Sendable {
         // Derive the block request's ID from the request ID, so that a retry does not create a second block request.
         let hash = SHA256.hash(data: Array("block request \(ocn) \(request.id)".utf8))
         let id = BlockRequestID(bits: hash.prefix(8).reduce(0) { $0 << 8 | UInt64($1) })
+        // The count is local, so concurrent requests can exceed the limit, which only keeps the queue short.
         if await open(of: ocn).count(where: { $0.record.id != id }) >= Self.openLimit {
             let rule = "cannot be requested yet; this carrier already has \(Self.openLimit) open requests"
             return .rejected(.field(FieldError(field: "areaCode", value: "\(draft.areaCode)", rule: rule)))
@@ -95,6 +96,8 @@ public final class BlockRequests: Sendable {
             if let refusal = answer.refusal(by: entry.record) ?? answer.context.mismatch(with: entry.version) {
                 return .rejected(refusal)
             }
+            // If the request is resolved by someone else from here on, the block stays granted and the caller gets a
+            // refusal. An administrator can then reclaim the block.
             var grant = request
             // The expected version refers to the block request, not to the block.
             grant.expectedVersion = nil

@@ -81,6 +81,8 @@ public final class Blocks: Sendable {
         if let denial = records.denial(of: .manageBlocks, caller: request.caller, resource: .common) {
             return .rejected(denial)
         }
+        // A donation's count is local, so recent allocations can take the block past the 10% limit. No number changes
+        // hands, and the result lists the numbers in use after the change.
         let purpose: PutBlock.Purpose =
             switch change {
             case .grant: .grant

@@ -50,6 +50,7 @@ public final class Certificates: Sendable {
         } catch {
             return .rejected(.field(error))
         }
+        // The count is local, so concurrent requests can exceed the limit, which only keeps the table small.
         let used = list(of: ocn).filter { $0.record.certificate.notAfter >= context.now }
         guard used.count < Self.greatestCount || used.contains(where: { $0.record.certificate == certificate }) else {
             let rule = "would exceed the limit of \(Self.greatestCount) certificates; remove a certificate first"
@@ -103,6 +104,7 @@ public final class Certificates: Sendable {
 
     /// Like `show`, but includes removed certificates so that a removal can be retried.
     private func entry(_ name: String, of ocn: OCN) -> Versioned<CarrierCertificate>? {
+        // A lagging node reports a new certificate as not found. Nothing is written then, and a retry finds it.
         // Also accept the format that OpenSSL prints, which is uppercase with colons.
         let name = name.lowercased().replacing(":", with: "")
         guard name.utf8.count >= Self.shortestName else { return nil }

@@ -53,6 +53,8 @@ final class EndedCertificates: Sendable {
     /// Refuses a certificate that was taken off any number that it covers. Such a certificate stays on the revocation
     /// list until it expires. Source: RFC 5280, section 3.3.
     func refusal(of certificate: NumberCertificate) async -> Refusal? {
+        // A lagging node can accept a certificate that was only just taken off a number. The certificate must still be
+        // valid for the number, and the caller must be allowed to update the number.
         guard let prefix = RegistryIndex.pastCertificates(like: certificate) else { return nil }
         for row in await records.registers.scanIndex(prefix: prefix, after: nil, limit: Self.rowsAtOnce) {
             guard await ended(row) != nil, let number = RegistryIndex.readPastCertificate(row)?.number else { continue }

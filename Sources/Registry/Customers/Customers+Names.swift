@@ -48,6 +48,8 @@ extension Customers {
     func id(of name: CustomerName, at ocn: OCN?) async throws(FieldError) -> CustomerID {
         switch name {
         case .id(let id):
+            // A lagging node can accept a customer that was just removed, which leaves its ID on a number or account
+            // until the carrier changes it. A quorum read would slow allocations and still race with the removal.
             if let known = local(id), !known.record.isRemoved { return id }
             // The local replica may not have the customer yet, so read from a quorum.
             if case .done(let entry?, _) = await records.latest(RegisterKeys.key(id), as: CustomerRecord.self),
@@ -58,6 +60,8 @@ extension Customers {
             throw problem(name, "is not the ID of an existing customer")
         case .reference(let reference):
             guard let ocn else { throw problem(name, CustomerID.rule) }
+            // A reference that was just moved can still name its previous customer, who belongs to the same carrier. A
+            // client that moves references between customers should use IDs.
             let found = await ids(by: reference, ocn)
             guard let id = found.first else {
                 throw problem(name, "is not the ID or reference of a customer of \(ocn); add the customer first")

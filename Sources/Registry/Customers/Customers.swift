@@ -44,6 +44,8 @@ public final class Customers: Sendable {
         _ request: RegistryRequest
     ) async -> Answer<Versioned<CustomerRecord>> {
         if let denial = denial(of: request.caller, id) { return .rejected(denial) }
+        // This check is local, so two customers can get the same reference concurrently. Lookups by that reference are
+        // then refused until the carrier changes one of them, and lookups by ID still work.
         if let reference = draft.reference ?? nil,
             let other = await ids(by: reference, id.ocn).first(where: { $0 != id })
         {
@@ -58,19 +60,27 @@ public final class Customers: Sendable {
     public func remove(_ id: CustomerID, _ request: RegistryRequest) async -> Answer<Versioned<CustomerRecord>> {
         if let denial = denial(of: request.caller, id) { return .rejected(denial) }
         guard await !hasNumbers(id) else { return .rejected(.hasNumbers) }
+        // An account that was only just created or enabled can be missed. It reaches only this customer's numbers, of
+        // which there should be none, and the carrier can still disable it.
         for account in records.tables.accounts where account.record.customer == id && !account.record.isDisabled {
-            let record = account.record
-            let close = PutAccount(
-                context: records.context(records.ownRequest(of: request.caller)),
-                mail: record.mail,
-                name: record.name,
-                role: record.role,
-                ocn: record.ocn,
-                ocnRecord: record.ocn.flatMap { records.tables.ocn($0)?.record },
-                customer: id,
-                isDisabled: true
-            )
-            let answer = await records.run(RegisterKeys.key(record.mail), close.decide)
+            let context = records.context(records.ownRequest(of: request.caller))
+            let carrier = records.tables.ocn(id.ocn)?.record
+            let close = Command<AccountRecord>(key: RegisterKeys.key(account.record.mail)) { current, version in
+                // The account may have been erased or moved to another customer in the meantime.
+                guard let current, current.customer == id else { return .refuse(.notFound) }
+                return PutAccount(
+                    context: context,
+                    mail: current.mail,
+                    name: current.name,
+                    role: current.role,
+                    ocn: current.ocn,
+                    ocnRecord: carrier,
+                    customer: id,
+                    isDisabled: true
+                ).decide(current: current, version: version)
+            }
+            let answer = await records.run(close)
+            if answer.refusal == .notFound { continue }
             guard case .done = answer else { return answer.withoutValue() ?? .unavailable(.noQuorum) }
         }
         let remove = RemoveCustomer(context: records.context(request), id: id)
@@ -78,6 +88,9 @@ public final class Customers: Sendable {
     }
 
     /// Whether any number in the local replica belongs to the customer.
+    ///
+    /// A number that was only just assigned can be missed. It keeps the removed customer's ID until its carrier
+    /// reassigns it, and stays in service.
     private func hasNumbers(_ id: CustomerID) async -> Bool {
         let prefix = RegistryIndex.numbers(of: id, digits: "")
         var last: [UInt8]?

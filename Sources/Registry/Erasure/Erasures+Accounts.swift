@@ -29,6 +29,8 @@ extension Erasures {
         guard !addresses.isEmpty else { return .done(ErasureReport(), isReplay: false) }
         guard !isSearching.exchange(true, ordering: .acquiring) else { return .unavailable(.overloaded) }
         let search = AddressSearch(addresses)
+        // The search misses records that have not reached this node yet, so `docs/guides/ERASURE.md` tells users to
+        // send the request to a node that has caught up.
         let keys = await records.registers.keys(withContent: { search.isFound(in: $0) })
         isSearching.store(false, ordering: .releasing)
         var total = ErasureReport()

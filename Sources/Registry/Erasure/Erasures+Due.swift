@@ -57,6 +57,6 @@ extension Erasures {
             guard case .done(let latest?, _) = answer else { return false }
             if isDue(latest.record) { addresses.append(account.mail) }
         }
-        return await erase(accounts: addresses, records.ownRequest.caller).isFinal
+        return await erase(accounts: addresses, records.ownRequest.caller).setback?.isTemporary != true
     }
 }

@@ -130,6 +130,9 @@ extension Erasures {
                 switch outcome {
                 case .chosen(let accepted), .unchanged(.some(let accepted)):
                     guard NumberRecord(content: accepted.version.content) != nil else { return .unreadable }
+                    // This node can read the history only up to its local version, and a gap could hide a hold.
+                    let known = records.registers.local(change.key)?.version.number ?? 0
+                    guard known + 1 >= accepted.version.number else { return .unavailable(.overloaded) }
                     if await Tenures.read(change.key, in: records, through: accepted.version).isOnHold {
                         return .rejected(.locked(.registryUpdate))
                     }

@@ -60,8 +60,3 @@ extension Erasures {
         return setbacks
     }
 }
-
-extension Answer {
-    /// Whether retrying would give the same result.
-    var isFinal: Bool { setback?.isTemporary != true }
-}

@@ -62,6 +62,8 @@ public final class Erasures: Sendable {
         }
         if records.isTimeCertain { plan.expireReservation(by: records.now) }
         if let port = plan.tenures.reversiblePort, let number = RegisterKeys.number(key) {
+            // Reversals are read locally. A lagging node can miss one that was requested just before the deadline, and
+            // erase the subscriber data that the reversal would restore.
             plan.isPortReversible = await reversals.isReversible(port.id, of: number)
         }
         return plan
@@ -120,7 +122,13 @@ public final class Erasures: Sendable {
         if let failure = await check(key, request, scope) { return failure }
         // Erase the customer's own record last, so that a request that fails halfway can be repeated with the same
         // customer reference.
-        let users = records.tables.accounts.map(\.record).filter { $0.customer == id && $0.isDisabled }
+        var users: [AccountRecord] = []
+        for account in records.tables.accounts.map(\.record) where account.customer == id {
+            // This node may not have heard yet that the account was disabled, enabled or moved.
+            let answer = await records.latest(RegisterKeys.key(account.mail), as: AccountRecord.self)
+            guard case .done(let latest, _) = answer else { return answer.withoutValue() ?? .unavailable(.noQuorum) }
+            if let user = latest?.record, user.customer == id, user.isDisabled { users.append(user) }
+        }
         return await erase(accounts: users.map(\.mail), caller).flatMap { people in
             let last = RegistryRequest(id: request.id, caller: caller)
             return await eraseRecord(key, last) { scope($0, $1.number) }.map { report in

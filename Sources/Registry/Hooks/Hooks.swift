@@ -99,6 +99,7 @@ public final class Hooks: Sendable {
     /// Rotates a webhook's signing secret. The old secret stays valid for 24 hours.
     public func renewSecret(of id: String, _ request: RegistryRequest) async -> Answer<NewHook> {
         guard let key = RegisterKeys.key(hook: id) else { return .rejected(.notFound) }
+        // A lagging node can refuse a new webhook here. The command decides on the current record either way.
         if case .rejected(let refusal) = show(id, visibleTo: request.caller) { return .rejected(refusal) }
         return await withSecret(of: id) { sealed in
             await records.run(key, ChangeHook(context: records.context(request), secret: sealed).decide)

@@ -103,6 +103,8 @@ public final class IdentityProviders: Sendable {
     /// this check, the caller could lock out every user, including themselves.
     private func refusalOfRequiring(_ draft: IdentityProviderDraft, _ ocn: OCN, _ caller: Caller) -> Refusal? {
         guard denial(of: .assignMailDomains, ocn, caller) != nil else { return nil }
+        // These reads are local, so a concurrent change of issuer can get past the check. It only guards against a
+        // mistake, which a system administrator can undo.
         let issuer = draft.issuer ?? records.tables.identityProvider(of: ocn)?.record.issuer
         let known = caller.account.flatMap { records.tables.account($0)?.record.providerName?.issuer }
         guard known == nil || known != issuer else { return nil }

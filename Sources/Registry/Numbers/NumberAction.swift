@@ -46,6 +46,8 @@ extension Numbers {
         if case .unlock(let locks?) = action, locks.contains(.registryUpdate),
             request.caller.role == .systemAdministrator
         {
+            // If this node has not heard of the hold, the command is an ordinary unlock. A hold that has outlasted the
+            // lock then stays in force until the administrator repeats the request.
             isOnHold = await Tenures.read(RegisterKeys.key(number), in: records).isOnHold
         }
         let command = action.command(on: number, records.context(request), isOnHold: isOnHold)

@@ -210,6 +210,7 @@ public final class Numbers: Sendable {
     }
 
     func releaseCommand(_ number: TelephoneNumber, context: CommandContext) -> Command<NumberRecord> {
+        // A lagging node applies the previous aging period, as if the number had been released before the change.
         let release = ReleaseNumber(
             context: context,
             number: number,

@@ -84,6 +84,7 @@ extension Numbers {
     func quotaHolder(_ number: TelephoneNumber, _ ocn: OCN, _ facts: CodeFacts, _ caller: Caller) -> OCN? {
         guard facts.blockHolder == nil, caller.role != .systemAdministrator, quota.limit != nil else { return nil }
         let record = records.local(RegisterKeys.key(number), as: NumberRecord.self)?.record
+        // A stale record can make the quota off by one for this number, but never decides who gets the number.
         guard let record, !record.isAvailable(at: records.now) else { return ocn }
         return nil
     }

@@ -120,7 +120,12 @@ struct JobRunner {
             let found = await orders.pick(query, count: job.total, besides: [])
             return found.map { .init(number: $0, outcome: .done(version: 0)) }
         case (.matching, .undoing):
-            return await undone(job, orders.knownPlan(job.request, part: part + 1)?.numbers ?? [])
+            do {
+                let planned = try await orders.writtenPart(part, of: job)
+                return await undone(job, planned ?? [])
+            } catch {
+                return nil
+            }
         case (.range, .undoing):
             return await undone(job, job.numbers(from: job.position, count: count))
         case (.range, .checking), (.range, .working), (.holdings, .checking), (.holdings, .working):
@@ -152,10 +157,14 @@ struct JobRunner {
     /// Releases the numbers that the job allocated and leaves the job's other numbers unchanged.
     private func undone(_ job: OrderJob, _ numbers: [TelephoneNumber]) async -> [OrderReport.Result]? {
         guard let items = try? await orders.items(job.order(.numbers([])), numbers, job.request) else { return nil }
-        let taken = items.filter { item in
-            let entry = records.local(item.command.key, as: NumberRecord.self)
-            if case .repeated = item.command.decide(entry?.record, entry?.version ?? 0) { return true }
-            return false
+        // Ask a quorum, because this node may have taken over the job before it received the job's allocations.
+        var taken: [Orders.Item] = []
+        for (item, answer) in zip(items, await records.dryRun(items.map(\.command))) {
+            switch answer {
+            case .done(_, isReplay: true): taken.append(item)
+            case .done, .rejected, .unreadable: break
+            case .unknown, .unavailable: return nil
+            }
         }
         let results = taken.map { OrderReport.Result(number: $0.number, outcome: .done(version: 0)) }
         return await orders.undone(results, job.request)

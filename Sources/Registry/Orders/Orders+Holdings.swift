@@ -19,6 +19,8 @@ extension Orders {
             guard let last = try await writtenPart(part - 1, of: job)?.last else { throw .unavailable }
             query.after = HoldingsCursor(number: last)
         }
+        // The filters are applied to the local replica, and not again when a number is changed. The job acts on the
+        // numbers that matched when they were listed, and each command still checks the caller's rights.
         var found: [TelephoneNumber] = []
         while found.count < OrderJob.partSize {
             query.limit = OrderJob.partSize - found.count

@@ -53,6 +53,7 @@ public final class Policies: Sendable {
             return .rejected(refusal)
         }
         var files: [UInt16: [String: String]] = [:]
+        // If this node has missed the first change, the command finds the record and ignores the files.
         let (configured, record) = records.tables.policy.current
         if record == nil {
             let answer = await filesOfPeers()

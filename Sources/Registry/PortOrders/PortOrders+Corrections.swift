@@ -48,6 +48,7 @@ extension PortOrders {
             draft.reference = draft.reference ?? original.reference
             draft.details = draft.details.completed(from: original.details)
             guard draft.numbers == nil, draft.pin == nil else { return .done(draft, isReplay: false) }
+            // If this node has missed another correction, placing the order reports that one's numbers as not portable.
             // A retry must arrive at the same numbers, so ignore the order that this request may already have placed.
             let own = Self.id(of: request)
             let open = await records.registers.reading { PortOrderCorrections(of: original, except: own, in: $0) }

@@ -27,6 +27,8 @@ extension PortOrders {
         guard let start = RegistryIndex.numbers(byPIN: hash) else { return .unreadable }
         // Read one more number than a port order allows, to detect when the PIN covers too many numbers.
         let limit = PortOrderRecord.maximumCount + 1
+        // A lagging node can miss numbers whose PIN was just set, and counts a wrong PIN if it misses all of them. The
+        // numbers that it finds are confirmed by a quorum, so none is ported without the PIN.
         let rows = await records.registers.scanIndex(prefix: start, after: nil, limit: limit)
         let numbers = rows.compactMap { RegistryIndex.number(ofPINRow: $0, start) }
         return await latest(.sortedOnce(numbers)).flatMap { present in

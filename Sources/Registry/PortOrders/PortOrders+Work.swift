@@ -42,6 +42,7 @@ extension PortOrders {
                 guard let order = records.local(RegisterKeys.key(portOrder: id), as: PortOrderRecord.self)?.record,
                     order.state != .placing
                 else { continue }
+                // A stale order is safe here, because a number never goes back to an earlier step of its order.
                 guard await orderBook.settle(order.numbers, under: order) else { return false }
             }
             last = rows.count == 64 ? rows.last : nil

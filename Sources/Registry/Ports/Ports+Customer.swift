@@ -133,6 +133,8 @@ extension Ports {
         if let denial = records.denial(of: operation, caller: caller, resource: .init(ocn: id.ocn, customer: id)) {
             return .rejected(denial)
         }
+        // The list is local, so it can lack a number that was just assigned to the customer. Each command checks that
+        // its number still belongs to the customer.
         var all: [TelephoneNumber] = []
         let scan = await scanNumbers(of: id, for: operation, caller) { all.append($0.number) }
         guard case .done(false, _) = scan else { return scan.map { _ in all } }

@@ -78,6 +78,7 @@ extension Ports {
             var seen: Set<TelephoneNumber> = []
             return .done(numbers.filter { seen.insert($0).inserted }, isReplay: false)
         }
+        // The list is local, so a number that was just assigned gets no PIN. `SetPIN` checks each number's customer.
         var found: [TelephoneNumber] = []
         var query = HoldingsQuery(limit: records.limits.pageSize)
         query.customer = .id(id)

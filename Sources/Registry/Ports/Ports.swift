@@ -195,6 +195,8 @@ public final class Ports: Sendable {
         // requests do.
         let generation = records.inFlight.enter()
         defer { records.inFlight.leave(generation) }
+        // The local record only chooses where to try first. An order refuses a number that has left it, and a number's
+        // record refuses the step if the number is in an order.
         if let order = orderBook.localNumber(RegisterKeys.key(number), at: records.now)?.boundOrder {
             return await move(of: number, step, in: order, request)
         }

@@ -128,6 +128,7 @@ extension Sessions {
             }
             return await bound.flatMap { entry in
                 let holder = LogInHolder(caller: entry.record.caller, holder: .account(identity.mail), recipients: [])
+                // The provider may be a stale copy. `isBacked` refuses the session on each node that knows a later one.
                 let method = LogInMethod.identityProvider(generation: provider.generation)
                 return await openSession(of: entry.record, holder, from: origin, by: method).map { .success($0) }
             }

@@ -34,6 +34,7 @@ extension Sessions {
         return await answer.flatMap { account in
             guard let record = account?.record, record.admitsLogIn(at: records.now) else { return .rejected(.disabled) }
             let holder = LogInHolder(caller: record.caller, holder: .account(mail), recipients: [])
+            // Authenticating this request put the session in the table, and a session's method never changes.
             let method = session.flatMap { records.tables.session($0)?.record.method }
             return await openSession(of: record, holder, from: origin, by: method, for: .program(challenge: challenge))
                 .map(\.token)

@@ -41,6 +41,8 @@ public final class Sessions: Sendable {
     /// record is older than the API key or session. An API key or session created on one node therefore works on the
     /// other nodes immediately.
     public func authentication(by token: Substring) async throws(AuthenticationError) -> Authentication {
+        // A revocation or a change of role applies here once it has replicated to this node. Until then the caller
+        // keeps its former rights, because a quorum read would double the cost of every request.
         guard SessionToken.isToken(token) else {
             return Authentication(caller: try await apiKeys.authenticateConfirming(token), session: nil)
         }

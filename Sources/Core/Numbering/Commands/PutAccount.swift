@@ -154,6 +154,7 @@ public struct PutAccount: Sendable {
         }
         // Users cannot disable their own account or change its role, because the last administrator could be locked
         // out.
+        // Two administrators can still disable each other concurrently. The CA key then recovers access.
         if context.caller.account == mail, isDisabled || role != current.role {
             return field("mail", mail.text, "is your own account; you cannot change your own role or status")
         }

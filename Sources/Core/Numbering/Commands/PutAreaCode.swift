@@ -25,6 +25,15 @@ public struct PutAreaCode: Sendable {
 
     /// Decides the outcome from the area code's current record and version (`nil` and 0 if it has no record).
     public func decide(current: AreaCodeRecord?, version: UInt64) -> Decision<AreaCodeRecord> {
+        var draft = self.draft
+        // Merge first, because the digests of earlier releases cover both periods.
+        if let edit = draft.agingEdit {
+            let aging = current?.agingPolicy ?? policy.aging
+            draft.agingPolicy = AgingPolicy(
+                residentialDays: edit.residentialDays ?? aging.residentialDays,
+                businessDays: edit.businessDays ?? aging.businessDays
+            )
+        }
         var digest = context.digest(of: .manageAreaCodes)
         draft.combine(into: &digest)
         if let answer = context.replay(of: .manageAreaCodes, digest: digest, in: current) {

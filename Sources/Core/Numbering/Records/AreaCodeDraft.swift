@@ -8,6 +8,19 @@ public struct AreaCodeDraft: Hashable, Sendable {
     public var timeZone: String??
     public var overlay: String??
     public var agingPolicy: AgingPolicy?
+    /// A change of one or both aging periods, which `PutAreaCode` merges with the current ones.
+    public var agingEdit: AgingEdit?
+
+    /// New aging periods. A period that is `nil` is left unchanged.
+    public struct AgingEdit: Hashable, Sendable {
+        var residentialDays: Int?
+        var businessDays: Int?
+
+        public init(residentialDays: Int?, businessDays: Int?) {
+            self.residentialDays = residentialDays
+            self.businessDays = businessDays
+        }
+    }
 
     /// Creates a draft with no changes.
     public init() {}

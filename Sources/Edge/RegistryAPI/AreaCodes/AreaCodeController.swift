@@ -62,11 +62,7 @@ struct AreaCodeController: Controller {
             throw .field("latitude", "must be given together with longitude")
         }
         if let aging = body.aging {
-            let current = records.tables.areaCode(areaCode)?.record.agingPolicy ?? records.tables.policy.numbering.aging
-            draft.agingPolicy = AgingPolicy(
-                residentialDays: aging.residentialDays ?? current.residentialDays,
-                businessDays: aging.businessDays ?? current.businessDays
-            )
+            draft.agingEdit = .init(residentialDays: aging.residentialDays, businessDays: aging.businessDays)
         }
         let answer = await areaCodes.put(areaCode, draft, mustExist: mustExist, try call.command())
         return try Reply(answer, to: call, model)

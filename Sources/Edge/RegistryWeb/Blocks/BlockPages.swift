@@ -114,6 +114,8 @@ struct BlockPages: Sendable {
     private func change(_ request: PageRequest) async throws -> Response {
         let prefix = try Self.prefix(try request.parameter("block"))
         do {
+            // The form has no version, so the change applies to the block's current holder. The confirmation comes from
+            // a dry run on the current record, not from the page.
             let change: BlockChange
             switch request.form["change"] {
             case "transfer":

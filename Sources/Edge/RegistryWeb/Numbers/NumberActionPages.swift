@@ -35,6 +35,7 @@ struct NumberActionPages: Sendable {
                     request.site
                 )
                 // A system administrator restores the number to its previous carrier.
+                // The command refuses any other carrier, so a stale record can only cause a refusal.
                 var holder: OCN?
                 if case .held(let entry) = known, request.caller?.ocn == nil { holder = entry.record.ocn }
                 return await numbers.reclaim(number, for: holder, try request.command())

@@ -43,7 +43,11 @@ struct IdentityProviderPages: Sendable {
         // Turning on mandatory single sign-on has stricter conditions than leaving the setting unchanged.
         let isRequired = request.form.flag("required")
         if isRequired != request.form.flag("wasRequired") { draft.isRequired = isRequired }
-        draft.acceptsUnverifiedEmail = request.form.flag("acceptUnverifiedEmail")
+        // An untouched checkbox must not undo someone else's change. A new issuer resets the setting unless it is sent.
+        let accepts = request.form.flag("acceptUnverifiedEmail")
+        if draft.issuer != nil || request.form["wasUnverified"] != (accepts ? "1" : "0") {
+            draft.acceptsUnverifiedEmail = accepts
+        }
         return draft
     }
 

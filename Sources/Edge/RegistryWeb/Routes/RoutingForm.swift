@@ -14,6 +14,10 @@ enum RoutingForm {
         if request.form.isEdited("routingNumber") { draft.routingNumber = .some(try routingNumber(request)) }
         guard request.form.isEdited("routing") else { return draft }
         for area in current.areas { draft.areaRouting[area.areaCode] = .some(nil) }
+        // This node may not have all of the lines that the form started with.
+        for line in (request.form.raw("old.routing") ?? "").split(whereSeparator: \.isNewline) {
+            if let areaCode = AreaCode(line.prefix { !$0.isWhitespace }) { draft.areaRouting[areaCode] = .some(nil) }
+        }
         for line in (request.form.raw("routing") ?? "").split(whereSeparator: \.isNewline) {
             let parts = line.split(maxSplits: 1, whereSeparator: \.isWhitespace)
             guard let first = parts.first else { continue }
