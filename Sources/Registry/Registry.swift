@@ -222,17 +222,13 @@ public final class Registry: Sendable {
     }
 
     private func loadTables() async {
-        let limit = records.limits.pageSize
         for kind in ReferenceData.kinds.sorted() {
-            var last = kind == RegisterKind.session.rawValue ? oldestSession : nil
-            while true {
-                let page = await records.registers.scan(prefix: String(kind), after: last, limit: limit)
+            let start = kind == RegisterKind.session.rawValue ? oldestSession : nil
+            for await page in records.registers.pages(prefix: String(kind), after: start) {
                 for entry in page {
                     records.tables.note(entry.key, entry.accepted.version)
                     records.newerData.check(entry.key, entry.accepted.version)
                 }
-                guard page.count == limit, let end = page.last?.key else { break }
-                last = end
             }
         }
     }

@@ -141,10 +141,7 @@ public final class Blocks: Sendable {
     ) async -> (numbers: [TelephoneNumber], isTruncated: Bool) {
         let now = records.now
         var numbers: [TelephoneNumber] = []
-        var last: RegisterKey?
-        let digits = prefix.digits
-        while true {
-            let page = await records.registers.scan(prefix: RegisterKeys.numberPrefix(digits), after: last, limit: 500)
+        for await page in records.registers.pages(prefix: RegisterKeys.numberPrefix(prefix.digits)) {
             for entry in page {
                 guard let record = NumberRecord(content: entry.accepted.version.content),
                     !record.isAvailable(at: now), record.ocn != holder || holder == nil
@@ -152,9 +149,8 @@ public final class Blocks: Sendable {
                 guard numbers.count < limit else { return (numbers, true) }
                 numbers.append(record.number)
             }
-            guard page.count == 500, let end = page.last?.key else { return (numbers, false) }
-            last = end
         }
+        return (numbers, false)
     }
 
     /// Returns a block's record from the local replica.

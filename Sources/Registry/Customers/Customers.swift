@@ -92,15 +92,10 @@ public final class Customers: Sendable {
     /// A number that was only just assigned can be missed. It keeps the removed customer's ID until its carrier
     /// reassigns it, and stays in service.
     private func hasNumbers(_ id: CustomerID) async -> Bool {
-        let prefix = RegistryIndex.numbers(of: id, digits: "")
-        var last: [UInt8]?
-        while true {
-            let rows = await records.registers.scanIndex(prefix: prefix, after: last, limit: 256)
-            let hasOne = rows.compactMap(RegistryIndex.read).contains { row in
+        await records.registers.indexPages(prefix: RegistryIndex.numbers(of: id, digits: "")).contains { rows in
+            rows.compactMap(RegistryIndex.read).contains { row in
                 records.local(RegisterKeys.key(row.number), as: NumberRecord.self)?.record.customer == id
             }
-            guard !hasOne, rows.count == 256 else { return hasOne }
-            last = rows.last
         }
     }
 

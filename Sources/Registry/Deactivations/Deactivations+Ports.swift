@@ -16,10 +16,8 @@ extension Deactivations {
     /// - Returns: Whether all of the pending port-ins that this node knows of have ended.
     func stopPorts(to ocn: OCN) async -> Bool {
         let prefix = RegistryIndex.ports(.gaining, isEnded: false, of: ocn)
-        var last: [UInt8]?
         var isDone = await stopPortOrders(to: ocn)
-        while true {
-            let rows = await records.registers.scanIndex(prefix: prefix, after: last, limit: 256)
+        for await rows in records.registers.indexPages(prefix: prefix) {
             for row in rows {
                 guard let number = RegistryIndex.portNumber(of: row) else { continue }
                 let key = RegisterKeys.key(number)
@@ -29,9 +27,8 @@ extension Deactivations {
                 let stop = StopPort(context: records.context(records.ownRequest), gaining: ocn)
                 do { _ = try await records.run(key, stop.decide).finalRefusal() } catch { isDone = false }
             }
-            guard rows.count == 256 else { return isDone }
-            last = rows.last
         }
+        return isDone
     }
 
     /// Stops the pending port orders to a carrier, as `stopPorts` does for single ports. A port order that is due

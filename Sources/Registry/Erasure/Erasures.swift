@@ -145,14 +145,10 @@ public final class Erasures: Sendable {
     /// customer records are scanned first to find a removed customer.
     private func find(_ name: CustomerName, caller: Caller) async -> CustomerID? {
         if case .reference(let reference) = name, let ocn = caller.carrier {
-            var last: RegisterKey?
-            repeat {
-                let prefix = RegisterKeys.prefix(.customer) + "\(ocn)-"
-                let page = await records.registers.scan(prefix: prefix, after: last, limit: 256)
+            for await page in records.registers.pages(prefix: RegisterKeys.prefix(.customer) + "\(ocn)-") {
                 let customers = page.compactMap { CustomerRecord(content: $0.accepted.version.content) }
                 if let found = customers.first(where: { $0.isRemoved && $0.reference == reference }) { return found.id }
-                last = page.count == 256 ? page.last?.key : nil
-            } while last != nil
+            }
         }
         return await customers.find(name, caller: caller)
     }

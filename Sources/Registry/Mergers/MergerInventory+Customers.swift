@@ -11,27 +11,21 @@ extension MergerInventory {
     /// Returns all of the old carrier's customers, including removed ones.
     func customers() async throws -> [CustomerRecord] {
         var customers: [CustomerRecord] = []
-        var last: RegisterKey?
-        repeat {
+        for await page in records.registers.pages(prefix: RegisterKeys.prefix(.customer) + "\(scope.source)-") {
             try Task.checkCancellation()
-            let prefix = RegisterKeys.prefix(.customer) + "\(scope.source)-"
-            let page = await records.registers.scan(prefix: prefix, after: last, limit: Self.pageSize)
             customers += page.compactMap { CustomerRecord(content: $0.accepted.version.content) }
-            last = page.count == Self.pageSize ? page.last?.key : nil
-        } while last != nil
+        }
         return customers
     }
 
     /// Whether a customer has a number that satisfies `isWanted`.
     func hasNumber(_ customer: CustomerID, where isWanted: (NumberRecord) -> Bool) async throws -> Bool {
-        var isFound = false
-        try await forRows(RegistryIndex.numbers(of: customer, digits: "")) { rows in
-            guard !isFound else { return }
-            isFound = await numbers(rows.compactMap { RegistryIndex.read($0)?.number }).contains {
-                $0.customer == customer && isWanted($0)
-            }
+        for await rows in records.registers.indexPages(prefix: RegistryIndex.numbers(of: customer, digits: "")) {
+            try Task.checkCancellation()
+            let found = await numbers(rows.compactMap { RegistryIndex.read($0)?.number })
+            if found.contains(where: { $0.customer == customer && isWanted($0) }) { return true }
         }
-        return isFound
+        return false
     }
 
     func customer(_ id: CustomerID) -> CustomerRecord? {

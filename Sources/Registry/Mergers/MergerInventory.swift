@@ -197,13 +197,10 @@ struct MergerInventory {
     }
 
     func forRows(_ prefix: [UInt8], _ body: ([[UInt8]]) async throws -> Void) async throws {
-        var last: [UInt8]?
-        repeat {
+        for await rows in records.registers.indexPages(prefix: prefix, size: Self.pageSize) {
             try Task.checkCancellation()
-            let rows = await records.registers.scanIndex(prefix: prefix, after: last, limit: Self.pageSize)
-            if !rows.isEmpty { try await body(rows) }
-            last = rows.count == Self.pageSize ? rows.last : nil
-        } while last != nil
+            try await body(rows)
+        }
     }
 }
 

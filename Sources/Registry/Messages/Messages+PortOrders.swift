@@ -27,9 +27,8 @@ extension Messages {
         isPatient: Bool = true
     ) async -> [PortOrderCause] {
         var causes: [PortOrderCause] = []
-        var last: [UInt8]? = RegistryIndex.orderNotices(since: time)
-        while true {
-            let rows = await records.registers.scanIndex(prefix: RegistryIndex.orderNotices, after: last, limit: 256)
+        let start = RegistryIndex.orderNotices(since: time)
+        for await rows in records.registers.indexPages(prefix: RegistryIndex.orderNotices, after: start) {
             for row in rows where !seen.contains(row) {
                 // Skip a port order's first version, which is written before the losing carrier is asked.
                 guard let (id, number) = RegistryIndex.orderNoticeCause(row), number > 1 else { continue }
@@ -39,9 +38,8 @@ extension Messages {
                 else { continue }
                 causes.append(PortOrderCause(row: row, order: order, former: former))
             }
-            guard rows.count == 256 else { return causes }
-            last = rows.last
         }
+        return causes
     }
 
     /// Returns the recipients for an order's numbers without duplicates: the customer's users and the verified

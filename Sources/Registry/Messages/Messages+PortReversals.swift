@@ -5,13 +5,8 @@ extension Messages {
     /// Returns the notices caused by port reversals since the given time, skipping the rows in `seen`.
     func reversalNotices(since time: Timestamp, seen: Set<[UInt8]>, isPatient: Bool) async -> [NoticeBatch] {
         var batches: [NoticeBatch] = []
-        var last: [UInt8]? = RegistryIndex.reversalNotices(since: time)
-        while let after = last {
-            let rows = await records.registers.scanIndex(
-                prefix: RegistryIndex.reversalNotices,
-                after: after,
-                limit: 256
-            )
+        let start = RegistryIndex.reversalNotices(since: time)
+        for await rows in records.registers.indexPages(prefix: RegistryIndex.reversalNotices, after: start) {
             for row in rows where !seen.contains(row) {
                 guard let (id, number) = RegistryIndex.reversalNoticeCause(row),
                     let reversal: PortReversalRecord =
@@ -19,7 +14,6 @@ extension Messages {
                 else { continue }
                 batches.append(NoticeBatch(row: row, provenance: reversal.provenance, notices: await notices(reversal)))
             }
-            last = rows.count == 256 ? rows.last : nil
         }
         return batches
     }

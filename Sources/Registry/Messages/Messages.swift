@@ -37,9 +37,8 @@ public final class Messages: Sendable {
         isPatient: Bool = true
     ) async -> [NoticeCause] {
         var causes: [NoticeCause] = []
-        var last: [UInt8]? = RegistryIndex.notices(since: time)
-        while true {
-            let rows = await records.registers.scanIndex(prefix: RegistryIndex.notices, after: last, limit: 256)
+        let start = RegistryIndex.notices(since: time)
+        for await rows in records.registers.indexPages(prefix: RegistryIndex.notices, after: start) {
             for row in rows where !seen.contains(row) {
                 guard let (number, version) = RegistryIndex.noticeCause(row),
                     let record = await self.version(version, of: number, isPatient: isPatient),
@@ -48,9 +47,8 @@ public final class Messages: Sendable {
                 let former = version > 1 ? await self.version(version - 1, of: number, isPatient: isPatient) : nil
                 causes.append(NoticeCause(row: row, record: record, former: former))
             }
-            guard rows.count == 256 else { return causes }
-            last = rows.last
         }
+        return causes
     }
 
     /// Removes the notice index rows of versions written before the given time, long after the notices were sent or

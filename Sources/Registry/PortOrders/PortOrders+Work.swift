@@ -35,9 +35,7 @@ extension PortOrders {
     package func copyOpenOrders() async -> Bool {
         guard records.isTimeCertain else { return false }
         let prefix = RegistryIndex.portOrders(.gaining, isEnded: false, of: nil)
-        var last: [UInt8]?
-        repeat {
-            let rows = await records.registers.scanIndex(prefix: prefix, after: last, limit: 64)
+        for await rows in records.registers.indexPages(prefix: prefix) {
             for id in rows.compactMap(RegistryIndex.portOrder) {
                 guard let order = records.local(RegisterKeys.key(portOrder: id), as: PortOrderRecord.self)?.record,
                     order.state != .placing
@@ -45,8 +43,7 @@ extension PortOrders {
                 // A stale order is safe here, because a number never goes back to an earlier step of its order.
                 guard await orderBook.settle(order.numbers, under: order) else { return false }
             }
-            last = rows.count == 64 ? rows.last : nil
-        } while last != nil
+        }
         return true
     }
 

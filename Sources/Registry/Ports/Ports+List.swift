@@ -66,8 +66,7 @@ extension Ports {
         // A cursor from a different list is ignored, so this list starts at the beginning.
         var last = query.after.flatMap { $0.row.starts(with: prefix) ? $0.row : nil }
         var passed = 0
-        while true {
-            let rows = await records.registers.scanIndex(prefix: prefix, after: last, limit: 256)
+        for await rows in records.registers.indexPages(prefix: prefix, after: last, size: 256) {
             for row in rows {
                 guard page.items.count < limit, passed < records.limits.examinedRecords else {
                     page.next = last.map { PortsCursor(row: $0) }
@@ -84,7 +83,7 @@ extension Ports {
                 }
                 page.items.append(entry)
             }
-            guard rows.count == 256 else { return .done(page, isReplay: false) }
         }
+        return .done(page, isReplay: false)
     }
 }

@@ -48,10 +48,7 @@ struct Census {
         includes: (BlockPrefix, OCN?) -> Bool = { _, _ in true }
     ) async -> Count {
         var count = Count()
-        var last: RegisterKey?
-        while true {
-            let prefix = RegisterKeys.numberPrefix(digits)
-            let page = await records.registers.scan(prefix: prefix, after: last, limit: Self.pageSize)
+        for await page in records.registers.pages(prefix: RegisterKeys.numberPrefix(digits), size: Self.pageSize) {
             for entry in page {
                 guard let record = NumberRecord(content: entry.accepted.version.content) else { continue }
                 let block = BlockPrefix.thousandsBlock(of: record.number)
@@ -60,18 +57,15 @@ struct Census {
                 guard block.map({ includes($0, holder) }) ?? true else { continue }
                 add(record, isInBlock: block.map { isInBlock($0, holder) } ?? false, to: &count)
             }
-            guard page.count == Self.pageSize, let end = page.last?.key else { return count }
-            last = end
         }
+        return count
     }
 
     /// Counts the numbers of a carrier that start with these digits.
     mutating func numbers(of ocn: OCN, digits: String) async -> Count {
         var count = Count()
-        var last: [UInt8]?
-        while true {
-            let prefix = RegistryIndex.holdings(of: ocn, digits: digits)
-            let rows = await records.registers.scanIndex(prefix: prefix, after: last, limit: Self.pageSize)
+        let prefix = RegistryIndex.holdings(of: ocn, digits: digits)
+        for await rows in records.registers.indexPages(prefix: prefix, size: Self.pageSize) {
             for row in rows {
                 guard let number = RegistryIndex.read(row)?.number,
                     let record = records.local(RegisterKeys.key(number), as: NumberRecord.self)?.record,
@@ -82,9 +76,8 @@ struct Census {
                 if let block { isOwn = await area(block.areaCode).holder(of: block) == ocn } else { isOwn = false }
                 add(record, isInBlock: isOwn, to: &count)
             }
-            guard rows.count == Self.pageSize, let end = rows.last else { return count }
-            last = end
         }
+        return count
     }
 
     private func add(_ record: NumberRecord, isInBlock: Bool, to count: inout Count) {

@@ -54,13 +54,10 @@ package enum WorkList: Sendable {
             }
         case .sweep(let prefixes):
             for prefix in prefixes() {
-                var last: RegisterKey?
-                repeat {
-                    let page = await registers.scan(prefix: prefix, after: last, limit: Self.pageSize)
+                for await page in registers.pages(prefix: prefix, size: Self.pageSize) {
                     let items = page.map { WorkItem(key: $0.key, version: $0.accepted.version) }
                     guard await take(items) else { return false }
-                    last = page.count == Self.pageSize ? page.last?.key : nil
-                } while last != nil
+                }
             }
         case .indexSweep(let prefixes, let key):
             for prefix in prefixes {
