@@ -81,10 +81,7 @@ extension Accounts {
         let compared: [UInt8]?
         switch await records.latest(key, as: NumberRecord.self) {
         case .done(let entry, _): compared = entry?.record.contacts.claim?.code.hash
-        case .rejected(let refusal): return .rejected(refusal)
-        case .unknown: return .unavailable(.noQuorum)
-        case .unavailable(let reason): return .unavailable(reason)
-        case .unreadable: return .unreadable
+        case let other: return other.withoutValue() ?? .unreadable
         }
         let isCorrect: Bool
         do throws(PasswordHasher.Overload) {

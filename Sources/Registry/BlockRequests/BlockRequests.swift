@@ -187,7 +187,6 @@ public final class BlockRequests: Sendable {
                 return .rejected(denial)
             }
             return entry.map { .done($0, isReplay: false) } ?? .rejected(.notFound)
-        case .unknown: return .unavailable(.noQuorum)
         case let other: return other.withoutValue() ?? .unavailable(.noQuorum)
         }
     }

@@ -104,15 +104,7 @@ public final class Customers: Sendable {
     /// Returns a customer from a quorum read.
     public func show(_ id: CustomerID, caller: Caller) async -> Answer<Versioned<CustomerRecord>> {
         if let denial = denial(of: caller, id) { return .rejected(denial) }
-        switch await records.latest(RegisterKeys.key(id), as: CustomerRecord.self) {
-        case .done(let entry?, _) where !entry.record.isRemoved: return .done(entry, isReplay: false)
-        case .done: return .rejected(.notFound)
-        case .rejected(let refusal): return .rejected(refusal)
-        // A read has no side effects, so an unknown outcome only means that there was no response.
-        case .unknown: return .unavailable(.noQuorum)
-        case .unavailable(let reason): return .unavailable(reason)
-        case .unreadable: return .unreadable
-        }
+        return await records.existing(RegisterKeys.key(id)) { !$0.isRemoved }
     }
 
     /// Lists a carrier's customers in order of name. `ocn` defaults to the caller's carrier.

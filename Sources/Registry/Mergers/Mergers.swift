@@ -65,12 +65,7 @@ public final class Mergers: Sendable {
     /// Returns a merger's progress from a quorum read.
     public func show(_ id: Identifier, caller: Caller) async -> Answer<Versioned<MergerRecord>> {
         if let denial = denial(of: caller) { return .rejected(denial) }
-        switch await records.latest(RegisterKeys.key(merger: id), as: MergerRecord.self) {
-        case .done(let entry?, _): return .done(entry, isReplay: false)
-        case .done(nil, _): return .rejected(.notFound)
-        case .unknown: return .unavailable(.noQuorum)
-        case let other: return other.withoutValue() ?? .unavailable(.noQuorum)
-        }
+        return await records.existing(RegisterKeys.key(merger: id))
     }
 
     /// Lists mergers from the local replica, newest first.

@@ -157,8 +157,6 @@ public final class Numbers: Sendable {
         case .done(nil, _):
             return await available(number, version: 0, consistency)
         case .rejected, .unknown, .unavailable, .unreadable:
-            // A read has no side effects, so an unknown outcome only means that there was no response.
-            if case .unknown = answer { return .unavailable(.noQuorum) }
             return answer.withoutValue() ?? .unreadable
         }
     }
@@ -249,20 +247,9 @@ public final class Numbers: Sendable {
 
     /// Returns the number's current record, first completing any port that is due.
     func held(_ number: TelephoneNumber) async -> Answer<Versioned<NumberRecord>> {
-        let key = RegisterKeys.key(number)
-        switch await records.latest(key, as: NumberRecord.self) {
-        case .done(nil, _): return .rejected(.notAssigned)
-        case .done(let entry?, _):
-            let now = records.now
-            guard !entry.record.isAvailable(at: now) else { return .rejected(.notAssigned) }
-            guard records.isTimeCertain else { return .done(entry, isReplay: false) }
-            return await completed(entry)
-        case .rejected(let refusal): return .rejected(refusal)
-        // A read has no side effects, so an unknown outcome only means that there was no response.
-        case .unknown: return .unavailable(.noQuorum)
-        case .unavailable(let reason): return .unavailable(reason)
-        case .unreadable: return .unreadable
-        }
+        let answer: Answer<Versioned<NumberRecord>> =
+            await records.existing(RegisterKeys.key(number), orElse: .notAssigned) { !$0.isAvailable(at: records.now) }
+        return records.isTimeCertain ? await answer.flatMap(completed) : answer
     }
 
     /// Brings a number that was just read up to date, first writing any port transition that a deadline or a port order

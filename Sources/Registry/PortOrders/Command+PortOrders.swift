@@ -54,9 +54,7 @@ extension PortOrderRecord {
     /// take effect only after they are written.
     static func latest(_ id: Identifier, in records: Records) async -> Answer<Versioned<PortOrderRecord>> {
         let key = RegisterKeys.key(portOrder: id)
-        switch await records.latest(key, as: PortOrderRecord.self) {
-        case .done(nil, _): return .rejected(.notFound)
-        case .done(let entry?, _):
+        return await records.existing(key).flatMap { (entry: Versioned<PortOrderRecord>) in
             let isDue = entry.record.isOvertaken(by: records.now)
             // A node with a skewed clock cannot tell whether the numbers have been ported yet.
             guard records.isTimeCertain || !isDue && entry.record.state != .moving else { return .rejected(.clockOff) }
@@ -65,9 +63,6 @@ extension PortOrderRecord {
                 key,
                 AdvancePortOrder(context: records.context(records.ownRequest), step: .settle).decide
             )
-        case let other:
-            // A read has no side effects, so an unknown outcome only means that there was no response.
-            return other.withoutValue() ?? .unavailable(.noQuorum)
         }
     }
 }

@@ -210,12 +210,7 @@ public final class PortReversals: Sendable {
         if let denial = records.denial(of: .listPorts, caller: caller, resource: .init(ocn: caller.ocn)) {
             return .rejected(denial)
         }
-        switch await records.latest(RegisterKeys.key(portReversal: id), as: PortReversalRecord.self) {
-        case .done(let entry?, _) where entry.record.isReadable(by: caller): return .done(entry, isReplay: false)
-        case .done: return .rejected(.notFound)
-        case .unknown: return .unavailable(.noQuorum)
-        case let other: return other.withoutValue() ?? .unavailable(.noQuorum)
-        }
+        return await records.existing(RegisterKeys.key(portReversal: id)) { $0.isReadable(by: caller) }
     }
 
     /// Lists a carrier's reversals from the local replica, newest first. `ocn` defaults to the caller's carrier, or to

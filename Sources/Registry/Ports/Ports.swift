@@ -123,10 +123,7 @@ public final class Ports: Sendable {
             let current: NumberRecord?
             switch await records.latest(key, as: NumberRecord.self) {
             case .done(let entry, _): current = entry?.record
-            case .rejected(let refusal): return .rejected(refusal)
-            case .unknown: return .unavailable(.noQuorum)
-            case .unavailable(let reason): return .unavailable(reason)
-            case .unreadable: return .unreadable
+            case let other: return other.withoutValue() ?? .unreadable
             }
             // A port that has become due may have consumed the PIN.
             let hash = current?.settled(at: port.context.now).pin?.hash
@@ -205,10 +202,7 @@ public final class Ports: Sendable {
         case .restore, .resubmit:
             switch await records.latest(RegisterKeys.key(number), as: NumberRecord.self) {
             case .done(let entry, _): gaining = entry?.record.port?.gaining
-            case .rejected(let refusal): return .rejected(refusal)
-            case .unknown: return .unavailable(.noQuorum)
-            case .unavailable(let reason): return .unavailable(reason)
-            case .unreadable: return .unreadable
+            case let other: return other.withoutValue() ?? .unreadable
             }
         case .approve, .reject, .dispute, .cancel: break
         }

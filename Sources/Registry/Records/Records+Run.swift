@@ -103,6 +103,18 @@ extension Records {
         return Self.record(in: .unchanged(registers.local(key)))
     }
 
+    /// Reads a record from a quorum, and refuses if it does not exist or is not one that `isWanted`.
+    func existing<Record: StoredRecord>(
+        _ key: RegisterKey,
+        orElse refusal: Refusal = .notFound,
+        where isWanted: (Record) -> Bool = { _ in true }
+    ) async -> Answer<Versioned<Record>> {
+        await latest(key, as: Record.self).flatMap { entry in
+            guard let entry, isWanted(entry.record) else { return .rejected(refusal) }
+            return .done(entry, isReplay: false)
+        }
+    }
+
     /// Decodes the record that a read returned.
     static func record<Record: StoredRecord>(in outcome: Outcome) -> Answer<Versioned<Record>?> {
         switch outcome {
@@ -111,7 +123,8 @@ extension Records {
             return .done(Versioned(record, version: accepted.version.number), isReplay: false)
         case .unchanged(nil): return .done(nil, isReplay: false)
         case .refused(let reason): return .unavailable(reason)
-        case .unknown: return .unknown
+        // A read has no side effects, so an unknown outcome only means that there was no response.
+        case .unknown: return .unavailable(.noQuorum)
         }
     }
 }

@@ -81,10 +81,7 @@ extension Sessions {
         let current: Record?
         switch await records.latest(key, as: Record.self) {
         case .done(let entry, _): current = entry?.record
-        case .rejected(let refusal): return .rejected(refusal)
-        case .unknown: return .unknown
-        case .unavailable(let reason): return .unavailable(reason)
-        case .unreadable: return .unreadable
+        case let other: return other.withoutValue() ?? .unreadable
         }
         let isCorrect: Bool
         do throws(PasswordHasher.Overload) {
