@@ -87,6 +87,33 @@ struct MergerExclusionTests: MergerFixture {
         #expect(try await api.must(.get, "/v1/mergers/" + id.uuid, as: root)["node"] == 1)
     }
 
+    @Test("A returning node leaves a split customer with the old carrier, and restores one that it gave a number")
+    func customersAfterPartialMerger() async throws {
+        try await allocate("+12127370001", #"{"customer": "acme"}"#)
+        try await allocate("+12127360002", #"{"customer": "bolt"}"#)
+        let stale = await api.lagging()
+        try await merge("1212736")
+        api.core.clock.advance(seconds: 60)
+        try await api.must(.patch, "/v1/numbers/+12127370001", as: owned.verizon, #"{"customer": null}"#)
+        try await stale.must(.post, "/v1/numbers/+12127370002/allocate", as: owned.verizon, #"{"customer": "bolt"}"#)
+
+        await api.core.registry.deactivations.workOnce()
+        let customers = try await api.must(.get, "/v1/customers", as: owned.verizon)["items"]?.elements
+        #expect(customers?.map { $0["name"] } == ["Acme", "Bolt"])
+    }
+
+    @Test("A node confirms a merger that completed while it ran an earlier release")
+    func upgrade() async throws {
+        let id = try #require(Identifier(uuid: try await merge()["id"]?.string ?? ""))
+        let registers = api.core.registers
+        await registers.forgetIndex(await registers.scanIndex(prefix: Array("Mr".utf8), after: nil, limit: 9))
+        let restarted = api.core.registry(on: registers)
+        await restarted.start()
+        await restarted.deactivations.workOnce()
+        let stored = try #require(registers.local(RegisterKeys.key(merger: id)))
+        #expect(try RecordCodec.decodeMerger(stored.version.content).deactivation == nil)
+    }
+
     @Test("A stopped merger keeps what it has moved, frees its carriers, and can be repeated")
     func stop() async throws {
         try await api.must(.post, "/v1/blocks", as: root, #"{"block": "1212736-0", "ocn": "9104"}"#)

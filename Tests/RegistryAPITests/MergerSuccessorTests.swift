@@ -54,6 +54,32 @@ struct MergerSuccessorTests: MergerFixture {
         #expect(try await api.must(.get, "/v1/customers/\(customer)", as: owned.telnyx)["name"]?.string == "Acme")
     }
 
+    @Test("Each number of an order returns to the carrier that has its block", arguments: [false, true])
+    func orderAcrossMergers(movesBoth: Bool) async throws {
+        let numbers = [OwnedNumber.number, "+12127370001"]
+        try await allocate(numbers[1], #"{"customer": "acme"}"#)
+        let order = try await api.orderPort(of: numbers, as: third)
+        await api.passDueDate()
+        try await merge("1212736")
+        if movesBoth { try await merge("1212737") }
+        for token in [movesBoth ? owned.telnyx : owned.verizon, third] {
+            try await api.must(.post, order + "/reverse", as: token, "{}")
+        }
+        #expect(try numbers.map { try record($0).customer?.ocn.description } == ["073H", movesBoth ? "073H" : "9104"])
+    }
+
+    @Test("What the successor gave away before it became the successor doesn't count")
+    func earlierMergerOfSuccessor() async throws {
+        try await api.must(.post, "/v1/ocns", as: root, #"{"ocn": "6006", "company": "Fourth"}"#)
+        try await portToThird()
+        try await api.must(.post, "/v1/mergers", as: root, #"{"from": "073H", "to": "6006"}"#)
+        await api.core.registry.mergers.workOnce()
+        api.core.clock.advance(seconds: 60)
+        try await merge()
+        try await api.must(.post, OwnedNumber.path + "/port/reverse", as: root, "{}")
+        #expect(try record(OwnedNumber.number).customer?.ocn == RegistryFixture.telnyx)
+    }
+
     // MARK: - Failed ports
 
     @Test("The successor resubmits a rejected port and corrects a rejected order")

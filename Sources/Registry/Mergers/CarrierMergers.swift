@@ -54,24 +54,33 @@ struct CarrierMergers {
 
     // MARK: - Successors
 
-    /// Returns the mergers that would have moved the numbers if `carrier` had kept them at the time of a port, in order.
-    /// The last one names the carrier's successor, and may still be running.
-    func succession(of carrier: OCN, at port: CompletedPort, for numbers: [TelephoneNumber]) async throws
-        -> [MergerRecord]
-    {
-        var chain: [MergerRecord] = []
-        var (holder, time) = (carrier, port.portedAt)
-        func isNext(_ merger: MergerRecord) -> Bool {
-            // A stopped merger counts only if it got as far as the port's order.
-            merger.scope.source == holder && merger.end >= time && numbers.allSatisfy(merger.scope.covers)
-                && (merger.state != .stopped || merger.scope.target == port.losing)
-                && !chain.contains { $0.id == merger.id }
+    /// Returns for each number the mergers that would have moved it if its carrier had kept it at the time of a port, in
+    /// order. The last one names the carrier's successor, and may still be running.
+    func successions(
+        at port: CompletedPort,
+        of numbers: [(number: TelephoneNumber, carrier: OCN)]
+    ) async throws -> [[MergerRecord]] {
+        var known: [OCN: [MergerRecord]] = [:]
+        var chains: [[MergerRecord]] = []
+        for (number, carrier) in numbers {
+            var chain: [MergerRecord] = []
+            while chain.last?.state != .running {
+                let (holder, time) = (chain.last?.scope.target ?? carrier, chain.last?.end ?? port.portedAt)
+                if known[holder] == nil {
+                    // A stopped merger counts only if it got as far as the port's order or reversal.
+                    known[holder] = try await all(of: holder).map(\.record).filter {
+                        $0.scope.source == holder && ($0.state != .stopped || $0.scope.target == port.losing)
+                    }
+                }
+                let next = known[holder]?.first { merger in
+                    merger.end >= time && merger.scope.covers(number) && !chain.contains { $0.id == merger.id }
+                }
+                guard let next else { break }
+                chain.append(next)
+            }
+            chains.append(chain)
         }
-        while chain.last?.state != .running, let next = try await all(of: holder).map(\.record).first(where: isNext) {
-            chain.append(next)
-            (holder, time) = (next.scope.target, next.end)
-        }
-        return chain
+        return chains
     }
 
     /// Returns earlier versions of numbers as they would be now if they had gone through the mergers, and gives the

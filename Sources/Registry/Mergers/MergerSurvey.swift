@@ -6,13 +6,15 @@ struct MergerSurvey {
     var counts = MergerCounts()
     /// The old carrier's customers that the receiving carrier gets a record of.
     var customers: [CustomerID] = []
+    /// The customers that have moved, although the old carrier has given them a number that stays.
+    var orphans: Set<CustomerID> = []
     private var found: [MergerConflict.Kind: MergerConflict] = [:]
 
     /// The conflicts, with the blocking ones first.
     var conflicts: [MergerConflict] { MergerConflict.Kind.allCases.compactMap { found[$0] } }
 
     /// Whether anything is left to move or to cancel.
-    var hasWork: Bool { !counts.isZero || !customers.isEmpty || found[.portBetweenCarriers] != nil }
+    var hasWork: Bool { !counts.isZero || !customers.isEmpty || !orphans.isEmpty || found[.portBetweenCarriers] != nil }
 
     mutating func note(_ kind: MergerConflict.Kind?, _ example: @autoclosure () -> String) {
         if let kind { found[kind, default: MergerConflict(kind: kind)].add(example()) }
@@ -104,11 +106,15 @@ extension MergerInventory {
             if record.isRemoved {
                 // The merger was interrupted between removing this record and erasing it, or didn't know of a user.
                 let isUnerased = record.provenance.operation == .mergeCarriers && !record.isErased
-                if isUnerased || isShared && users[id, default: []].contains(where: { !$0.isDisabled }) {
+                if isShared, try await hasNumber(id, where: { !takes($0) }) {
+                    survey.orphans.insert(id)
+                } else if isUnerased || isShared && users[id, default: []].contains(where: { !$0.isDisabled }) {
                     survey.customers.append(id)
                 }
                 continue
             }
+            // After a partial merger, a customer that the old carrier still has is its own.
+            guard scope.isWhole || completedAt == nil else { continue }
             guard owners.contains(id) || (scope.isWhole || isShared) && predates(record) else { continue }
             try await heartbeat()
             if !scope.isWhole || completedAt != nil, try await hasNumber(id, where: { !takes($0) }) {

@@ -18,39 +18,28 @@ extension PortReversals {
         // Register this work as in progress, as ports do, so that an OCN's deactivation waits for it.
         let generation = records.inFlight.enter()
         defer { records.inFlight.leave(generation) }
-        var reversal = entry.record
         var skipped: [String: [TelephoneNumber]] = [:]
-        do {
-            reversal.port.losing =
-                try await succession(of: reversal.port.losing, reversal).last?.scope.target ?? reversal.port.losing
-            for part in reversal.numbers.parts(of: OrderBook.partSize) {
-                let refusals = try await giveBack(Array(part), reversal)
-                for number in part {
-                    if let refusal = refusals[number] { skipped[refusal.code, default: []].append(number) }
-                }
+        var receivers: Set<OCN> = []
+        for part in entry.record.numbers.parts(of: OrderBook.partSize) {
+            guard let refusals = try? await giveBack(Array(part), entry.record, to: &receivers) else { return answer }
+            for number in part {
+                if let refusal = refusals[number] { skipped[refusal.code, default: []].append(number) }
             }
-        } catch {
-            return answer
         }
-        await closeObsoleteRequests(about: reversal.port)
+        await closeObsoleteRequests(about: entry.record.port)
         var finish = FinishReversal(context: records.context(records.ownRequest), skipped: skipped)
-        finish.losing = reversal.port.losing
+        if receivers.count == 1 { finish.losing = receivers.first }
         let key = RegisterKeys.key(portReversal: entry.record.id)
         guard case .done(let finished, _) = await records.run(key, finish.decide) else { return answer }
         return .done(finished, isReplay: isReplay)
     }
 
-    /// Returns the mergers that have replaced a carrier since the port. While one is running, the reversal waits.
-    private func succession(of carrier: OCN, _ reversal: PortReversalRecord) async throws -> [MergerRecord] {
-        let chain = try await mergers.succession(of: carrier, at: reversal.port, for: reversal.numbers)
-        guard chain.last?.state != .running else { throw Setback.temporary("a merger must end first") }
-        return chain
-    }
-
-    /// Returns the refusals of the numbers that stay, or throws if the work must be tried again later.
+    /// Returns the refusals of the numbers that stay, or throws if the work must be tried again later. `receivers` gains
+    /// the carriers that the numbers go to.
     private func giveBack(
         _ numbers: [TelephoneNumber],
-        _ reversal: PortReversalRecord
+        _ reversal: PortReversalRecord,
+        to receivers: inout Set<OCN>
     ) async throws -> [TelephoneNumber: Refusal] {
         var refusals: [TelephoneNumber: Refusal] = [:]
         var open = numbers
@@ -74,13 +63,14 @@ extension PortReversals {
                 }
             }
             open = []
-            for group in Dictionary(grouping: found, by: \.former.ocn).values {
-                for (entry, answer) in zip(group, await records.runInBulk(try await commands(for: group, reversal))) {
-                    switch answer {
-                    case .written, .other(.done): break
-                    case .other(.rejected(.versionMismatch)): open.append(entry.former.number)
-                    case .other(let answer): refusals[entry.former.number] = try answer.finalRefusal()
-                    }
+            let returns = try await commands(for: found, reversal.port)
+            receivers.formUnion(returns.map(\.port.losing))
+            let commands = returns.map { Command(key: RegisterKeys.key($0.former.number), decide: $0.decide) }
+            for (number, answer) in zip(returns.map(\.former.number), await records.runInBulk(commands)) {
+                switch answer {
+                case .written, .other(.done): break
+                case .other(.rejected(.versionMismatch)): open.append(number)
+                case .other(let answer): refusals[number] = try answer.finalRefusal()
                 }
             }
         }
@@ -91,36 +81,45 @@ extension PortReversals {
     /// What a number's history says about its reversal, as of version `seen`.
     private typealias Returning = (former: NumberRecord, seen: UInt64, lastPort: NumberPort?)
 
-    /// Returns the commands for numbers that had the same carrier before the port.
-    private func commands(
-        for numbers: [Returning],
-        _ reversal: PortReversalRecord
-    ) async throws -> [Command<NumberRecord>] {
+    /// Returns the commands that give each number to the carrier that lost it, or to that carrier's successor.
+    private func commands(for numbers: [Returning], _ port: CompletedPort) async throws -> [ReverseNumber] {
         let context = records.context(records.ownRequest)
-        let carrier = numbers.first?.former.ocn ?? reversal.port.losing
-        let chain = try await succession(of: carrier, reversal)
-        let formers = try await mergers.follow(chain, with: numbers.map(\.former))
+        let losers = numbers.map { former, _, _ in
+            // The version that ported a number away may also be the one that stored its port-in.
+            let earlier = former.port.flatMap { $0.isOpen && $0.gaining != port.gaining ? $0.gaining : nil }
+            return (number: former.number, carrier: earlier ?? former.ocn ?? port.losing)
+        }
+        let chains = try await mergers.successions(at: port, of: losers)
+        guard !chains.contains(where: { $0.last?.state == .running }) else {
+            throw Setback.temporary("a merger must end first")
+        }
+        var formers = numbers.map(\.former)
+        for group in Dictionary(grouping: numbers.indices, by: { chains[$0].map(\.id) }).values {
+            let merged = try await mergers.follow(chains[group[0]], with: group.map { formers[$0] })
+            for (index, record) in zip(group, merged) { formers[index] = record }
+        }
         var customers: Set<CustomerID> = []
         for id in Set(formers.compactMap(\.customer)) {
             let customer = try await records.latest(RegisterKeys.key(id), as: CustomerRecord.self).value()
             if customer?.record.isRemoved == false { customers.insert(id) }
         }
         // A merger that has started since may be the reason that a customer is gone, and changes who gets the numbers.
-        let losing = reversal.port.losing
-        guard try await succession(of: losing, reversal).last?.scope.target ?? losing == losing else {
+        guard try await mergers.successions(at: port, of: losers).map(\.count) == chains.map(\.count) else {
             throw Setback.temporary("a merger has replaced the losing carrier")
         }
-        return zip(numbers, formers).map { number, former in
+        return numbers.indices.map { index in
+            var port = port
+            port.losing = chains[index].last?.scope.target ?? losers[index].carrier
             var reverse = ReverseNumber(
                 context: context,
-                port: reversal.port,
-                losingRecord: records.tables.ocn(losing)?.record,
-                former: former,
-                seen: number.seen,
-                hasCustomer: former.customer.map(customers.contains) ?? false
+                port: port,
+                losingRecord: records.tables.ocn(port.losing)?.record,
+                former: formers[index],
+                seen: numbers[index].seen,
+                hasCustomer: formers[index].customer.map(customers.contains) ?? false
             )
-            reverse.lastPort = number.lastPort
-            return Command(key: RegisterKeys.key(former.number), decide: reverse.decide)
+            reverse.lastPort = numbers[index].lastPort
+            return reverse
         }
     }
 

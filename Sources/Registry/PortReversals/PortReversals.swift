@@ -152,13 +152,15 @@ public final class PortReversals: Sendable {
         }
     }
 
-    /// Returns a port with the losing carrier's successor in its place. A running merger does that itself.
+    /// Returns a port with the losing carrier's successor in its place, if all of the numbers have the same one. A
+    /// running merger does that itself.
     private func succeeded(_ port: CompletedPort?, _ numbers: [TelephoneNumber]) async -> Answer<CompletedPort?> {
         guard var port else { return .done(nil, isReplay: false) }
-        guard let chain = try? await mergers.succession(of: port.losing, at: port, for: numbers) else {
+        guard let chains = try? await mergers.successions(at: port, of: numbers.map { ($0, port.losing) }) else {
             return .unavailable(.noQuorum)
         }
-        port.losing = chain.last { $0.state != .running }?.scope.target ?? port.losing
+        let successors = Set(chains.map { $0.last { $0.state != .running }?.scope.target ?? port.losing })
+        if successors.count == 1, let successor = successors.first { port.losing = successor }
         return .done(port, isReplay: false)
     }
 

@@ -1,0 +1,54 @@
+import Numbering
+import Replication
+import Wire
+
+/// Moves port orders, port-ins and reversals.
+extension MergerRun {
+    func movePortOrders() async throws {
+        let portOuts = RegistryIndex.portOrders(.losing, isEnded: false, of: scope.target)
+        movedOrders = Set(try await inventory.orders(under: [portOuts]).map(\.id))
+        for known in try await inventory.sourceOrders() {
+            let (order, step) = (try await PortOrderRecord.latest(known.id, in: records).value().record, inventory.step)
+            let fate = step.fate(of: order)
+            guard fate == .moves || fate == .shrinks, inventory.predates(order) else { continue }
+            // Binding compares each number's carrier with the order's. Both states end within a minute.
+            guard order.state != .placing, order.state != .moving else {
+                isWaiting = true
+                continue
+            }
+            // The numbers come first, because they can be found only through an order that still names the old carrier.
+            if fate == .moves, order.gaining == scope.source, try await !moveNumbers(in: order) { continue }
+            let move = Command<PortOrderRecord>(key: RegisterKeys.key(portOrder: order.id)) { current, _ in
+                step.move(current)
+            }
+            guard let next = try await write([move]).first else { continue }
+            if next.losing == scope.target { movedOrders.insert(order.id) }
+            if fate == .moves, next.provenance.operation == .mergeCarriers { merger.moved[.portOrders] += 1 }
+        }
+    }
+
+    /// Returns whether all of the numbers in a port-in order now name the receiving carrier.
+    func moveNumbers(in order: PortOrderRecord) async throws -> Bool {
+        for part in (order.numbers + order.failedNumbers).parts(of: MergerInventory.pageSize) {
+            let listed = await inventory.numbers(Array(part)).filter { $0.port?.order == order.id }
+            guard try await merge(listed).count == listed.count else { return false }
+        }
+        return true
+    }
+
+    func movePortIns(_ page: [NumberRecord]) async throws {
+        guard !page.isEmpty else { return }
+        merger.moved[.ports] += try await merge(page).count { $0.port?.gaining == scope.target }
+        try await save()
+    }
+
+    func moveReversals() async throws {
+        let step = inventory.step
+        let moves = try await inventory.reversals().map {
+            Command<PortReversalRecord>(key: RegisterKeys.key(portReversal: $0.id)) { current, _ in
+                step.move(reversal: current)
+            }
+        }
+        merger.moved[.ports] += try await write(moves).count { $0.port.losing == scope.target }
+    }
+}
