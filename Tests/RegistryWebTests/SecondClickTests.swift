@@ -71,11 +71,14 @@ struct SecondClickTests {
         try #require(try await web.post(path, as: .systemAdministrator, settings).status == 303)
         let page = try await web.ask(.get, "/ocns/9104", as: .systemAdministrator)
         let unchecked = try #require(PageForm.all(in: page.text, at: "/ocns/9104").first { $0.action == path }).values
+            .filter { !["request", "confirm"].contains($0.key) }
         let old = unchecked.merging(["acceptUnverifiedEmail": "1", "clientID": "renamed"]) { $1 }
         for form in [unchecked, old] {
             try #require(try await web.post(path, as: .systemAdministrator, form).status == 303)
         }
         let saved = try await web.ask(.get, "/ocns/9104", as: .systemAdministrator).text
-        #expect(saved.contains(#"value="renamed""#) && saved.contains(#"name="acceptUnverifiedEmail" value="1"> Accept"#))
+        #expect(
+            saved.contains(#"value="renamed""#) && saved.contains(#"name="acceptUnverifiedEmail" value="1"> Accept"#)
+        )
     }
 }
