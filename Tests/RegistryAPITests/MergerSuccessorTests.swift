@@ -124,6 +124,8 @@ struct MergerSuccessorTests: MergerFixture {
             "\(overview.text)"
         )
         try await api.must(.post, "/v1/customers/\(customer)/ports/stop", as: owned.acme, "{}")
+        let locks = try await api.must(.post, "/v1/customers/\(customer)/lock", as: owned.acme)
+        #expect(locks["counts"]?["rejected"] == 2, "\(locks.text)")
         #expect(try [OwnedNumber.number, "+12127360002"].map { try record($0).portState } == [.cancelled, .cancelled])
     }
 

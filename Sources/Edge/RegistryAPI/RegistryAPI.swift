@@ -22,6 +22,24 @@ public enum RegistryAPI {
         registry: Registry,
         configuration: APIConfiguration
     ) {
+        let methods = addEndpoints(to: router, registry: registry, configuration: configuration)
+        RDAPErrors.addFallback(to: router)
+        for (path, own) in methods {
+            // The router adds a HEAD route for every GET route.
+            let allowed = own.contains(.get) ? own + [.head] : own
+            for method in MethodNotAllowedResponder.methods where !allowed.contains(method) {
+                router.on(RouterPath(path), method: method, responder: MethodNotAllowedResponder(allowed: allowed))
+            }
+        }
+    }
+
+    /// Adds the declared endpoints without the routes that only refuse, and returns each path's methods.
+    @discardableResult
+    package static func addEndpoints(
+        to router: Router<APIRequestContext>,
+        registry: Registry,
+        configuration: APIConfiguration
+    ) -> [String: [HTTPRequest.Method]] {
         let unmeasured = Self.table(registry: registry, configuration: configuration, metrics: RequestMetrics([]))
         let document = OpenAPIController.route(describing: unmeasured.map(\.endpoint))
         let metrics = RequestMetrics((unmeasured + [document]).map { ($0.method, $0.path) })
@@ -42,14 +60,7 @@ public enum RegistryAPI {
             router.on(RouterPath(route.path), method: route.method, responder: responder)
             methods[route.path, default: []].append(route.method)
         }
-        RDAPErrors.addFallback(to: router)
-        for (path, own) in methods {
-            // The router adds a HEAD route for every GET route.
-            let allowed = own.contains(.get) ? own + [.head] : own
-            for method in MethodNotAllowedResponder.methods where !allowed.contains(method) {
-                router.on(RouterPath(path), method: method, responder: MethodNotAllowedResponder(allowed: allowed))
-            }
-        }
+        return methods
     }
 
     /// Returns every API route except the route that serves the OpenAPI document.

@@ -12,7 +12,7 @@ struct CarrierMergers {
 
     // MARK: - Claims
 
-    /// Claims both carriers for a merger, or returns the running merger that is in the way.
+    /// Claims both carriers for a merger, or returns the running merger that excludes it.
     func claim(for merger: MergerRecord) async throws -> Versioned<MergerRecord>? {
         // With a fixed order, one of two opposite mergers always wins.
         carriers: for ocn in [merger.scope.source, merger.scope.target].sorted() {

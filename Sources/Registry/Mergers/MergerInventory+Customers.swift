@@ -37,6 +37,18 @@ extension MergerInventory {
         Dictionary(grouping: records.tables.accounts.map(\.record).filter { $0.ocn == scope.source }, by: \.customer)
     }
 
+    /// The old carrier's customers with an enabled user who has not moved, or is not linked to the receiving carrier.
+    var customersWithUsersLeft: Set<CustomerID> {
+        let users = records.tables.accounts.map(\.record).filter { !$0.isDisabled }
+        return Set(
+            users.flatMap { user in
+                user.customers.filter {
+                    $0.ocn == scope.source && ($0 == user.customer || !user.customers.contains(scope.successor(of: $0)))
+                }
+            }
+        )
+    }
+
     /// Copies the latest version of each customer to the receiving carrier, and links its users to the copy.
     ///
     /// - Returns: The versions that the receiving carrier now has. `known` is the result of earlier calls.
@@ -50,10 +62,10 @@ extension MergerInventory {
         var copied: [CustomerID: Provenance] = [:]
         var copies: [Command<CustomerRecord>] = []
         for answer in await records.dryRun(reads) where answer.refusal != .notFound {
-            guard let customer = try answer.value(), !customer.isRemoved else { continue }
-            copied[customer.id] = customer.provenance
-            guard known[customer.id] != customer.provenance else { continue }
+            guard let customer = try answer.value() else { continue }
             let successor = scope.successor(of: customer.id)
+            if !customer.isRemoved || self.customer(successor) != nil { copied[customer.id] = customer.provenance }
+            guard !customer.isRemoved, known[customer.id] != customer.provenance else { continue }
             let earlier = self.customer(successor) == nil ? [] : await versions(of: [customer.id, successor])
             copies.append(
                 Command(key: RegisterKeys.key(successor)) { current, _ in

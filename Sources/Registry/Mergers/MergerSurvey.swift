@@ -96,7 +96,7 @@ extension MergerInventory {
         owners: Set<CustomerID>,
         heartbeat: () async throws -> Void
     ) async throws {
-        let users = users
+        let (users, withUsersLeft) = (users, customersWithUsersLeft)
         let directory = Customers(records: records)
         for record in try await customers() {
             let id = record.id
@@ -108,7 +108,7 @@ extension MergerInventory {
                 let isUnerased = record.provenance.operation == .mergeCarriers && !record.isErased
                 if isShared, try await hasNumber(id, where: { !takes($0) }) {
                     survey.orphans.insert(id)
-                } else if isUnerased || isShared && users[id, default: []].contains(where: { !$0.isDisabled }) {
+                } else if isUnerased || isShared && withUsersLeft.contains(id) {
                     survey.customers.append(id)
                 }
                 continue

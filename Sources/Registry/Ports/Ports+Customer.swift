@@ -10,7 +10,7 @@ extension Ports {
         var ports: [String: PendingPort] = [:]
         var orders: [Identifier: PortOrderRecord?] = [:]
         let now = records.now
-        let scan = await scanNumbers(of: id, for: .cancelPort, caller) { stored in
+        let scan = await scanNumbers(of: id, caller) { stored in
             var record = stored.settled(at: now)
             var canStop = true
             if let orderID = record.boundOrder {
@@ -136,30 +136,23 @@ extension Ports {
         // The list is local, so it can lack a number that was just assigned to the customer. Each command checks that
         // its number still belongs to the customer.
         var all: [TelephoneNumber] = []
-        let scan = await scanNumbers(of: id, for: operation, caller) { all.append($0.number) }
+        let scan = await scanNumbers(of: id, caller) { all.append($0.number) }
         guard case .done(false, _) = scan else { return scan.map { _ in all } }
         let rule = "exceed the limit of \(records.limits.customerNumbersPerRequest) per action; select fewer at a time"
         return .rejected(.field(FieldError(field: "numbers", value: "", rule: rule)))
     }
 
-    /// Visits the customer's numbers, up to the limit of one request. If the caller may perform the operation on the
-    /// customer's numbers at other carriers, those follow.
+    /// Visits the customer's numbers up to the limit of one request, including those that a merger has moved to another
+    /// carrier. An action that the caller may not take there is then reported as refused, and not left out silently.
     ///
     /// - Returns: Whether all of the numbers were visited.
-    private func scanNumbers(
-        of id: CustomerID,
-        for operation: Numbering.Operation,
-        _ caller: Caller,
-        _ body: (NumberRecord) -> Void
-    ) async -> Answer<Bool> {
+    private func scanNumbers(of id: CustomerID, _ caller: Caller, _ body: (NumberRecord) -> Void) async -> Answer<Bool>
+    {
         if let denial = records.denial(of: .listOwnNumbers, caller: caller, resource: .init(customer: id)) {
             return .rejected(denial)
         }
-        let others = caller.customers.filter {
-            $0 != id && records.denial(of: operation, caller: caller, resource: .init(customer: $0)) == nil
-        }
         var room = records.limits.customerNumbersPerRequest
-        for customer in [id] + others {
+        for customer in caller.customers {
             var reader = caller
             (reader.ocn, reader.customer) = (customer.ocn, customer)
             var query = HoldingsQuery(limit: records.limits.pageSize)

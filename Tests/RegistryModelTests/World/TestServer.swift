@@ -35,9 +35,12 @@ struct TestServer: Sendable {
     let registry: Registry
     private let responder: RouterResponder<APIRequestContext>
 
+    /// Building the router takes half of a short-lived server's time, so it has only the declared endpoints.
     init(_ registry: Registry) {
         self.registry = registry
-        responder = RegistryAPI.router(registry: registry, configuration: Self.configuration).buildResponder()
+        let router = Router(context: APIRequestContext.self)
+        RegistryAPI.addEndpoints(to: router, registry: registry, configuration: Self.configuration)
+        responder = router.buildResponder()
     }
 
     /// Makes one pass over the background work that is due. No other code in these tests starts background work.

@@ -116,6 +116,7 @@ struct MergerPages: Sendable {
             "state": merger.state.rawValue.capitalizedFirst,
             "class": merger.state == .completed ? "tag-ok" : merger.state == .stopped ? "tag-warn" : "tag-violet",
             "isPlanned": isPlanned, "isRunning": merger.state == .running, "isStopped": merger.state == .stopped,
+            "hasMoved": !merger.moved.isZero,
             "isBlocked": merger.conflicts.contains(where: \.kind.isBlocking),
             "isEmpty": merger.planned.isZero && !merger.conflicts.contains { $0.kind == .portBetweenCarriers },
             "canDeactivate": scope.isWhole && merger.state == .completed

@@ -66,11 +66,15 @@ struct MergerStart: AsyncParsableCommand {
                 try confirmation.ask("Move these records from \(plan.from) to \(plan.to)?")
             }
             let merger = try await start(id: request.id, fill)
+            if let id = merger.id, !output.quiet {
+                Terminal.say(
+                    "Merger \(id) has started." + (noWait ? "" : " It continues if you interrupt this command.")
+                )
+            }
             guard let id = merger.id, !noWait else {
                 printer.show(merger)
                 return try Self.refuseIfBlocked(merger)
             }
-            if !output.quiet { Terminal.say("Merger \(id) has started. It continues if you interrupt this command.") }
             try await printer.follow(id, client)
         }
     }
@@ -138,6 +142,7 @@ struct MergerStop: AsyncParsableCommand {
     func run() async throws {
         try await client.run { client in
             MergerPrinter(output: output).show(try await client.v1.mergers.stop(id))
+            if !output.quiet { Terminal.say("One more batch may still move. Final counts: e164 merger show \(id)") }
         }
     }
 }

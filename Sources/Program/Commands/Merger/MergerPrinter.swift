@@ -28,7 +28,7 @@ struct MergerPrinter {
         bar.end()
         show(merger)
         guard merger.state != .stopped else {
-            Terminal.complain("The merger was stopped. Start it again to move the rest.")
+            Terminal.complain("The merger was stopped before it had moved everything.")
             throw ExitStatus.refused.code
         }
         guard let remaining = merger.remaining, Self.kinds.contains(where: { $0.count(remaining) > 0 }) else { return }
