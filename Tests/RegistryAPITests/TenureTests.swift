@@ -346,4 +346,15 @@ struct TenureTests {
         await applyRetention(after: 2)
         #expect(await !isStored("ACME SALES"))
     }
+
+    @Test("Erasing a recent port's details doesn't report the port again")
+    func erasureAfterPort() async throws {
+        let owned = try await OwnedNumber()
+        let (api, path) = (owned.api, OwnedNumber.path)
+        try await api.must(.post, path + "/port", as: owned.telnyx, #"{"name": "Cat"}"#)
+        try await api.must(.post, path + "/port/approve", as: owned.verizon, #"{"dueAt": "\#(api.core.clock.now)"}"#)
+        api.core.clock.advance(seconds: 60)
+        try await api.must(.post, path + "/erase", as: owned.root)
+        #expect(await api.noticeNames(since: api.core.clock.now) == [])
+    }
 }

@@ -448,42 +448,17 @@ public final class MemoryRegisters: Registers {
         let (isReachable, members, learners, lastPosition) = state.withLock {
             ($0.isQuorumReachable && $0.learners.isEmpty, $0.voters, $0.learners, $0.store.lastPosition)
         }
-        // The status comes from a real replica, which has heard from its peers only if there is a supervisor.
+        // Without a supervisor, a node that has peers never hears from them.
         let voters = supervisor == nil && isReachable ? members : [NodeID(1), NodeID(2), NodeID(3)]
-        let configuration = ReplicaConfiguration(
-            node: node,
-            store: StoreID(7),
-            membership: Membership(
-                epoch: 1,
-                members: voters.map { voter in
-                    let store = StoreID(UInt64(voter.rawValue))
-                    return Membership.Member(node: voter, store: store, isVoter: !learners.contains(voter))
-                }
-            ),
-            seed: 0,
-            hash: VersionHash.hash
+        let isFull = state.withLock { $0.isDiskFull }
+        return ReplicaStatus.of(
+            node,
+            among: voters,
+            learners: learners,
+            hearsPeers: supervisor != nil,
+            at: lastPosition,
+            isDiskFull: isFull
         )
-        let recovered = RecoveredState(feedSequence: lastPosition)
-        let moment = Moment(microseconds: 0)
-        var replica = Replica(configuration: configuration, recovered: recovered, reader: NoRegisters(), now: moment)
-        for peer in voters where supervisor != nil && peer != node {
-            let heartbeat = Heartbeat(
-                store: StoreID(UInt64(peer.rawValue)),
-                round: 0,
-                settledThrough: 0,
-                sentAt: moment,
-                echo: nil,
-                run: 1,
-                answeredRun: replica.run,
-                witness: StoreWitness.none,
-                seen: [:],
-                epoch: 1
-            )
-            replica.step(.linkUp(peer), now: moment)
-            replica.step(.received(.heartbeat(heartbeat), from: peer), now: moment)
-        }
-        if state.withLock({ $0.isDiskFull }) { replica.step(.stop(.diskFull), now: moment) }
-        return replica.status
     }
 
     public func observe(kinds: Set<Character>, _ handler: @escaping @Sendable (RegisterKey, Accepted) -> Void) {
@@ -513,10 +488,4 @@ private struct MemoryView: LocalView {
     }
 
     var hasErasures: Bool { node.hasErasures }
-}
-
-/// A store with nothing in it.
-private struct NoRegisters: StoreReader {
-    func register(_ key: RegisterKey) -> StoredRegister? { nil }
-    func touched(in range: RegisterRange) -> RangeMap { RangeMap() }
 }

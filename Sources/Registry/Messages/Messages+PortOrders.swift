@@ -99,9 +99,13 @@ extension Messages {
     /// longer names the losing carrier's customer.
     private func beforePort(_ entry: Versioned<NumberRecord>, by order: PortOrderRecord) async -> NumberRecord {
         let number = entry.record.number
-        guard entry.record.ocn != order.losing,
-            let last = await recentTenures(of: number).lastVersion(of: order.losing)
-        else { return entry.record }
+        guard entry.record.ocn != order.losing else { return entry.record }
+        let tenures = await recentTenures(of: number)
+        // If the order was ported in the middle of a merger, its losing carrier never had the number.
+        let port = tenures.ports.last { $0.id.order == order.id }
+        guard let last = port.map({ $0.version - 1 }) ?? tenures.lastVersion(of: order.losing) else {
+            return entry.record
+        }
         return await version(last, of: number, isPatient: false) ?? entry.record
     }
 }

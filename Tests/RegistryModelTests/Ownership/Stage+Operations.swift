@@ -102,8 +102,10 @@ extension Stage {
 
     @discardableResult
     private func setPolicy(_ settings: Fields, on node: Node) async throws -> Bool {
-        try await send(Request("PATCH /v1/policy", body: ["settings": settings]), as: cast.administrator, to: node)
-            .isSuccess
+        let request = Request("PATCH /v1/policy", body: ["settings": settings])
+        let isSet = try await send(request, as: cast.administrator, to: node).isSuccess
+        if !isSet, !ledger.isTroubled { ledger.report(.rightsCanBeUsed, "the policy could not be changed") }
+        return isSet
     }
 
     private func customers(of carrier: OCN) -> [CustomerID] {

@@ -1,14 +1,17 @@
 import Numbering
 import Paxos
 import Registry
+import RegistryTestSupport
 import Testing
 
 extension Stage {
     /// Gives each carrier a manager and two customers with a user each. The number belongs to the first customer, has had
     /// two caller names, and has a subscriber with a verified contact.
     func setUp() async throws -> Situation {
-        // Granting a block takes every node.
-        for id in [2, 3] as [UInt16] { _ = await self.node(NodeID(id)) }
+        // Granting a block takes every node, and so does the first change of the policy.
+        for id in [1, 2, 3] as [UInt16] {
+            await self.node(NodeID(id)).server.registry.nodes.announce(NodeFile(policy: Self.policy.settings))
+        }
         let node = await node(situation.home)
         let (administrator, first) = (cast.administrator, Cast.carriers[0])
         @discardableResult

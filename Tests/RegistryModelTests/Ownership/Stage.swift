@@ -119,6 +119,12 @@ actor Stage {
 
     // MARK: - Nodes
 
+    static var policy: ClusterPolicy {
+        var sessions = SessionPolicy()
+        (sessions.idle, sessions.absolute) = (Time.day, Time.day)
+        return ClusterPolicy(sessions: sessions)
+    }
+
     /// `store` is what the node knows if it lags.
     func node(_ id: NodeID, knowing store: MemoryStore? = nil) async -> Node {
         if let node = nodes[id] { return node }
@@ -127,14 +133,12 @@ actor Stage {
         let random = SeededRandom(seed: SplitMix64.mixed(situation.store.lastPosition << 8 | UInt64(id.rawValue)))
         let identifiers = IdentifierSource { random.next() }
         let outbox = DevelopmentOutbox { [clock] in clock.now }
-        var sessions = SessionPolicy()
-        (sessions.idle, sessions.absolute) = (Time.day, Time.day)
         // Only one node looks for due work, so it is always that node's turn.
         var limits = RegistryFixture.limits
         limits.takeoverDelay = 0
         let registry = Registry(
             registers: registers,
-            policy: ClusterPolicy(sessions: sessions),
+            policy: Self.policy,
             limits: limits,
             clock: { [clock] in clock.now },
             identifiers: identifiers,

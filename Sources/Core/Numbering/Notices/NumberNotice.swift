@@ -50,7 +50,8 @@ extension NumberRecord {
         let settled = former?.settled(at: provenance.time)
         let moved = settled.flatMap { $0.ocn == former?.ocn ? nil : $0 } ?? self
         // Skip ports that belong to a port order, because the order sends one notification for all its numbers.
-        guard let port = moved.port, port.order == nil, port.state == .completed, port != former?.port,
+        guard let port = moved.port, port.order == nil, port.state == .completed,
+            CompletedPort(port) != CompletedPort(former?.port),
             former != nil || moved.reportsCompletedPort
         else { return nil }
         let losing = port.losing.map(company) ?? "its carrier"

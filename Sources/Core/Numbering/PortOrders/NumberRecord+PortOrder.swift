@@ -18,9 +18,7 @@ extension NumberRecord {
         case .waits: break
         case .moves(let time):
             guard time <= now else { break }
-            // A merger may have changed a carrier in only one of the two records so far.
-            record.port?.gaining = order.gaining
-            record.port?.losing = order.losing
+            record = withCarriers(of: order)
             record.completePort(at: time, by: nil)
         case .left(let removal):
             record.port?.move(
@@ -72,8 +70,16 @@ extension NumberRecord {
         guard boundOrder == order.id else {
             return self
         }
-        var record = following(order)
+        var record = following(order).withCarriers(of: order)
         record.port?.details = order.details
+        return record
+    }
+
+    /// A merger may have changed a carrier in only one of the two records so far.
+    private func withCarriers(of order: PortOrderRecord) -> NumberRecord {
+        var record = self
+        record.port?.gaining = order.gaining
+        record.port?.losing = order.losing
         return record
     }
 
