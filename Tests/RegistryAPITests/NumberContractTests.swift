@@ -9,9 +9,9 @@ import Testing
 struct NumberContractTests {
     let path = "/v1/numbers/+12122200123"
 
-    @Test("The request shapes declare exactly the settable fields")
+    @Test("The request shapes declare exactly the settable fields and the edits to tags")
     func settableFields() {
-        let names = NumberField.settableNames
+        let names = NumberField.settableNames + TagEdit.allCases.map(\.rawValue)
         #expect(API.NumberFields.shape.layout.slots.map(\.name) == names)
         #expect(API.NumberUpdate.shape.layout.slots.map(\.name) == names)
         #expect(API.Allocation.shape.layout.slots.map(\.name) == ["ocn"] + names)

@@ -33,6 +33,16 @@ public struct AvailableQuery: Hashable, Sendable {
     /// The cursor from the previous page.
     public var cursor: AvailableCursor?
     public var limit: Int
+    /// Whether a page is either empty or a run of `limit` consecutive numbers in one CO code.
+    public var isConsecutive = false
+
+    /// The most consecutive numbers that can be searched for or ordered.
+    public static let longestRun = 1_000
+
+    var flaw: FieldError? {
+        guard isConsecutive, !(1...Self.longestRun).contains(limit) else { return nil }
+        return FieldError(field: "consecutive", value: "\(limit)", rule: "must be 1 to \(Self.longestRun) numbers")
+    }
 
     public init(place: Place, pattern: NumberPattern = .any, ocn: OCN? = nil, limit: Int) {
         self.place = place

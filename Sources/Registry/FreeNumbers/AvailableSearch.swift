@@ -51,6 +51,18 @@ struct AvailableSearch {
     // MARK: - Search scope
 
     mutating func run() async {
+        await searchScope()
+        guard query.isConsecutive, found.count < limit else { return }
+        // The budget may have run out in the middle of a run, which the next page must then find whole.
+        if let first = found.first, let position = next?.position, continuesRun(position) { next?.position = first }
+        found = []
+    }
+
+    private func continuesRun(_ number: TelephoneNumber) -> Bool {
+        found.last?.advanced(by: 1) == number && !number.value.isMultiple(of: 10_000)
+    }
+
+    private mutating func searchScope() async {
         let scope = SearchScope(query.place, freeNumbers)
         if let blocks = await scope.blocks() { return await search(blocks) }
         var areas = scope.areaCodes[...]
@@ -151,6 +163,7 @@ struct AvailableSearch {
                     next = AvailableCursor(areaCode: area, phase: phase, position: number)
                     return
                 }
+                if query.isConsecutive, !continuesRun(number) { found.removeAll(keepingCapacity: true) }
                 found.append(number)
             }
         }

@@ -21,10 +21,11 @@ public final class FreeNumbers: Sendable {
         caller: Caller?
     ) async -> Answer<Page<TelephoneNumber, AvailableCursor>> {
         if let denial = records.denial(of: .findNumbers, caller: caller, resource: .common) { return .rejected(denial) }
+        if let error = query.flaw { return .rejected(.field(error)) }
         var query = query
         if caller?.role != .systemAdministrator { query.ocn = caller?.ocn }
         let now = records.now
-        let limit = max(1, min(query.limit, records.limits.searchSize))
+        let limit = query.isConsecutive ? query.limit : max(1, min(query.limit, records.limits.searchSize))
         var search = AvailableSearch(self, query: query, now: now, limit: limit)
         await search.run()
         return .done(Page(items: search.found, next: search.next, asOf: now), isReplay: false)

@@ -15,6 +15,8 @@ public struct HoldingsQuery: Hashable, Sendable {
     public var reference: String?
     /// The customer that the numbers belong to. Only the carrier and that customer can use this filter.
     public var customer: CustomerName?
+    /// A tag that the numbers must have, which must match exactly. Customers cannot use this filter.
+    public var tag: String?
     /// The point in time to query, or `nil` for the present.
     public var asOf: Timestamp?
     /// Whether the search also matches tags, which are private to the carrier.
@@ -39,6 +41,11 @@ public struct HoldingsQuery: Hashable, Sendable {
         return digits.hasPrefix(area) ? digits : nil
     }
 
+    /// How many present records one page or count may read in vain.
+    ///
+    /// The word index can omit a tag of a number with many words, so a tag filter must read every candidate's record.
+    func examinedRecords(_ limits: RegistryLimits) -> Int { limits.examinedRecords * (tag == nil ? 1 : 20) }
+
     /// Whether an index row, which has only part of the record, could match the filters.
     func admits(_ row: RegistryIndex.NumberRow) -> Bool {
         if let state, let letter = row.state, letter != RegistryIndex.letter(state) { return false }
@@ -53,6 +60,7 @@ public struct HoldingsQuery: Hashable, Sendable {
         guard type.map({ $0 == record.type }) ?? true, ocn.map({ $0 == record.ocn }) ?? true else { return false }
         guard reference.map({ $0 == record.reference }) ?? true else { return false }
         if let customer, record.customer.map({ .id($0) }) != customer { return false }
+        if let tag, !record.tags.contains(tag) { return false }
         guard let text else { return true }
         guard !findsTags else { return text.admits(record) }
         var shown = record

@@ -14,7 +14,8 @@ extension Numbers {
         guard let digits = query.digits else { return .done(ListTotal(count: 0), isReplay: false) }
         query.isDescending = false
         let search = HoldingsSearch(query: query, source: HoldingsSource(query, digits: digits))
-        let total = await records.registers.reading { [now = records.now, most = records.limits.examinedRecords] view in
+        let most = query.examinedRecords(records.limits)
+        let total = await records.registers.reading { [now = records.now] view in
             search.total(in: view, at: now, reading: most)
         }
         return .done(total, isReplay: false)
@@ -56,7 +57,9 @@ extension HoldingsSearch {
 
     /// Whether the candidate's index row shows that the number passes every filter.
     private func isCertain(_ candidate: Candidate) -> Bool {
-        guard query.text?.words.isEmpty ?? true, query.type == nil || candidate.hasType else { return false }
+        guard query.tag == nil, query.text?.words.isEmpty ?? true, query.type == nil || candidate.hasType else {
+            return false
+        }
         // A number loses its customer when it is released.
         if case .customer = source { return query.state == nil }
         guard let state = candidate.state else { return false }

@@ -20,7 +20,7 @@ extension Numbers {
         guard let digits = query.digits else { return .done(page, isReplay: false) }
         let search = HoldingsSearch(query: query, source: HoldingsSource(query, digits: digits))
         let limit = max(1, min(query.limit, records.limits.pageSize))
-        var budget = HoldingsBudget(records.limits, isPast: query.asOf != nil)
+        var budget = HoldingsBudget(records.limits, for: query)
         var last = query.after
         var isFirstBatch = true
         while true {
@@ -71,19 +71,26 @@ extension Numbers {
     /// defaults to the caller's carrier.
     func refusalOfListing(_ query: inout HoldingsQuery, caller: Caller) -> Refusal? {
         query.ocn = query.ocn ?? caller.ocn
+        if let tag = query.tag, !TagEdit.isTag(tag) {
+            let rule = "must be one tag of 1 to 40 letters, digits, '.', '_', ':' or '-'"
+            return .field(FieldError(field: "tag", value: tag, rule: rule))
+        }
         if caller.role == .customer { return refusalOfOwnListing(&query, caller) }
         if let denial = records.denial(of: .listHoldings, caller: caller, resource: .init(ocn: query.ocn)) {
             return denial
         }
         guard query.customer == nil || caller.isCarrier(query.ocn) else {
-            let rule = "can be used as a filter only by the carrier that holds the numbers"
-            return .field(FieldError(field: NumberField.customer.name, value: "", rule: rule))
+            return Self.carriersFilter(NumberField.customer.name)
         }
         guard query.reference == nil || caller.isCarrier(query.ocn) else {
-            let rule = "can be used as a filter only by the carrier that holds the numbers"
-            return .field(FieldError(field: NumberField.reference.name, value: "", rule: rule))
+            return Self.carriersFilter(NumberField.reference.name)
         }
         return nil
+    }
+
+    private static func carriersFilter(_ name: String) -> Refusal {
+        let rule = "can be used as a filter only by the carrier that holds the numbers"
+        return .field(FieldError(field: name, value: "", rule: rule))
     }
 
     /// Returns the reason a customer cannot list these numbers. Customers see only their own numbers, without
@@ -95,10 +102,8 @@ extension Numbers {
         }
         let own = caller.customer.map { CustomerName.id($0) }
         guard query.ocn == caller.ocn, query.customer == nil || query.customer == own else { return .notHolder }
-        guard query.reference == nil else {
-            let rule = "can be used as a filter only by the carrier that holds the numbers"
-            return .field(FieldError(field: NumberField.reference.name, value: "", rule: rule))
-        }
+        guard query.reference == nil else { return Self.carriersFilter(NumberField.reference.name) }
+        guard query.tag == nil else { return Self.carriersFilter("tag") }
         query.customer = own
         query.findsTags = false
         return nil
@@ -134,10 +139,10 @@ private struct HoldingsBudget {
     /// The number of records that the filters may still reject before the page ends.
     var records: Int
 
-    init(_ limits: RegistryLimits, isPast: Bool) {
+    init(_ limits: RegistryLimits, for query: HoldingsQuery) {
         rows = limits.examinedRows
         // Past versions are more expensive to examine than current versions because they are read from the history.
-        records = isPast ? limits.examinedHistories : limits.examinedRecords
+        records = query.asOf == nil ? query.examinedRecords(limits) : limits.examinedHistories
     }
 
     var hasRows: Bool { rows > 0 }

@@ -8,7 +8,7 @@ extension HoldingsQuery {
             // has no query.
             ("all", "numbers"), ("ocn", ocn?.description), ("area", areaCode?.description),
             ("block", block?.description), ("state", state?.rawValue), ("type", type?.rawValue), ("text", text?.text),
-            ("reference", reference), ("customer", customer?.text),
+            ("reference", reference), ("customer", customer?.text), ("tag", tag),
         ]
         return all.compactMap { name, value in value.map { (name, $0) } }
     }
@@ -34,6 +34,7 @@ extension HoldingsQuery {
         case "text": Self.set(&text, SearchText(value))
         case "reference": Self.set(&reference, value)
         case "customer": Self.set(&customer, CustomerName(value))
+        case "tag": Self.set(&tag, value)
         default: false
         }
     }

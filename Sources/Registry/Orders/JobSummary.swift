@@ -50,7 +50,7 @@ public struct JobSummary: Equatable, Sendable {
     init(_ job: OrderJob) {
         self.init(job.requestID, kind: job.operation.rawValue, by: job.caller, at: job.createdAt)
         updatedAt = job.updatedAt
-        fields = job.changes.edits.map(\.field.name)
+        fields = job.changes.edits.map(\.name)
         (step, isBackground, isDryRun) = (job.step, true, job.isDryRun)
         (total, position) = (job.total, job.position)
         (done, rejected) = (job.isDryRun ? job.counts.possible : job.counts.done, job.counts.rejected)

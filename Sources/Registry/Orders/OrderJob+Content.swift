@@ -32,7 +32,7 @@ extension OrderJob {
         case .holdings(let query): for filter in query.filters { lines.add("where", filter.name, filter.value) }
         }
         if let ocn { lines.add("ocn", ocn.description) }
-        for edit in changes.edits { lines.add("field", edit.field.name, edit.text) }
+        for edit in changes.edits { lines.add("field", edit.name, edit.text) }
         if let locks { lines.add("locks", "\(locks.rawValue)") }
         if isDryRun { lines.add("dry-run") }
         if isAllOrNothing { lines.add("all-or-nothing") }

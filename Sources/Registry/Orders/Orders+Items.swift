@@ -165,7 +165,10 @@ extension Order {
         case .matching, .holdings, .numbers, .range, .block: break
         }
         switch operation {
-        // A release ignores any fields.
+        // Someone who meant to remove a tag must not release the numbers instead.
+        case .release where changes.edits.contains(where: { TagEdit(rawValue: $0.name) != nil }):
+            return FieldError(field: "operation", value: operation.rawValue, rule: "must be update to change tags")
+        // A release ignores any other fields.
         case .allocate, .release: break
         case .update where changes.edits.isEmpty:
             return FieldError(field: "fields", value: "", rule: "must name at least one field to change")

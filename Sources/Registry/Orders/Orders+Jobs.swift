@@ -37,6 +37,9 @@ extension Orders {
             let range = block.numbers
             selection = .range(first: range.lowerBound)
             total = Int(range.upperBound.value - range.lowerBound.value) + 1
+        case .matching(let query, _) where query.isConsecutive:
+            let rule = "must be at most \(AvailableQuery.longestRun) numbers, and cannot be ordered as a background job"
+            throw .refused(.field(FieldError(field: "consecutive", value: "", rule: rule)))
         case .matching(var query, let count):
             query.cursor = nil
             query.ocn = nil

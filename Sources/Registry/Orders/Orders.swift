@@ -45,6 +45,8 @@ public final class Orders: Sendable {
             throw .refused(
                 .field(FieldError(field: "job", value: "", rule: "must be true when selecting numbers by filter"))
             )
+        case .matching(let query, let count) where query.isConsecutive:
+            return try await orderRun(order, query, count: count, request)
         case .matching(let query, let count):
             try check(count)
             return try await orderMatching(order, query, count: count, request)
@@ -72,7 +74,7 @@ public final class Orders: Sendable {
 
     // MARK: - Given numbers
 
-    private func carryOut(
+    func carryOut(
         _ order: Order,
         _ numbers: [TelephoneNumber],
         _ request: RegistryRequest
@@ -163,7 +165,7 @@ public final class Orders: Sendable {
     // MARK: - Numbers that the registry picks
 
     /// The maximum number of rounds for replacing numbers that other callers allocated first.
-    private static let pickingRounds = 5
+    static let pickingRounds = 5
     /// The maximum number of search pages that one order reads.
     private static let pickingPages = 1_000
 
@@ -193,7 +195,9 @@ public final class Orders: Sendable {
             let isFirst = round == 0
             guard missing > 0 || isFirst else { break }
             let before = plan.numbers.count
-            plan = try await extend(plan, isFirst: isFirst, by: missing, query, request, part: part)
+            plan = try await extend(plan, isFirst: isFirst, request, part: part) { [query, plan] in
+                await pick(query, count: missing, besides: Set(plan.numbers))
+            }
             guard plan.numbers.count > before else { break }
             let added = Array(plan.numbers[before...])
             for result in await decide(try await items(order, added, request)) {
@@ -250,18 +254,17 @@ public final class Orders: Sendable {
 
     /// Adds numbers to an order's plan. If an earlier attempt of the request already extended the plan, the numbers
     /// from that attempt are kept.
-    private func extend(
+    func extend(
         _ plan: OrderPlan,
         isFirst: Bool,
-        by count: Int,
-        _ query: AvailableQuery,
         _ request: RegistryRequest,
-        part: Int
+        part: Int,
+        picking: () async -> [TelephoneNumber]
     ) async throws(OrderError) -> OrderPlan {
         let key = planKey(request, part: part)
         var longer = plan
         if knownPlan(request, part: part).map({ $0.numbers.count <= plan.numbers.count }) ?? true {
-            longer.numbers += await pick(query, count: count, besides: Set(plan.numbers))
+            longer.numbers += await picking()
         }
         let content = longer.content
         let length = plan.numbers.count

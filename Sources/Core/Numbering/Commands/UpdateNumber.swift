@@ -31,6 +31,7 @@ public struct UpdateNumber: Sendable {
             var record = current
             try record.changeOwner(to: changes.customer(replacing: current.customer), gusi: gusi)
             changes.apply(to: &record)
+            if let refusal = record.refusalOfTags { throw refusal }
             return record
         }
     }

@@ -25,6 +25,7 @@ public struct FieldEdit: Hashable, Sendable {
         case businessClass(BusinessClass?)
         case notes(String?)
         case tags([String])
+        case someTags(TagEdit, [String])
         case reference(String?)
         case routingNumber(TelephoneNumber?)
         case customer(CustomerName?)
@@ -38,6 +39,30 @@ public struct FieldEdit: Hashable, Sendable {
         self.text = text
         value = try FieldParser(field: field, text: text).parse()
         isDerived = false
+    }
+
+    /// Validates comma-separated tags to add or remove.
+    init(_ edit: TagEdit, text: String) throws(FieldError) {
+        field = .tags
+        self.text = text
+        isDerived = false
+        let tags: [String]
+        do {
+            tags = try FieldParser(field: .tags, text: text).tags()
+        } catch {
+            throw FieldError(field: edit.rawValue, value: text, rule: error.rule)
+        }
+        guard !tags.isEmpty else { throw FieldError(field: edit.rawValue, value: "", rule: "must name a tag") }
+        value = .someTags(edit, tags)
+    }
+
+    /// The edit's name in a request: the name of its field, unless it adds or removes tags.
+    public var name: String {
+        if case .someTags(let edit, _) = value { edit.rawValue } else { field.name }
+    }
+
+    var isTagEdit: Bool {
+        if case .someTags = value { true } else { false }
     }
 
     /// Creates an edit that sets `location` to match the postal code in the same update. Pass `nil` if the postal
@@ -90,6 +115,8 @@ public struct FieldEdit: Hashable, Sendable {
         case .businessClass(let businessClass): record.businessClass = businessClass
         case .notes(let notes): record.notes = notes
         case .tags(let tags): record.tags = tags
+        case .someTags(.add, let tags): record.tags = Set(record.tags).union(tags).sorted()
+        case .someTags(.remove, let tags): record.tags.removeAll(where: tags.contains)
         case .reference(let reference): record.reference = reference
         case .routingNumber(let number): record.routingNumber = number
         case .customer(.id(let customer)): record.customer = customer

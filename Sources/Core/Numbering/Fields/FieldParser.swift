@@ -87,14 +87,14 @@ struct FieldParser {
     }
 
     /// Parses comma-separated tags, and returns them sorted and without duplicates.
-    private func tags() throws(FieldError) -> [String] {
+    func tags() throws(FieldError) -> [String] {
         guard text.utf8.count <= 20 * 42 else {
             throw refusal("must have at most 20 tags")
         }
         var tags: [String] = []
         for part in text.split(separator: ",") {
             let tag = part.drop { $0 == " " }
-            guard (1...40).contains(tag.utf8.count), tag.utf8.allSatisfy(Self.isTagByte) else {
+            guard TagEdit.isTag(tag) else {
                 throw refusal("must be comma-separated tags of 1 to 40 letters, digits, '.', '_', ':' or '-'")
             }
             tags.append(String(tag))
@@ -104,15 +104,10 @@ struct FieldParser {
         for tag in tags where tag != unique.last {
             unique.append(tag)
         }
-        guard unique.count <= 20 else {
+        guard unique.count <= NumberRecord.maximumTags else {
             throw refusal("must have at most 20 tags")
         }
         return unique
-    }
-
-    private static func isTagByte(_ byte: UInt8) -> Bool {
-        FieldText.isDigit(byte) || FieldText.isCapital(byte) || FieldText.isSmall(byte)
-            || [0x2E, 0x5F, 0x3A, 0x2D].contains(byte)
     }
 
     // MARK: - Shapes

@@ -1,6 +1,7 @@
-/// A validated set of edits to a number's fields, with at most one edit per field.
+/// A validated set of edits to a number's fields, with at most one edit per field. The exception is that tags can be
+/// both added and removed.
 public struct NumberChanges: Hashable, Sendable {
-    /// The edits, in `NumberField` order.
+    /// The edits, in `NumberField` order, followed by those that add or remove tags.
     public let edits: [FieldEdit]
 
     public static let none = NumberChanges()
@@ -9,26 +10,43 @@ public struct NumberChanges: Hashable, Sendable {
         self.edits = edits
     }
 
-    /// Validates values keyed by API field name. An empty value clears its field.
+    /// Validates values keyed by API field name, or by the name of a `TagEdit`. An empty value clears its field.
     ///
     /// - Throws: `FieldError` for the first invalid value or unknown field, in order of field name.
     public init(_ values: [String: String]) throws(FieldError) {
         var edits: [FieldEdit] = []
         edits.reserveCapacity(values.count)
-        for (name, text) in values.sorted(by: { $0.key < $1.key }) {
+        for (name, text) in values.sorted(by: { $0.key < $1.key }) where TagEdit(rawValue: name) == nil {
             guard let field = NumberField(rawValue: name) else {
                 throw FieldError(unknownField: name)
             }
             Self.set(try FieldEdit(field, text: text), in: &edits)
         }
-        self.edits = edits
+        self.edits = edits + (try Self.tagEdits(values))
+    }
+
+    private static func tagEdits(_ values: [String: String]) throws(FieldError) -> [FieldEdit] {
+        var edits: [FieldEdit] = []
+        for kind in TagEdit.allCases {
+            guard let text = values[kind.rawValue] else { continue }
+            guard values[NumberField.tags.name] == nil else {
+                throw FieldError(field: kind.rawValue, value: text, rule: "cannot be combined with replacing all tags")
+            }
+            edits.append(try FieldEdit(kind, text: text))
+        }
+        if case .someTags(.add, let added)? = edits.first?.value,
+            case .someTags(.remove, let removed)? = edits.last?.value, let tag = removed.first(where: added.contains)
+        {
+            throw FieldError(field: TagEdit.remove.rawValue, value: tag, rule: "must not name a tag that is also added")
+        }
+        return edits
     }
 
     /// Adds an edit at its place in `NumberField` order, or replaces the existing edit for the same field.
     private static func set(_ edit: FieldEdit, in edits: inout [FieldEdit]) {
         var index = 0
         for field in fieldOrder {
-            let isPresent = index < edits.count && edits[index].field == field
+            let isPresent = index < edits.count && edits[index].field == field && !edits[index].isTagEdit
             if field == edit.field {
                 if isPresent { edits[index] = edit } else { edits.insert(edit, at: index) }
                 return
@@ -173,7 +191,7 @@ public struct NumberChanges: Hashable, Sendable {
     /// Adds the edits to a request's digest.
     func combine(into digest: inout RequestDigest) {
         for edit in edits where !edit.isDerived {
-            digest.combine(edit.field.name)
+            digest.combine(edit.name)
             digest.combine(edit.text)
         }
     }

@@ -28,6 +28,10 @@ extension API {
         public static let shape = Shape(Self())
         public let filters = SearchFilters()
         public let ocn = Member("ocn", optional: .ocn, "Find numbers that this carrier can allocate.")
+        public let consecutive = Member(
+            "consecutive", optional: .integer(1...1_000),
+            "Return one run of this many numbers per page, ignoring `limit`."
+        )
         public let cursor = Member.cursor
         public let limit = Member.limit(default: 20)
     }

@@ -22,10 +22,12 @@ extension API {
         public let type = Member("type", clearable: .text)
         public let businessClass = Member("business_class", clearable: .text)
         public let notes = Member("notes", clearable: .text)
-        public let tags = Member("tags", clearable: .list(.text).orText { $0.split(separator: ",").map(String.init) })
+        public let tags = Member("tags", clearable: .tags)
         public let reference = Member("reference", clearable: .text)
         public let routingNumber = Member("routingNumber", clearable: .text, "The location routing number (LRN).")
         public let customer = Member("customer", clearable: .text, "The customer's ID or reference.")
+        public let addTags = Member("addTags", optional: .tags, "Tags to add to the number's other tags.")
+        public let removeTags = Member("removeTags", optional: .tags, "Tags to remove. The number keeps its others.")
     }
 
     public struct ReachabilityDraft: RequestBody {
@@ -87,6 +89,21 @@ extension NumberField {
     private static let byOtherSpelling = Dictionary(
         uniqueKeysWithValues: allCases.map { (Slot.otherSpelling(of: $0.name), $0) }
     )
+}
+
+extension TagEdit {
+    /// Finds an edit by its name in either spelling, such as `addTags` or `add_tags`.
+    package init?(anySpelling name: String) {
+        guard
+            let edit = Self.allCases.first(where: { name == $0.rawValue || name == Slot.otherSpelling(of: $0.rawValue) }
+            )
+        else { return nil }
+        self = edit
+    }
+}
+
+extension ValueType where Value == [String] {
+    fileprivate static let tags = list(.text).orText { $0.split(separator: ",").map(String.init) }
 }
 
 extension ValueType where Value == NumberLocks {

@@ -16,6 +16,7 @@ extension API {
         )
         public let reference = Member("reference", optional: .filter, "Filter by the carrier's own reference.")
         public let customer = Member("customer", optional: .filter, "Filter by customer ID or reference.")
+        public let tag = Member("tag", optional: .filter, "Filter by one whole tag. Case matters.")
     }
 
     public struct NumberListQuery: RequestQuery {
@@ -72,7 +73,9 @@ extension API {
         public let obstacles = Member(
             "obstacles", .list(.text), default: [], "Codes for why the number is not portable now."
         )
-        public let isDisconnected = Member("isDisconnected", optional: .boolean, "Whether `disconnected` is `yes`.")
+        public let isDisconnected = Member(
+            "isDisconnected", optional: .boolean, "Whether `disconnected` is `yes`. Omitted if it is `no-data`."
+        )
         public let disconnected = Member(
             "disconnected", optionalChoice: DisconnectionAnswer.self,
             "The answer to `since`. It is `no-data` if the number's records do not reach back that far."

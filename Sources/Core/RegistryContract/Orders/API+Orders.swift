@@ -49,6 +49,9 @@ extension API {
     public struct OrderSearch: RequestBody {
         public static let shape = Shape(Self())
         public let count = OrderRange().count
+        public let consecutive = Member(
+            "consecutive", optional: .boolean, "Allocate up to 1,000 numbers in a row, all or nothing."
+        )
         public let filters = SearchFilters()
     }
 

@@ -35,7 +35,13 @@ struct HoldingsController: Controller {
         _ call: APIRequest,
         _ query: Model<API.AvailableNumberQuery>
     ) async throws(Problem) -> Reply<API.Page<API.FreeNumber>> {
-        var search = try AvailableQuery(query.filters, freeNumbers, ocn: query.ocn, limit: query.limit)
+        var search = try AvailableQuery(
+            query.filters,
+            freeNumbers,
+            ocn: query.ocn,
+            limit: query.consecutive ?? query.limit
+        )
+        search.isConsecutive = query.consecutive != nil
         search.cursor = try query.cursor.parsedCursor { AvailableCursor($0) }
         let page = try await freeNumbers.find(search, caller: call.caller).get()
         let spelling = try NumberSpelling(query.filters)
@@ -64,6 +70,7 @@ extension HoldingsQuery {
             SearchText($0)
         }
         reference = filters.reference
+        tag = filters.tag
         customer = filters.customer.map { CustomerName($0) }
     }
 }

@@ -5,20 +5,23 @@ import RegistryHTTP
 
 /// Converts a number's fields in a request body to the strings that `NumberChanges` validates.
 enum NumberFieldValues {
-    /// Accepts strings, null (which clears the field), a list of strings for `tags` and a list of objects for
+    /// Accepts strings, null (which clears the field), a list of strings for tags and a list of objects for
     /// `reachability`. Names can have either spelling.
     static func changes(_ members: [JSONValue.Member]) throws(Problem) -> NumberChanges {
         guard !members.isEmpty else { return .none }
         var values: [String: String] = [:]
         values.reserveCapacity(members.count)
         for member in members {
-            guard let field = NumberField(anySpelling: member.name) else {
+            let known = NumberField(anySpelling: member.name)
+            let tagEdit = known == nil ? TagEdit(anySpelling: member.name) : nil
+            guard let field = tagEdit == nil ? known : NumberField.tags else {
                 // `NumberChanges` reports the unknown name, whatever the type of its value.
                 values[member.name] = ""
                 continue
             }
-            guard values.updateValue(try text(member, field), forKey: field.name) == nil else {
-                throw .field(field.name, "must be given only once, in one spelling")
+            let name = tagEdit?.rawValue ?? field.name
+            guard values.updateValue(try text(member, field), forKey: name) == nil else {
+                throw .field(name, "must be given only once, in one spelling")
             }
         }
         do throws(FieldError) {

@@ -127,7 +127,8 @@ struct OrderController: Controller {
         }
         if let block = body.block { selections.append(.block(block)) }
         if let search = body.matching {
-            let query = try AvailableQuery(search.filters, freeNumbers, limit: search.count, path: "matching.")
+            var query = try AvailableQuery(search.filters, freeNumbers, limit: search.count, path: "matching.")
+            query.isConsecutive = search.consecutive ?? false
             selections.append(.matching(query, count: search.count))
         }
         if let filters = body.held {

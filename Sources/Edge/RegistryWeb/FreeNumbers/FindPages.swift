@@ -12,7 +12,7 @@ struct FindPages: Sendable {
 
     static let pageSize = 30
     private static let filters = [
-        "areaCode", "place", "zip", "rateCentre", "contains", "startsWith", "endsWith", "near", "like",
+        "areaCode", "place", "zip", "rateCentre", "contains", "startsWith", "endsWith", "near", "like", "consecutive",
     ]
 
     var routes: [PageRoute] {
@@ -41,7 +41,9 @@ struct FindPages: Sendable {
             let spelling = try Self.spelling(query)
             var search = AvailableQuery(place: try place(request), pattern: spelling.pattern, limit: Self.pageSize)
             search.cursor = query["cursor"].flatMap { AvailableCursor($0) }
+            if let count = try Self.runLength(query) { (search.limit, search.isConsecutive) = (count, true) }
             let page = try await freeNumbers.find(search, caller: request.caller).value(request.site)
+            if search.isConsecutive, let first = page.items.first { model["runStart"] = first.description }
             let pressed = search.pattern.contains.map(\.description).joined()
             model["hint"] =
                 query["contains"].map { text in
@@ -113,6 +115,22 @@ struct FindPages: Sendable {
         ).resolved(freeNumbers)
     }
 
+    private static func runLength(_ values: FormValues) throws -> Int? {
+        try values.read("consecutive", "must be 1 to \(AvailableQuery.longestRun) numbers") { text in
+            Int(text).flatMap { (1...AvailableQuery.longestRun).contains($0) ? $0 : nil }
+        }
+    }
+
+    /// The order for the run that the page showed, or else for the selected numbers.
+    private static func order(_ form: FormValues) throws -> Order {
+        if let first = form["runStart"].flatMap({ TelephoneNumber(e164: $0) }), let count = try runLength(form) {
+            return Order(operation: .allocate, selection: .range(first: first, count: count), isAllOrNothing: true)
+        }
+        let numbers = Set(form.all("number").compactMap { TelephoneNumber(e164: $0) }).sorted()
+        guard !numbers.isEmpty else { throw Explanation.field("number", "is required. Select at least one number") }
+        return Order(operation: .allocate, selection: .numbers(numbers))
+    }
+
     private static func spelling(_ query: FormValues) throws -> NumberSpelling {
         do {
             return try NumberSpelling(
@@ -129,9 +147,7 @@ struct FindPages: Sendable {
     private func allocate(_ request: PageRequest) async throws -> Response {
         let search = request.ofPage(with: Set(Self.filters))
         return try await request.failing({ try await find(search, refusal: $0) }) {
-            let numbers = Set(request.form.all("number").compactMap { TelephoneNumber(e164: $0) }).sorted()
-            guard !numbers.isEmpty else { throw Explanation.field("number", "is required. Select at least one number") }
-            var order = Order(operation: .allocate, selection: .numbers(numbers))
+            var order = try Self.order(request.form)
             order.ocn = try request.ocn("ocn")
             let report = try await orderPages.run(order, request)
             return request.page(

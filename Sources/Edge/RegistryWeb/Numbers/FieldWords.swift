@@ -19,6 +19,7 @@ enum FieldWords {
     /// A field's label, or its name if it has no label.
     static func label(_ name: String) -> String {
         if let entry = byName[name] { return entry.label }
+        if let edit = TagEdit(rawValue: name) { return edit == .add ? "Tags to add" : "Tags to remove" }
         if PolicySetting.all.contains(where: { $0.name == name }) { return name }
         // The rows of a carrier's contacts have fields such as `contactMail0`.
         if let row = name.wholeMatch(of: /contact(Name|Mail|Phone)(\d)/), let index = Int(row.2) {

@@ -15,14 +15,14 @@ struct HoldingsActionPages: Sendable {
     /// The actions available for allocated numbers.
     static let operations: [Order.Operation] = [.update, .lock, .unlock, .suspend, .resume, .release]
 
-    /// The fields that can be set in bulk.
-    static func fields(_ caller: Caller?) -> [NumberField] {
-        [
+    /// The names of the fields that can be set in bulk, followed by those of the edits to single tags.
+    static func fields(_ caller: Caller?) -> [String] {
+        let fields: [NumberField] = [
             .cnam, .type, .businessClass, .locationZIP, .tags, .customer, .reference, .collect, .serviceIndicator, .otc,
             .rao,
             .bsp, .altSPID, .routingNumber,
         ]
-        .filter { $0.access != .own || caller?.ocn != nil }
+        return fields.filter { $0.access != .own || caller?.ocn != nil }.map(\.name) + TagEdit.allCases.map(\.rawValue)
     }
 
     private func act(_ request: PageRequest) async throws -> Response {

@@ -22,7 +22,7 @@ struct HoldingsPages: Sendable {
         var model: Model = [
             "areaCode": query["areaCode"] ?? "", "q": query["q"] ?? "", "block": query["block"] ?? "",
             "ocn": query["ocn"] ?? "", "reference": query["reference"] ?? "",
-            "customer": query["customer"] ?? "",
+            "customer": query["customer"] ?? "", "tagFilter": query["tag"] ?? "",
             "isAdministrator": request.caller?.role.isForAllCarriers ?? false,
             "states": Choices.model(NumberState.self, chosen: query["state"]).filter {
                 $0["value"] as? String != "available"
@@ -31,12 +31,20 @@ struct HoldingsPages: Sendable {
             "isFiltered": !query.keeping(Self.filterNames).query().isEmpty,
             "canChange": PageRoute.admits(request.caller, .operation(.importNumbers)),
         ]
-        model["filters"] = query.pairs.filter { Self.address.contains($0.name) }.map { pair -> Model in
-            ["name": pair.name, "value": pair.value]
+        func hidden(_ names: Set<String>) -> [Model] {
+            query.keeping(names).pairs.map { ["name": $0.name, "value": $0.value] }
         }
+        let columns = HoldingsColumns(request)
+        let view = query.keeping(Self.address).query(without: Table.place)
+        model["filters"] = hidden(Self.address)
+        model["keptFilters"] = hidden(Self.filterNames.union(["sort"]))
+        model["keptColumns"] = hidden([HoldingsColumns.parameter])
+        model["columnChoices"] = columns.choices
+        model["shows"] = columns.flags
+        model["viewLink"] = view.isEmpty ? "" : "/numbers?" + view
         model["operations"] = Order.Operation.menu(HoldingsActionPages.operations, chosen: request.form["operation"])
         model["fields"] = Choices.model(
-            HoldingsActionPages.fields(request.caller).map { ($0.name, FieldWords.label($0.name)) },
+            HoldingsActionPages.fields(request.caller).map { ($0, FieldWords.label($0)) },
             chosen: request.form["field"]
         ).map { choice in
             let kinds = [NumberField.customer.name: "customers", NumberField.altSPID.name: "carriers"]
@@ -56,6 +64,10 @@ struct HoldingsPages: Sendable {
             model["rows"] = entries.map { entry -> Model in
                 var row = request.site.rowModel(entry, now: request.now, caller: caller)
                 row["isTicked"] = ticked.contains(entry.record.number.description)
+                row["cells"] = columns.shown.filter(HoldingsColumns.additional.contains).map { field -> Model in
+                    let text = Self.text(field, entry, request.site, caller, request.now)
+                    return ["label": HoldingsColumns.title(field), "text": text ?? ""]
+                }
                 return row
             }
             let hasMore = list["more"] as? String != ""
@@ -69,32 +81,28 @@ struct HoldingsPages: Sendable {
     }
 
     /// All query parameters that the page accepts.
-    static let address = filterNames.union(Table.place).union(["sort"])
+    static let address = filterNames.union(Table.place).union(["sort", HoldingsColumns.parameter])
 
     private typealias Table = SortedList<Versioned<NumberRecord>>
 
     private static func table(_ request: PageRequest) -> Table {
         let (site, caller, now) = (request.site, request.caller, request.now)
-        func column(_ field: NumberField, _ title: String) -> Table.Column {
-            Table.Column(key: field.name, title: title) { text(field, $0, site, caller, now) ?? "" }
+        func column(_ field: NumberField) -> Table.Column {
+            let title = HoldingsColumns.title(field)
+            if field == .version { return Table.Column(title: title, style: "right") }
+            return Table.Column(key: field.name, title: title) { entry in
+                guard field == .customer else { return text(field, entry, site, caller, now) ?? "" }
+                guard let id = entry.record.customer, let caller else { return "" }
+                return site.customers.known(id, caller: caller)?.name ?? ""
+            }
         }
-        let customer = Table.Column(key: "customer", title: "Customer") { entry in
-            guard let id = entry.record.customer, let caller else { return "" }
-            return site.customers.known(id, caller: caller)?.name ?? ""
-        }
-        let owner =
-            caller?.role.isForAllCarriers ?? false
-            ? [column(.assignee, "Carrier")] : [customer, column(.reference, "Reference")]
         // A word search is sorted by the word that matched.
         let hasWords = request.query["q"]?.contains(where: \.isLetter) ?? false
         return Table(
             path: "/numbers",
             noun: "number",
             natural: hasWords ? "" : NumberField.number.name,
-            columns: [
-                column(.number, "Number"), column(.state, "Status"), column(.cnam, "Caller name"),
-                column(.location, "Location"),
-            ] + owner + [column(.type, "Type"), column(.updatedAt, "Updated"), .init(title: "Version", style: "right")]
+            columns: [column(.number)] + HoldingsColumns(request).shown.map(column)
         )
     }
 
@@ -124,12 +132,15 @@ struct HoldingsPages: Sendable {
             SearchText($0)
         }
         holdings.reference = values["reference"]
+        holdings.tag = values["tag"]
         if let text = values["customer"] { holdings.customer = try await request.customer(named: text) }
         return holdings
     }
 
     /// The names of the filters.
-    static let filterNames: Set<String> = ["ocn", "areaCode", "block", "state", "type", "q", "reference", "customer"]
+    static let filterNames: Set<String> = [
+        "ocn", "areaCode", "block", "state", "type", "q", "reference", "customer", "tag",
+    ]
 
     /// Streams every field of the matching numbers, in the format that imports accept.
     private func export(_ request: PageRequest) async throws -> Response {

@@ -37,7 +37,7 @@ struct OrderPages: Sendable {
             "operations": Order.Operation.menu(
                 Order.Operation.allCases,
                 chosen: form["operation"] ?? Order.Operation.allocate.rawValue
-            ), "allOrNothing": form.flag("allOrNothing"),
+            ), "allOrNothing": form.flag("allOrNothing"), "consecutive": form.flag("consecutive"),
             "isMatching": (form["how"] ?? "matching") == "matching", "isRange": form["how"] == "range",
             "isList": form["how"] == "list", "types": Choices.model(LineType.self, chosen: form["type"]),
         ]
@@ -108,11 +108,12 @@ struct OrderPages: Sendable {
             place.areaCode = try form.read("areaCode", "must be three digits, such as 212") { AreaCode($0) }
             do {
                 let pattern = try NumberPattern(contains: form["contains"] ?? "")
-                let query = AvailableQuery(
+                var query = AvailableQuery(
                     place: try place.resolved(freeNumbers),
                     pattern: pattern,
                     limit: 1_000
                 )
+                query.isConsecutive = form.flag("consecutive")
                 return .matching(query, count: try count(request))
             } catch let problem as Problem {
                 throw Explanation(problem)

@@ -17,6 +17,7 @@ struct NumberAllocate: AsyncParsableCommand {
               e164 number allocate +12125550123 --set cnam="JANE DOE" --set type=mobile
               e164 number allocate +12125550123 --ocn 9104
               e164 number allocate --count 10 --area-code 212
+              e164 number allocate --consecutive 10 --area-code 212
             """
     )
 
@@ -25,6 +26,9 @@ struct NumberAllocate: AsyncParsableCommand {
 
     @Option(help: "Allocate this many available numbers that match the search options.")
     var count: Int?
+
+    @Option(help: ArgumentHelp("Like --count, but allocate consecutive numbers, all or nothing.", valueName: "count"))
+    var consecutive: Int?
 
     @OptionGroup(title: "Search (with --count)") var search: SearchOptions
 
@@ -41,22 +45,29 @@ struct NumberAllocate: AsyncParsableCommand {
     @OptionGroup(title: "Output") var output: OutputOptions
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
+    /// How many numbers the registry picks.
+    private var quantity: Int? { count ?? consecutive }
+
     func validate() throws {
-        guard numbers.isEmpty != (count == nil) else {
+        guard count == nil || consecutive == nil else {
+            throw ValidationError("Specify either --count or --consecutive.")
+        }
+        guard numbers.isEmpty != (quantity == nil) else {
             throw ValidationError("Specify either phone numbers or --count.")
         }
         guard
-            count == nil || search.areaCode != nil || search.block != nil || search.near != nil
+            quantity == nil || search.areaCode != nil || search.block != nil || search.near != nil
                 || search.zip != nil || search.place != nil
         else {
-            throw ValidationError("--count requires --area-code, --block, --near, --zip or --place.")
+            let option = count == nil ? "--consecutive" : "--count"
+            throw ValidationError("\(option) requires --area-code, --block, --near, --zip or --place.")
         }
     }
 
     func run() async throws {
         let numbers = try NumberArguments.expanded(numbers)
         try await client.run(change: dryRun.apply) { client in
-            if count == nil, numbers.count == 1 {
+            if quantity == nil, numbers.count == 1 {
                 let values = JSONValue.object(try fields.members())
                 let record = try await client.v1.numbers.allocate(numbers[0], id: request.id) {
                     $0 = Model(unchecked: values)
@@ -73,17 +84,12 @@ struct NumberAllocate: AsyncParsableCommand {
         let values = JSONValue.object(try fields.members())
         let response = try await client.v1.orders.place(id: request.id) {
             $0.operation = .allocate
-            $0.numbers = count == nil ? numbers : nil
-            $0.matching = count.map { count in
-                Model {
-                    $0.count = count
-                    $0.filters = search.filters
-                }
-            }
+            $0.numbers = quantity == nil ? numbers : nil
+            $0.matching = quantity.map { search.matching($0, isConsecutive: consecutive != nil) }
             $0[text: \.ocn] = ocn
             $0[json: \.fields] = values
             $0.allOrNothing = allOrNothing
         }
-        try await OrderFollower(client: client, output: output).show(response, wanted: count ?? numbers.count)
+        try await OrderFollower(client: client, output: output).show(response, wanted: quantity ?? numbers.count)
     }
 }

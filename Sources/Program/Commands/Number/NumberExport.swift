@@ -25,8 +25,11 @@ struct NumberExport: AsyncParsableCommand {
 
     @OptionGroup(title: "Filters") var holdings: HoldingsOptions
 
-    @Option(help: ArgumentHelp("A comma-separated list of fields to export.", valueName: "names"))
-    var fields: String?
+    @Option(
+        help: ArgumentHelp("A comma-separated list of fields to export.", valueName: "names"),
+        transform: NumberCommand.fields(named:)
+    )
+    var fields: [String]?
 
     @Option(help: ArgumentHelp("Write to this file instead of standard output.", valueName: "file"))
     var file: String?
@@ -45,17 +48,11 @@ struct NumberExport: AsyncParsableCommand {
 
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
-    private var columns: [String] {
-        fields.map { $0.split(separator: ",").map(String.init) } ?? NumberTable.columns
-    }
+    private var columns: [String] { fields ?? NumberTable.columns }
 
     func validate() throws {
         guard format != .table else { throw ValidationError("--format must be csv, json or xlsx.") }
         guard format != .xlsx || file != nil else { throw ValidationError("--format xlsx requires --file.") }
-        let unknown = columns.filter { !NumberTable.columns.contains($0) }
-        guard unknown.isEmpty else {
-            throw ValidationError("Unknown field in --fields: \(unknown.joined(separator: ", ")).")
-        }
     }
 
     func run() async throws {

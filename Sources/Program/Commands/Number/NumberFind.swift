@@ -67,6 +67,15 @@ struct SearchOptions: ParsableArguments {
             $0.endsWith = endsWith
         }
     }
+
+    /// The selection of an order for `count` numbers that match.
+    func matching(_ count: Int, isConsecutive: Bool) -> Model<API.OrderSearch> {
+        Model {
+            $0.count = count
+            $0.filters = filters
+            if isConsecutive { $0.consecutive = true }
+        }
+    }
 }
 
 /// `e164 number find`.
@@ -81,6 +90,7 @@ struct NumberFind: AsyncParsableCommand {
 
             Examples:
               e164 number find --area-code 212 --limit 5
+              e164 number find --area-code 212 --consecutive 10
               e164 number find --near 40.71,-74.01 --ends-with CAFE
               e164 number find --place "Beverly Hills" --area-code 424
             """
@@ -99,6 +109,9 @@ struct NumberFind: AsyncParsableCommand {
     @Option(help: "The maximum number of results.")
     var limit = 20
 
+    @Option(help: ArgumentHelp("Find the first run of this many consecutive numbers.", valueName: "count"))
+    var consecutive: Int?
+
     @OptionGroup(title: "Output") var output: OutputOptions
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
@@ -109,15 +122,24 @@ struct NumberFind: AsyncParsableCommand {
 
     func validate() throws {
         guard (1...100_000).contains(limit) else { throw ValidationError("--limit must be from 1 to 100000") }
+        guard (1...1_000).contains(consecutive ?? 1) else {
+            throw ValidationError("--consecutive must be from 1 to 1000")
+        }
     }
 
     func run() async throws {
         try await client.run { client in
-            let pages = client.v1.search.available.pages(limit: limit) {
+            let pages = client.v1.search.available.pages(limit: consecutive ?? limit) {
                 $0.filters = search.filters
                 $0[text: \.ocn] = ocn
+                $0.consecutive = consecutive
             }
-            try await RecordPrinter("number", columns: columns, output).list(pages)
+            let printer = RecordPrinter("number", columns: columns, output)
+            guard consecutive != nil else { return try await printer.list(pages) }
+            // One run is the whole answer, so don't suggest a higher limit.
+            try await printer.list { body in
+                for try await page in pages { try body(page.items.map(\.json)) }
+            }
         }
     }
 }

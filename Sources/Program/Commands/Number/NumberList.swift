@@ -27,6 +27,9 @@ struct HoldingsOptions: ParsableArguments {
     )
     var customer: String?
 
+    @Option(help: ArgumentHelp("Include only numbers that have exactly this tag.", valueName: "tag"))
+    var tag: String?
+
     var filters: Model<API.NumberFilters> {
         Model {
             $0[text: \.ocn] = ocn
@@ -36,6 +39,7 @@ struct HoldingsOptions: ParsableArguments {
             $0[text: \.type] = type
             $0.reference = reference
             $0.customer = customer
+            $0.tag = tag
         }
     }
 }
@@ -48,8 +52,9 @@ struct NumberList: AsyncParsableCommand {
         discussion: """
             The list is read from a single node, so it may be slightly out of date.
 
-            Example:
+            Examples:
               e164 number list --area-code 212 --state aging
+              e164 number list --tag fax --fields number,cnam,tags
             """
     )
 
@@ -71,6 +76,15 @@ struct NumberList: AsyncParsableCommand {
     )
     var asOf: String?
 
+    @Option(
+        help: ArgumentHelp(
+            "The comma-separated fields to show as columns. JSON output always has every field.",
+            valueName: "names"
+        ),
+        transform: NumberCommand.fields(named:)
+    )
+    var fields: [String]?
+
     @OptionGroup var list: ListOptions
     @OptionGroup(title: "Output") var output: OutputOptions
     @OptionGroup(title: "Cluster") var client: ClientOptions
@@ -83,7 +97,7 @@ struct NumberList: AsyncParsableCommand {
                 $0.filters = filters
                 $0[text: \.asOf] = asOf
             }
-            try await RecordPrinter("number", columns: NumberCommand.columns, output).list(pages)
+            try await RecordPrinter("number", columns: fields ?? NumberCommand.columns, output).list(pages)
         }
     }
 }

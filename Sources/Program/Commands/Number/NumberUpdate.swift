@@ -15,6 +15,7 @@ struct NumberUpdate: AsyncParsableCommand {
             Examples:
               e164 number update +12125550123 --set cnam="JOHN DOE" --set location_zip=10025
               e164 number update +12125550123 --clear notes --if-version 3
+              e164 number update +12125550123 --add-tag audit --remove-tag fax
               e164 number update +12125550123 --certificate chain.pem
             """
     )
@@ -23,6 +24,7 @@ struct NumberUpdate: AsyncParsableCommand {
     var number: String
 
     @OptionGroup var fields: FieldOptions
+    @OptionGroup var tags: TagOptions
 
     @Option(
         help: ArgumentHelp(
@@ -39,14 +41,17 @@ struct NumberUpdate: AsyncParsableCommand {
     @OptionGroup var options: ChangeOptions
 
     func validate() throws {
-        guard !fields.assignments.isEmpty || !clear.isEmpty || certificate != nil else {
-            throw ValidationError("Specify what to change with --set, --clear or --certificate.")
+        guard !fields.assignments.isEmpty || !tags.members.isEmpty || !clear.isEmpty || certificate != nil else {
+            throw ValidationError(
+                "Specify what to change with --set, --clear, --add-tag, --remove-tag or --certificate."
+            )
         }
     }
 
     func run() async throws {
         let chain = try certificate.map { [JSONValue.Member("certificate", .string(try CertificateFile.read($0)))] }
-        let members = try fields.members() + clear.map { JSONValue.Member($0, .null) } + (chain ?? [])
+        let cleared = clear.map { JSONValue.Member($0, .null) }
+        let members = try fields.members() + tags.members + cleared + (chain ?? [])
         try await options.run { client in
             let record = try await options.send(client.v1.numbers.update, number) {
                 $0 = Model(unchecked: .object(members))

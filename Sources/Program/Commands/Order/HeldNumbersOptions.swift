@@ -22,6 +22,9 @@ struct HeldNumbersOptions: ParsableArguments {
     @Option(help: ArgumentHelp("Select the numbers of the customer with this ID or reference.", valueName: "customer"))
     var customer: String?
 
+    @Option(help: ArgumentHelp("Select numbers that have exactly this tag.", valueName: "tag"))
+    var tag: String?
+
     var isGiven: Bool { all || filters != Model() }
 
     var filters: Model<API.NumberFilters> {
@@ -31,6 +34,7 @@ struct HeldNumbersOptions: ParsableArguments {
             $0.text = text
             $0.reference = reference
             $0.customer = customer
+            $0.tag = tag
         }
     }
 }

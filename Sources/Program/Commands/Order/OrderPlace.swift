@@ -21,6 +21,7 @@ struct OrderPlace: AsyncParsableCommand {
               e164 order place release --block 1212736-1
               e164 order place suspend --state assigned --text overdue --dry-run
               e164 order place update --file numbers.csv --set type=mobile
+              e164 order place update --tag fax --add-tag audit
             """
     )
 
@@ -34,6 +35,9 @@ struct OrderPlace: AsyncParsableCommand {
 
     @Option(help: "How many numbers to include in the order.")
     var count: Int?
+
+    @Option(help: ArgumentHelp("Like --count, but allocate consecutive numbers, all or nothing.", valueName: "count"))
+    var consecutive: Int?
 
     @OptionGroup(title: "Search (with --count, without --range)") var search: SearchOptions
 
@@ -54,6 +58,7 @@ struct OrderPlace: AsyncParsableCommand {
     var ocn: String?
 
     @OptionGroup var fields: FieldOptions
+    @OptionGroup var tags: TagOptions
     @OptionGroup(title: "With lock and unlock") var locks: LockOptions
 
     @Flag(help: "Show what would happen without making changes.")
@@ -74,6 +79,9 @@ struct OrderPlace: AsyncParsableCommand {
         guard OrderPlace.operations.contains(operation) else {
             throw ValidationError("The operation must be one of " + OrderPlace.operations.joined(separator: ", "))
         }
+        guard consecutive == nil || (operation == "allocate" && count == nil && range == nil && file == nil) else {
+            throw ValidationError("--consecutive is only for `allocate`, without --count, --range or --file.")
+        }
         if let range, count == nil, (try? NumberRange(range)) == nil {
             throw ValidationError("--range requires --count, unless it is a range such as 2125550100-0199.")
         }
@@ -83,12 +91,12 @@ struct OrderPlace: AsyncParsableCommand {
         guard !isByFilters || (operation != "allocate" && range == nil && count == nil) else {
             throw ValidationError(
                 """
-                --all, --state, --type, --text, --reference and --customer select numbers that a carrier already \
-                holds. These options can't be used with --range, --count or the `allocate` operation.
+                --all, --state, --type, --text, --tag, --reference and --customer select numbers that a carrier \
+                already holds. These options can't be used with --range, --count or the `allocate` operation.
                 """
             )
         }
-        guard file != nil || isByFilters || range != nil || count != nil || search.block != nil else {
+        guard file != nil || isByFilters || range != nil || (count ?? consecutive) != nil || search.block != nil else {
             throw ValidationError(
                 "Select numbers with --range and --count, --block, --file, or --count and a search option."
             )
@@ -104,7 +112,7 @@ struct OrderPlace: AsyncParsableCommand {
             if let listed { return try await placeList(listed, client) }
             let order = try order()
             let response = try await client.v1.orders.place(id: request.id) { $0 = order }
-            try await OrderFollower(client: client, output: output).show(response, wanted: count)
+            try await OrderFollower(client: client, output: output).show(response, wanted: count ?? consecutive)
         }
     }
 
@@ -122,7 +130,7 @@ struct OrderPlace: AsyncParsableCommand {
 
     /// The order without its selection of numbers.
     private func action() throws -> Model<API.Order> {
-        let fields = try fields.members()
+        let fields = try fields.members() + tags.members
         return Model {
             $0[text: \.operation] = operation
             $0[text: \.ocn] = isByFilters ? nil : ocn
@@ -136,14 +144,14 @@ struct OrderPlace: AsyncParsableCommand {
 
     private func order() throws -> Model<API.Order> {
         var order = try action()
-        switch (range, count) {
+        switch (range, count ?? consecutive) {
         case (.some(let text), nil):
             let numbers = try NumberArguments.expanded([text])
             order.range = Model { ($0.first, $0.count) = (numbers[0], numbers.count) }
         case (.some(let first), .some(let count)):
             order.range = Model { ($0.first, $0.count) = (first, count) }
         case (nil, .some(let count)):
-            order.matching = Model { ($0.count, $0.filters) = (count, search.filters) }
+            order.matching = search.matching(count, isConsecutive: consecutive != nil)
         case (nil, nil) where isByFilters:
             var filters = held.filters
             filters[text: \.ocn] = ocn

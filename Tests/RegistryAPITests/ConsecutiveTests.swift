@@ -1,0 +1,80 @@
+import Formats
+import HTTPTypes
+import Numbering
+import Registry
+import RegistryTestSupport
+import Testing
+import Wire
+
+@Suite("Runs of consecutive numbers")
+struct ConsecutiveTests {
+    private let api: APIFixture
+
+    init() async throws {
+        api = try await APIFixture()
+        for line in [1003, 1010, 1018] { try await take(line) }
+    }
+
+    private func take(_ line: Int) async throws {
+        try await api.must(.post, "/v1/numbers/+1212220\(line)/allocate", as: api.core.telnyxToken, "{}")
+    }
+
+    private func order(_ count: Int = 10, _ more: String = "") async throws -> JSONValue {
+        let matching = #"{"block": "1212220-1", "count": \#(count), "consecutive": true}"#
+        let body = #"{"operation": "allocate", "matching": \#(matching)\#(more)}"#
+        return try await api.ask(.post, "/v1/orders", as: api.core.verizonToken, body, key: "run").json ?? .null
+    }
+
+    private func lines(_ rows: JSONValue?) -> [Int] {
+        (rows?.elements ?? []).compactMap { Int($0["number"]?.string?.suffix(4) ?? "") }
+    }
+
+    private func state(_ line: Int) async throws -> String {
+        try await api.ask(.get, "/v1/numbers/+1212220\(line)/state").text
+    }
+
+    @Test("A search finds the first run, or nothing")
+    func find() async throws {
+        let path = "/v1/available?block=1212220-1&consecutive="
+        #expect(lines(try await api.ask(.get, path + "10")["items"]) == Array(1019...1028))
+        #expect(lines(try await api.ask(.get, path + "7")["items"]) == Array(1011...1017))
+        #expect(try await api.ask(.get, path + "990")["items"] == .array([]))
+    }
+
+    @Test("An order takes the first run, and its retry takes no other")
+    func allocate() async throws {
+        #expect(lines(try await order(10, #", "dryRun": true"#)["results"]) == Array(1019...1028))
+        #expect(try await state(1019) == "available")
+        for _ in 0..<2 {
+            let report = try await order()
+            #expect(lines(report["results"]) == Array(1019...1028) && report["counts"]?["done"] == .number("10"))
+        }
+        #expect(try await state(1029) == "available")
+    }
+
+    @Test("An order takes nothing if no run is long enough, or if it would be a job")
+    func refused() async throws {
+        #expect(try await order(990)["field"] == "count")
+        #expect(try await order(1_001)["field"] == "consecutive")
+        #expect(try await order(10, #", "job": true"#)["field"] == "consecutive")
+        #expect(try await state(1019) == "available")
+    }
+
+    /// The order checks its numbers in ascending order and waits at 1024, so it has checked 1021 and not yet 1027.
+    @Test(
+        "An order that loses a race takes another run",
+        arguments: [(1021, 1029, "aging"), (1027, 1028, "available")]
+    )
+    func race(lost: Int, start: Int, leftBehind: String) async throws {
+        let key = RegisterKeys.key(RegistryFixture.number("+12122201024"))
+        api.core.registers.pause(key)
+        async let placed = order()
+        await api.core.registers.arrival(key)
+        try await take(lost)
+        api.core.registers.resume(key)
+        let report = try await placed
+        #expect(lines(report["results"]) == Array(start..<start + 10) && report["counts"]?["done"] == .number("10"))
+        #expect(try await state(1019) == leftBehind)
+        #expect(lines(try await order()["results"]) == Array(start..<start + 10))
+    }
+}
