@@ -48,7 +48,7 @@ struct ManyNumbersTests {
             return ["disconnected", "isDisconnected"].map { reply["items"]?.elements?.first?[$0] }
         }
         // The number was allocated on January 31.
-        #expect(try await answer(since: "2026-01-30") == ["no-data", false])
+        #expect(try await answer(since: "2026-01-30") == ["no-data", .none])
         #expect(try await answer(since: "2026-01-31") == ["no", false])
         api.core.clock.advance(days: 1)
         let release = RegistryFixture.request("release", api.core.verizonCaller)
@@ -66,7 +66,7 @@ struct ManyNumbersTests {
         let items = try #require(reply["items"]?.elements)
         #expect(items.map { $0["state"] } == [.string("assigned"), .string("available"), nil, .string("assigned")])
         #expect(items[0]["number"] == .string("+12122200123") && items[0]["ocn"] == .string("9104"))
-        #expect(items[0]["obstacles"] == .array([]) && items[0]["isDisconnected"] == .bool(false))
+        #expect(items[0]["obstacles"] == .array([]) && items[0]["disconnected"] == "no-data")
         #expect(items[1]["obstacles"] == .array([.string("not-assigned")]))
         #expect(items[2]["number"] == .string("--") && items[2]["code"] == .string("number"))
         #expect(items[2]["detail"] == .string("This is not a telephone number."))

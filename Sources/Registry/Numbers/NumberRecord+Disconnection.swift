@@ -28,3 +28,8 @@ extension NumberRecord {
         return aging
     }
 }
+
+extension DisconnectionAnswer {
+    /// The answer as a Boolean, or `nil` if there is no data.
+    public var isDisconnected: Bool? { self == .yes ? true : self == .no ? false : nil }
+}

@@ -43,7 +43,7 @@ struct LookUpController: Controller {
                 $0.assignee = finding.ocn.flatMap(records.tables.company)
                 $0.type = finding.type
                 $0.obstacles = finding.obstacles.map { Problem(refused: $0).code.rawValue }
-                $0.isDisconnected = finding.disconnected.map { $0 == .yes }
+                $0.isDisconnected = finding.disconnected?.isDisconnected
                 $0.disconnected = finding.disconnected
                 guard let problem = finding.refusal.map({ Problem(refused: $0) }) else { return }
                 $0.code = problem.code.rawValue

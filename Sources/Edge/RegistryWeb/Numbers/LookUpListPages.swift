@@ -109,7 +109,7 @@ struct LookUpListPages: Sendable {
                 finding.number.description, finding.state?.rawValue ?? "", finding.ocn?.description ?? "",
                 finding.ocn.flatMap { site.records.tables.company(of: $0) } ?? "", finding.type?.rawValue ?? "",
                 finding.obstacles.map { Problem(refused: $0).code.rawValue }.joined(separator: ", "),
-                finding.disconnected.map { $0 == .yes ? "yes" : "no" } ?? "",
+                (finding.disconnected?.isDisconnected).map { $0 ? "yes" : "no" } ?? "",
                 finding.refusal.map { reason(Problem(refused: $0)) } ?? "", finding.disconnected?.rawValue ?? "",
             ]
         }
