@@ -60,6 +60,39 @@ struct ConsecutiveTests {
         #expect(try await state(1019) == "available")
     }
 
+    @Test("A retry does not report a run as allocated after the order gave it up")
+    func givenUp() async throws {
+        let key = RegisterKeys.key(RegistryFixture.number("+12122201024"))
+        api.core.registers.pause(key)
+        // No other run in the block is this long.
+        async let placed = order(981)
+        await api.core.registers.arrival(key)
+        try await api.must(.post, "/v1/numbers/+12122201021/reserve", as: api.core.telnyxToken, #"{"days": 1}"#)
+        api.core.registers.resume(key)
+        #expect(try await placed["state"] == "undone")
+        api.core.clock.advance(days: 2)
+        #expect(try await order(981)["state"] == "undone")
+    }
+
+    @Test("A run is found whole wherever a page's work ends", arguments: Array(stride(from: 160, to: 260, by: 11)))
+    func paging(steps: Int) async throws {
+        var limits = RegistryFixture.limits
+        limits.searchSteps = steps
+        let core = try await RegistryFixture(limits: limits)
+        let world = try await CustomerWorld(core)
+        let taken = stride(from: 1000, through: 1096, by: 8).map { RegistryFixture.number("+1212220\($0)") }
+        let others = Order(operation: .allocate, selection: .numbers(taken))
+        _ = try await core.registry.orders.place(others, world.request(core.telnyxCaller))
+        var query = AvailableQuery(place: .block(RegistryFixture.block("1212220-1")), limit: 10)
+        query.isConsecutive = true
+        var found: [TelephoneNumber] = []
+        for _ in 0..<20 where found.isEmpty {
+            let page = try world.value(await core.registry.freeNumbers.find(query, caller: nil))
+            (found, query.cursor) = (page.items, page.next)
+        }
+        #expect(found.map(\.value) == Array(12_122_201_097...12_122_201_106))
+    }
+
     /// The order checks its numbers in ascending order and waits at 1024, so it has checked 1021 and not yet 1027.
     @Test(
         "An order that loses a race takes another run",

@@ -145,11 +145,7 @@ public final class Orders: Sendable {
     /// Releases the numbers that an order allocated. Like any other released numbers, these numbers then enter the
     /// aging period.
     func undone(_ results: [OrderReport.Result], _ request: RegistryRequest) async -> [OrderReport.Result] {
-        var request = request
-        // A request ID can identify only one change to a record, so the rollback needs its own ID.
-        request.id = RequestID(request.id.text.prefix(RequestID.maximumLength - 5) + ".undo") ?? request.id
-        request.expectedVersion = nil
-        let context = records.context(request)
+        let context = rollbackContext(request)
         let done = results.filter(\.outcome.isDone)
         let answers = await records.run(done.map { numbers.releaseCommand($0.number, context: context) })
         var released: Set<TelephoneNumber> = []
@@ -160,6 +156,14 @@ public final class Orders: Sendable {
             guard result.outcome.isDone else { return result }
             return .init(number: result.number, outcome: released.contains(result.number) ? .released : .unknown)
         }
+    }
+
+    func rollbackContext(_ request: RegistryRequest) -> CommandContext {
+        var request = request
+        // A request ID can identify only one change to a record, so the rollback needs its own ID.
+        request.id = RequestID(request.id.text.prefix(RequestID.maximumLength - 5) + ".undo") ?? request.id
+        request.expectedVersion = nil
+        return records.context(request)
     }
 
     // MARK: - Numbers that the registry picks
