@@ -35,8 +35,9 @@ extension Orders {
             guard plan.numbers.count > tried.count else { break }
             let run = Array(plan.numbers.suffix(count))
             let results = await decide(try await items(order, run, request))
-            // A number with an unknown outcome may be allocated, so the run is kept for a retry to complete.
             guard results.contains(where: \.outcome.isRejected) || wasGivenUp(run, request) else {
+                // A number with an unknown outcome may be allocated, so the run is kept for a retry to complete.
+                guard results.allSatisfy(\.outcome.isDone) else { throw .unknown }
                 return OrderReport(state: .done, results: results)
             }
             for result in results {
@@ -50,18 +51,6 @@ extension Orders {
         }
         guard let failure else { throw Self.noRun(of: count) }
         return failure
-    }
-
-    /// Whether an earlier attempt released any of the run. Those allocations still count as done in a retry, and the
-    /// number that was lost may be available again.
-    private func wasGivenUp(_ run: [TelephoneNumber], _ request: RegistryRequest) -> Bool {
-        let context = rollbackContext(request)
-        return run.contains { number in
-            let release = numbers.releaseCommand(number, context: context)
-            let known = records.local(release.key, as: NumberRecord.self)
-            if case .repeated = release.decide(known?.record, known?.version ?? 0) { return true }
-            return false
-        }
     }
 
     /// Picks a run and checks it with a quorum. Giving up a run leaves its numbers aging, so a run that only looks

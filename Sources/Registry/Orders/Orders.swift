@@ -90,7 +90,9 @@ public final class Orders: Sendable {
             if isRefused { return OrderReport(state: .notDone, results: trial.map(\.skipped)) }
         }
         let results = await decide(items)
-        guard order.isAllOrNothing, order.operation == .allocate, !results.allSatisfy(\.outcome.isDone) else {
+        guard order.isAllOrNothing, order.operation == .allocate,
+            !results.allSatisfy(\.outcome.isDone) || wasGivenUp(numbers, request)
+        else {
             return OrderReport(state: .done, results: results)
         }
         return OrderReport(state: .undone, results: await undone(results, request))
@@ -216,12 +218,26 @@ public final class Orders: Sendable {
             results[number].map { OrderReport.Result(number: number, outcome: $0) }
         }
         let hits = all.filter { !$0.outcome.isRejected }
-        guard order.isAllOrNothing, hits.count < count || !hits.allSatisfy(\.outcome.isDone) else {
+        guard order.isAllOrNothing,
+            hits.count < count || !hits.allSatisfy(\.outcome.isDone) || wasGivenUp(plan.numbers, request)
+        else {
             // Numbers that other callers allocated first have been replaced, so report the failures for those numbers
             // only if no allocation succeeded.
             return OrderReport(state: .done, results: hits.isEmpty ? all : hits)
         }
         return OrderReport(state: .undone, results: await undone(all, request))
+    }
+
+    /// Whether an earlier attempt released any of the numbers. Those allocations still count as done in a retry, and the
+    /// number that was lost may be available again.
+    func wasGivenUp(_ ordered: [TelephoneNumber], _ request: RegistryRequest) -> Bool {
+        let context = rollbackContext(request)
+        return ordered.contains { number in
+            let release = numbers.releaseCommand(number, context: context)
+            let known = records.local(release.key, as: NumberRecord.self)
+            if case .repeated = release.decide(known?.record, known?.version ?? 0) { return true }
+            return false
+        }
     }
 
     func pick(

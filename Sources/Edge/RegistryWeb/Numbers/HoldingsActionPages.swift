@@ -44,7 +44,9 @@ struct HoldingsActionPages: Sendable {
     }
 
     /// The form fields that are not filters.
-    private static let own: Set<String> = ["token", "request", "number", "all", "operation", "field", "value", "run"]
+    private static let own: Set<String> = [
+        "token", "request", "number", "all", "allTagged", "operation", "field", "value", "run",
+    ]
 
     private static func order(_ request: PageRequest) async throws -> Order {
         let form = request.form
@@ -52,7 +54,8 @@ struct HoldingsActionPages: Sendable {
             throw Explanation.field("operation", "must be selected from the list")
         }
         let selection: Order.Selection
-        if form.flag("all") {
+        // An older node ignores a tag filter, and would select more numbers if the checkbox had its usual name.
+        if form.flag("all") || form.flag("allTagged") {
             selection = .holdings(try await HoldingsPages.filters(form, request, limit: 1))
         } else {
             let numbers = form.all("number").compactMap { TelephoneNumber(e164: $0) }
