@@ -12,23 +12,39 @@ struct AliasTests {
         ("number @", "take-over", "migrate"),
         ("report @", "utilisation", "utilization"),
         ("port order @", "move", "reschedule"),
+        ("block @", "add", "grant"),
+        ("block @", "edit", "transfer"),
+        ("block @", "refuse", "request reject"),
+        ("account @", "edit", "update"),
+        ("area @", "edit", "update"),
+        ("customer @", "edit", "update"),
+        ("hook @", "edit", "update"),
+        ("key @", "edit", "update"),
+        ("ocn @", "edit", "update"),
+        ("contact @", "set", "update"),
+        ("policy @", "set", "update"),
+        ("ocn identity-provider @", "set", "update"),
+        ("account @", "forget-identity", "remove-identity"),
+        ("port @", "hand-over", "transfer"),
+        ("port reversal @", "decline", "reject"),
+        ("port reversal @", "withdraw", "cancel"),
     ]
 
     static let options: [Rename] = [
         ("number find @ BELLEVUE", "--rate-centre", "--rate-center"),
         ("port resubmit +12125550123 @ 2026-12-24", "--authorised", "--loa-date"),
         ("block update 1212736-1 @ +12127360000", "--routing-number", "--lrn"),
-        ("block request --area-code 212 --for growth @", "--whole-code", "--co-code"),
+        ("block request add --area-code 212 --for growth @", "--whole-code", "--co-code"),
         ("cluster add my-cluster d.example.net @ 60", "--patience", "--wait-timeout"),
         ("login @ jane@a.example", "--mail", "--email"),
-        ("contact set +12125550123 @ jane@a.example", "--mail", "--email"),
+        ("contact update +12125550123 @ jane@a.example", "--mail", "--email"),
         ("customer add Acme --contact Jane @ jane@a.example", "--mail", "--email"),
-        ("ocn identity-provider set 9104 @ a.example", "--mail-domain", "--email-domain"),
-        ("ocn identity-provider set 9104 @", "--without-mail-domains", "--without-email-domains"),
+        ("ocn identity-provider update 9104 @ a.example", "--mail-domain", "--email-domain"),
+        ("ocn identity-provider update 9104 @", "--without-mail-domains", "--without-email-domains"),
     ]
 
     private static func words(_ line: String, with name: String) -> [String] {
-        line.split(separator: " ").map { $0 == "@" ? name : String($0) }
+        line.split(separator: " ").flatMap { $0 == "@" ? name.components(separatedBy: " ") : [String($0)] }
     }
 
     @Test("An old command name selects the renamed command", arguments: commands)
@@ -36,6 +52,44 @@ struct AliasTests {
         let (status, help) = try ProgramHelp.run(Self.words(line, with: old) + ["--help"])
         let usage = "USAGE: e164 " + Self.words(line, with: new).joined(separator: " ")
         #expect(status == 0 && help.contains(usage), "\(help)")
+        #expect(try ProgramHelp.run(["help"] + Self.words(line, with: old)).output.contains(usage))
+    }
+
+    @Test("Help shows one verb for each meaning, and no option that should be a subcommand")
+    func verbs() throws {
+        let retired: Set = [
+            "edit", "set", "change", "modify", "refuse", "decline", "deny", "withdraw", "delete", "forget", "get",
+            "view", "hand-over", "move",
+        ]
+        for command in try ProgramHelp.load().leaves {
+            let words = command.path.components(separatedBy: " ")
+            let starts = words.map { String($0.prefix { $0 != "-" }) }
+            #expect(retired.isDisjoint(with: words + starts), "\(command.path)")
+            #expect(command.aliases.isEmpty, "\(command.path): put former names in FormerCommands")
+            #expect(command.visibleOptions.isDisjoint(with: ["--list", "--show", "--withdraw"]), "\(command.path)")
+        }
+    }
+
+    @Test("The released forms of `block request` do what its subcommands do")
+    func blockRequests() async throws {
+        let cluster = try TestCluster(count: 1)
+        defer { cluster.stopAllAndRemove() }
+        try await cluster.startAll()
+        try await NumberWriter.prepare(cluster)
+        func block(_ words: String) async throws -> String {
+            let result = try await cluster.run(["block"] + words.components(separatedBy: " "), at: [1])
+            try #require(result.status == 0, "\(words): \(result.text)")
+            return result.text.trimmingCharacters(in: .newlines)
+        }
+        let first = try await block("request --area-code 212 --for list --ocn 9104 --quiet")
+        let second = try await block("request add --area-code 212 --for growth --ocn 9104 --quiet")
+        #expect(try await block("request --withdraw \(first)").contains("withdrawn"))
+        #expect(try await block("refuse \(second) --reason unused").contains("refused"))
+        for (old, new) in [("--list", "list"), ("--show \(first)", "show \(first)")] {
+            let expected = try await block("request \(new)")
+            #expect(expected.contains(first))
+            #expect(try await block("request \(old)") == expected)
+        }
     }
 
     @Test("Both names of an option parse, and help shows only the new one", arguments: options)

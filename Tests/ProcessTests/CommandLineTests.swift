@@ -61,14 +61,14 @@ struct CommandLineTests {
         let without = [
             "demo", "simulate", "node", "cluster create", "bench", "login", "logout", "account invite",
             "account password", "route-server",
-            "number import", "number migrate", "block import", "area import", "ocn import", "contact set",
+            "number import", "number migrate", "block import", "area import", "ocn import", "contact update",
             "cluster certificate renew", "cluster add", "cluster replace", "cluster promote", "cluster remove",
             "cluster restore", "ocn identity-provider test",
         ]
         let changing = [
             "allocate", "update", "reserve", "release", "reclaim", "suspend", "resume", "lock", "unlock",
             "intermediate",
-            "administrative", "quarantine", "place", "grant", "transfer", "donate", "edit", "activate", "deactivate",
+            "administrative", "quarantine", "place", "grant", "transfer", "donate", "activate", "deactivate",
             "open",
             "close", "disable", "enable", "revoke",
         ]
@@ -76,6 +76,8 @@ struct CommandLineTests {
             if !without.contains(where: { command.path.hasPrefix($0) }) {
                 #expect(command.options.contains("--format"), "e164 \(command.path) has no --format")
             }
+            // This only sends a code. The contact changes when it is verified.
+            if command.path == "contact update" { continue }
             if let verb = command.path.split(separator: " ").last, changing.contains(String(verb)) {
                 #expect(command.options.contains("--dry-run"), "e164 \(command.path) has no --dry-run")
             }

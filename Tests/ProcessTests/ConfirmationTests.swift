@@ -12,9 +12,9 @@ struct ConfirmationTests {
     private static let harmless = [
         "demo", "simulate", "bench", "node", "route-server", "doctor", "login", "logout", "whoami", "report",
         "number allocate", "number reserve", "number resume", "number administrative", "port dispute", "port restore",
-        "port resubmit", "port reversal decline", "port reversal withdraw", "contact set", "contact verify",
+        "port resubmit", "port reversal reject", "port reversal cancel", "contact update", "contact verify",
         "customer add",
-        "customer ports", "block request", "block refuse", "block grant", "ocn activate", "ocn contacts",
+        "customer ports", "block request", "block grant", "ocn activate", "ocn contacts",
         "ocn certificate add", "area open", "account add", "account enable", "account password", "key add", "hook add",
         "hook deliveries", "hook resend", "account invite", "merger stop",
     ]

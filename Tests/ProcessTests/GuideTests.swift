@@ -19,7 +19,7 @@ struct GuideTests {
     private static func isOthers(_ path: String) -> Bool {
         [
             "port ", "cluster ", "bench ", "area import", "ocn import", "doctor", "message ", "hook ",
-            "ocn certificate ", "ocn identity-provider ", "account forget-identity",
+            "ocn certificate ", "ocn identity-provider ", "account remove-identity",
             "account remove-passkeys", "erase ", "policy ", "merger ",
         ].contains { path.hasPrefix($0) }
     }

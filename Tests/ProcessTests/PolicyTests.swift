@@ -23,10 +23,10 @@ struct PolicyTests {
 
         // The cluster remembers the file and the version of a node that is down.
         cluster.kill(3)
-        let refused = try await cluster.run(["policy", "set", "coolingHours=2"], at: [1])
+        let refused = try await cluster.run(["policy", "update", "coolingHours=2"], at: [1])
         #expect(refused.status != 0 && refused.text.contains("5 on node 3"), "\(refused.text)")
         #expect(refused.text.contains("--from-node 1"), "\(refused.text)")
-        let set = try await cluster.run(["policy", "set", "--from-node", "1"], at: [1])
+        let set = try await cluster.run(["policy", "update", "--from-node", "1"], at: [1])
         try #require(set.status == 0, "\(set.text)")
         #expect(set.text.contains("3 on node 1; 3 on node 2; 5 on node 3"), "\(set.text)")
         let history = try await cluster.run(["policy", "history"], at: [1]).text
@@ -48,7 +48,7 @@ struct PolicyTests {
         for node in 1...2 { try restored.start(node) }
         for node in 1...2 { try await restored.waitUntilReady(node) }
         try await Self.expectPolicy(restored, at: 2, number: "+12127360002")
-        let changed = try await restored.run(["policy", "set", "pinDays=4"], at: [1])
+        let changed = try await restored.run(["policy", "update", "pinDays=4"], at: [1])
         #expect(changed.status == 0, "\(changed.text)")
     }
 
@@ -58,7 +58,7 @@ struct PolicyTests {
         defer { cluster.stopAllAndRemove() }
         for node in 1...2 { try cluster.start(node) }
         try await cluster.waitUntilReady(1)
-        let set = try await cluster.run(["policy", "set", "pinDays=3"], at: [1])
+        let set = try await cluster.run(["policy", "update", "pinDays=3"], at: [1])
         #expect(set.status == 0, "\(set.text)")
     }
 

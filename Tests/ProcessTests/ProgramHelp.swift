@@ -8,6 +8,10 @@ struct ProgramHelp {
         let discussion: String
         /// Long and short option names, with their dashes.
         let options: Set<String>
+        /// The options that help shows.
+        let visibleOptions: Set<String>
+        /// Other names for the command, which help shows.
+        let aliases: [String]
     }
 
     /// The commands that run something, as opposed to groups.
@@ -33,17 +37,23 @@ struct ProgramHelp {
             return inner.flatMap { leaves(of: $0, path: path + [$0["commandName"] as? String ?? ""]) }
         }
         let arguments = command["arguments"] as? [[String: Any]] ?? []
-        let names = arguments.flatMap { $0["names"] as? [[String: Any]] ?? [] }.compactMap { name -> String? in
-            guard let text = name["name"] as? String else { return nil }
-            return (name["kind"] as? String == "long" ? "--" : "-") + text
-        }
         return [
             Command(
                 path: path.joined(separator: " "),
                 discussion: command["discussion"] as? String ?? "",
-                options: Set(names)
+                options: names(of: arguments),
+                visibleOptions: names(of: arguments.filter { $0["shouldDisplay"] as? Bool != false }),
+                aliases: command["aliases"] as? [String] ?? []
             )
         ]
+    }
+
+    private static func names(of arguments: [[String: Any]]) -> Set<String> {
+        let names = arguments.flatMap { $0["names"] as? [[String: Any]] ?? [] }.compactMap { name -> String? in
+            guard let text = name["name"] as? String else { return nil }
+            return (name["kind"] as? String == "long" ? "--" : "-") + text
+        }
+        return Set(names)
     }
 
     /// Runs the program to its end.

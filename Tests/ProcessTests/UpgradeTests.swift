@@ -85,7 +85,7 @@ struct UpgradeTests {
         let preview = try await cluster.run(["cluster", "remove", "3", "--dry-run"], at: [1])
         #expect(preview.text.contains("runs an older release") || preview.text.contains("Voters"), "\(preview.text)")
         #expect(try await cluster.call(.GET, 1, "/v1/cluster").json["epoch"] == "1")
-        let setPolicy = ["policy", "set", "porting.pinDays=3"]
+        let setPolicy = ["policy", "update", "porting.pinDays=3"]
         for node in knowsPolicy ? [] : [1, 2] {
             let early = try await cluster.run(setPolicy, at: [node])
             #expect(early.status == 1 && early.text.contains("runs an older release"), "\(early.text)")

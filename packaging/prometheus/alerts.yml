@@ -56,7 +56,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "The nodes of {{ $labels.instance }}'s cluster apply different rules"
-          description: Run `e164 policy show` to see the differences, and `e164 policy set` to decide for all nodes.
+          description: Run `e164 policy show` to see the differences, and `e164 policy update` to decide for all nodes.
 
       - alert: E164NodeDown
         expr: up{job="e164"} == 0

@@ -16,7 +16,7 @@ struct MisspelledCommand {
             let configuration = command.configuration
             let names = configuration.subcommands.map { $0._commandName }
             guard !names.isEmpty, !word.hasPrefix("-"), word != "help" else { return nil }
-            if let next = configuration.subcommands.first(where: { $0.isCalled(word) }) {
+            if let next = configuration.subcommands.first(where: { $0._commandName == word }) {
                 command = next
                 parent += " " + word
             } else if configuration.defaultSubcommand != nil {
@@ -31,11 +31,5 @@ struct MisspelledCommand {
     var sentence: String {
         let advice = nearest.map { "Did you mean `\(parent) \($0)`?" } ?? "`\(parent) --help` lists the commands."
         return "There is no command `\(parent) \(word)`. \(advice)"
-    }
-}
-
-extension ParsableCommand {
-    fileprivate static func isCalled(_ word: String) -> Bool {
-        word == _commandName || configuration.aliases.contains(word)
     }
 }

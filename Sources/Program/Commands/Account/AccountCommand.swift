@@ -8,8 +8,8 @@ struct AccountCommand: AsyncParsableCommand {
         commandName: "account",
         abstract: "Manage user accounts for carriers and the registry.",
         subcommands: [
-            AccountList.self, AccountShow.self, AccountAdd.self, AccountEdit.self, AccountInvite.self,
-            AccountPassword.self, AccountRemovePasskeys.self, AccountForgetIdentity.self, AccountDisable.self,
+            AccountList.self, AccountShow.self, AccountAdd.self, AccountUpdate.self, AccountInvite.self,
+            AccountPassword.self, AccountRemovePasskeys.self, AccountRemoveIdentity.self, AccountDisable.self,
             AccountEnable.self,
             AccountHistory.self,
         ]

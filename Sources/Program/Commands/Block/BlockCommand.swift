@@ -8,9 +8,8 @@ struct BlockCommand: AsyncParsableCommand {
         commandName: "block",
         abstract: "Manage the CO codes and thousands-blocks that carriers hold.",
         subcommands: [
-            BlockList.self, BlockShow.self, BlockRequest.self, BlockRefuse.self, BlockGrant.self, BlockTransfer.self,
-            BlockDonate.self, BlockReclaim.self,
-            BlockUpdate.self, BlockHistory.self, BlockImportCommand.self,
+            BlockList.self, BlockShow.self, BlockRequestCommand.self, BlockGrant.self, BlockTransfer.self,
+            BlockDonate.self, BlockReclaim.self, BlockUpdate.self, BlockHistory.self, BlockImportCommand.self,
         ]
     )
 

@@ -13,8 +13,7 @@ struct BlockGrant: AsyncParsableCommand {
             Examples:
               e164 block grant 1212736-1 --ocn 9104
               e164 block grant 1212736-1 --request 7K4M2XQD1A
-            """,
-        aliases: ["add"]
+            """
     )
 
     @Argument(help: "A CO code such as 1212736, or a thousands-block such as 1212736-1.")
@@ -54,7 +53,7 @@ struct BlockGrant: AsyncParsableCommand {
                     $0[text: \.block] = block
                     $0.rateCenter = rateCenter
                 }
-                return RecordPrinter("id", columns: BlockRequest.columns, options.output).show(record)
+                return RecordPrinter("id", columns: BlockRequestCommand.columns, options.output).show(record)
             }
             let record = try await client.v1.blocks.grant(version: options.ifVersion, id: options.request.id) {
                 $0[text: \.block] = block

@@ -11,8 +11,7 @@ struct BlockTransfer: AsyncParsableCommand {
 
             Example:
               e164 block transfer 1212736-1 --ocn 073H
-            """,
-        aliases: ["edit"]
+            """
     )
 
     @Argument(help: "A CO code such as 1212736, or a thousands-block such as 1212736-1.")

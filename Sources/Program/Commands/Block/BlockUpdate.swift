@@ -8,7 +8,7 @@ struct BlockUpdate: AsyncParsableCommand {
         abstract: "Set a block's location routing number (LRN).",
         discussion: """
             Only the block's holder can set its LRN. A block without an LRN uses its carrier's default LRN (see `e164 \
-            ocn edit`). The block's LRN does not apply to numbers that another carrier holds.
+            ocn update`). The block's LRN does not apply to numbers that another carrier holds.
 
             Example:
               e164 block update 1212736-1 --lrn +12127360000

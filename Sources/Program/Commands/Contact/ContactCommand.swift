@@ -14,7 +14,7 @@ struct ContactCommand: AsyncParsableCommand {
             verify a contact. For several days after a contact changes, any port that uses a PIN is delayed so that \
             the subscriber has time to stop it.
             """,
-        subcommands: [ContactShow.self, ContactSet.self, ContactVerify.self, ContactRemove.self]
+        subcommands: [ContactShow.self, ContactUpdate.self, ContactVerify.self, ContactRemove.self]
     )
 
     static func show(_ answer: Model<API.Contacts>, _ output: OutputOptions) {
@@ -46,16 +46,16 @@ struct ContactShow: AsyncParsableCommand {
     }
 }
 
-/// `e164 contact set`.
-struct ContactSet: AsyncParsableCommand {
+/// `e164 contact update`.
+struct ContactUpdate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "set",
-        abstract: "Set a subscriber's contact and send it a verification code that expires in 10 minutes.",
+        commandName: "update",
+        abstract: "Add or change a subscriber's contact, and send it a code that expires in 10 minutes.",
         discussion: """
             Examples:
-              e164 contact set +12125550123 --email jane@example.net
-              e164 contact set +12125550123 --telephone +12125550188
-              e164 contact set +12125550123 --telephone +12125550188 --voice
+              e164 contact update +12125550123 --email jane@example.net
+              e164 contact update +12125550123 --telephone +12125550188
+              e164 contact update +12125550123 --telephone +12125550188 --voice
             """
     )
 

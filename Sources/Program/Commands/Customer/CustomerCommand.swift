@@ -8,7 +8,7 @@ struct CustomerCommand: AsyncParsableCommand {
         commandName: "customer",
         abstract: "Manage your company's customers.",
         subcommands: [
-            CustomerList.self, CustomerShow.self, CustomerAdd.self, CustomerEdit.self, CustomerRemove.self,
+            CustomerList.self, CustomerShow.self, CustomerAdd.self, CustomerUpdate.self, CustomerRemove.self,
             CustomerPIN.self, CustomerPorts.self, CustomerStop.self, CustomerLock.self, CustomerUnlock.self,
             CustomerHistory.self,
         ]

@@ -81,17 +81,17 @@ struct HookSecretCommand: AsyncParsableCommand {
     }
 }
 
-/// `e164 hook edit`.
-struct HookEdit: AsyncParsableCommand {
+/// `e164 hook update`.
+struct HookUpdate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "edit",
+        commandName: "update",
         abstract: "Change a webhook's URL or event types, or pause or resume it.",
         discussion: """
             Events that occur while a webhook is paused are never delivered.
 
             Examples:
-              e164 hook edit ab12cdef --kind port
-              e164 hook edit ab12cdef --state paused
+              e164 hook update ab12cdef --kind port
+              e164 hook update ab12cdef --state paused
             """
     )
 

@@ -17,8 +17,7 @@ struct NumberLookUp: AsyncParsableCommand {
               e164 number lookup +12125550123 +12125550124
               e164 number lookup --file customers.csv --format csv > results.csv
               e164 number lookup --file called.txt --since 2026-01-31
-            """,
-        aliases: ["look-up"]
+            """
     )
 
     @Argument(help: ArgumentHelp(NumberArguments.help))

@@ -35,8 +35,7 @@ struct NumberMigrate: AsyncParsableCommand {
               e164 number migrate inventory.csv --dry-run --rejects rejected.csv
               e164 number migrate billing.csv.gz --ocn 9104
               e164 number migrate billing.xlsx --ocn 9104 --column Usage=state --status Parked=reserved
-            """,
-        aliases: ["take-over"]
+            """
     )
 
     @Argument(help: ArgumentHelp("The file to import.", valueName: "file"))

@@ -8,7 +8,7 @@ struct OCNIdentityProviderCommand: AsyncParsableCommand {
         commandName: "identity-provider",
         abstract: "Manage single sign-on (OpenID Connect) for a carrier's users.",
         subcommands: [
-            OCNIdentityProviderSet.self, OCNIdentityProviderShow.self, OCNIdentityProviderTest.self,
+            OCNIdentityProviderUpdate.self, OCNIdentityProviderShow.self, OCNIdentityProviderTest.self,
             OCNIdentityProviderRemove.self, OCNIdentityProviderHistory.self,
         ]
     )
@@ -18,10 +18,10 @@ struct OCNIdentityProviderCommand: AsyncParsableCommand {
     }
 }
 
-/// `e164 ocn identity-provider set`.
-struct OCNIdentityProviderSet: AsyncParsableCommand {
+/// `e164 ocn identity-provider update`.
+struct OCNIdentityProviderUpdate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "set",
+        commandName: "update",
         abstract: "Configure a carrier's identity provider. Omitted settings stay unchanged.",
         discussion: """
             A system administrator sets the carrier's email domains, and an OCN manager sets everything else. The \
@@ -29,9 +29,9 @@ struct OCNIdentityProviderSet: AsyncParsableCommand {
             with the identity provider.
 
             Examples:
-              e164 ocn identity-provider set 9104 --email-domain carrier-a.example
-              e164 ocn identity-provider set 9104 --issuer https://sso.carrier-a.example --client-id registry --secret -
-              e164 ocn identity-provider set 9104 --required
+              e164 ocn identity-provider update 9104 --email-domain carrier-a.example
+              e164 ocn identity-provider update 9104 --issuer https://sso.carrier-a.example --client-id registry --secret -
+              e164 ocn identity-provider update 9104 --required
             """
     )
 

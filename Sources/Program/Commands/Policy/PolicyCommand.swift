@@ -8,7 +8,7 @@ struct PolicyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "policy",
         abstract: "Manage the rules that every node applies, such as porting rules and login requirements.",
-        subcommands: [PolicyShow.self, PolicySet.self, PolicyHistory.self]
+        subcommands: [PolicyShow.self, PolicyUpdate.self, PolicyHistory.self]
     )
 }
 
@@ -35,7 +35,7 @@ struct PolicyShow: AsyncParsableCommand {
                 rows: policy.settings.map { [$0.name, $0.value, $0.meaning] }
             ).write(as: output.format, json: policy.json)
             if policy.version == 0 {
-                Terminal.say("Each node follows its own node.yaml until you run 'e164 policy set'.")
+                Terminal.say("Each node follows its own node.yaml until you run 'e164 policy update'.")
             }
             Terminal.warn(about: policy.differences)
         }
@@ -69,6 +69,6 @@ extension Model<API.PolicyFileDifference> {
     /// What the operator should do about the difference.
     package var advice: String {
         self.isInForce
-            ? "Decide for all nodes with 'e164 policy set'." : "Remove or correct the outdated keys in node.yaml."
+            ? "Decide for all nodes with 'e164 policy update'." : "Remove or correct the outdated keys in node.yaml."
     }
 }

@@ -131,8 +131,7 @@ struct PortOrderMove: AsyncParsableCommand {
 
             Example:
               e164 port order reschedule 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10 --due 2027-01-02T22:00-05:00
-            """,
-        aliases: ["move"]
+            """
     )
 
     @OptionGroup var order: PortOrderOptions

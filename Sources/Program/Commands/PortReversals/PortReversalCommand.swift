@@ -10,8 +10,8 @@ struct PortReversalCommand: AsyncParsableCommand {
         abstract: "View and answer requests to reverse a port.",
         discussion: "To make a request, use `e164 port reverse`.",
         subcommands: [
-            PortReversalList.self, PortReversalShow.self, PortReversalApprove.self, PortReversalDecline.self,
-            PortReversalWithdraw.self,
+            PortReversalList.self, PortReversalShow.self, PortReversalApprove.self, PortReversalReject.self,
+            PortReversalCancel.self,
         ]
     )
 
@@ -112,14 +112,14 @@ struct PortReversalApprove: AsyncParsableCommand {
     }
 }
 
-/// `e164 port reversal decline`.
-struct PortReversalDecline: AsyncParsableCommand {
+/// `e164 port reversal reject`.
+struct PortReversalReject: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "decline",
-        abstract: "Decline the other carrier's request, so that the port stands.",
+        commandName: "reject",
+        abstract: "Reject the other carrier's request, so that the port stands.",
         discussion: """
             Example:
-              e164 port reversal decline 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10
+              e164 port reversal reject 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10
             """
     )
 
@@ -128,14 +128,14 @@ struct PortReversalDecline: AsyncParsableCommand {
     func run() async throws { try await reversal.run(\.decline) }
 }
 
-/// `e164 port reversal withdraw`.
-struct PortReversalWithdraw: AsyncParsableCommand {
+/// `e164 port reversal cancel`.
+struct PortReversalCancel: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "withdraw",
-        abstract: "Withdraw your own request.",
+        commandName: "cancel",
+        abstract: "Cancel your own request.",
         discussion: """
             Example:
-              e164 port reversal withdraw 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10
+              e164 port reversal cancel 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10
             """
     )
 

@@ -65,8 +65,7 @@ struct ReportUtilization: AsyncParsableCommand {
             Examples:
               e164 report utilization
               e164 report utilization --by block --area-code 212 --format csv
-            """,
-        aliases: ["utilisation"]
+            """
     )
 
     @OptionGroup(title: "Grouping and filters") var report: ReportOptions

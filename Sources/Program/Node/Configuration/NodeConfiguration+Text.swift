@@ -80,7 +80,7 @@ extension NodeConfiguration {
               \(policy.routeByBlock.map { "routeByBlock: \($0)" } ?? "#routeByBlock: true")
               # ^ false answers "not found" for numbers that are not recorded as in use; same on every node
 
-            # Porting rules, until 'e164 policy set' decides them for all nodes. See docs/concepts/PORTING.md.
+            # Porting rules, until 'e164 policy update' decides them for all nodes. See docs/concepts/PORTING.md.
             \(Self.section("porting", porting) ?? "#porting:")
             #  pinDays: 7
             #  chosenPINs: false           # let subscribers choose a PIN of 6 to 12 digits

@@ -88,7 +88,7 @@ struct AreaAdd: AsyncParsableCommand {
                     $0.fields = details.members
                 }
             }
-            let record = try await replacement.adding("Area code \(areaCode)", edit: "e164 area edit") {
+            let record = try await replacement.adding("Area code \(areaCode)", edit: "e164 area update") {
                 () async throws(ClientError) in
                 try await client.v1.areaCodes.create(version: replacement.version, id: request.id) {
                     $0[text: \.areaCode] = areaCode
@@ -102,14 +102,14 @@ struct AreaAdd: AsyncParsableCommand {
     }
 }
 
-/// `e164 area edit`.
-struct AreaEdit: AsyncParsableCommand {
+/// `e164 area update`.
+struct AreaUpdate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "edit",
+        commandName: "update",
         abstract: "Change an area code's status or details.",
         discussion: """
             Example:
-              e164 area edit 212 --status closed
+              e164 area update 212 --status closed
             """
     )
 

@@ -50,14 +50,14 @@ struct AccountAdd: AsyncParsableCommand {
     }
 }
 
-/// `e164 account edit`.
-struct AccountEdit: AsyncParsableCommand {
+/// `e164 account update`.
+struct AccountUpdate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "edit",
+        commandName: "update",
         abstract: "Change an account's name, role or carrier.",
         discussion: """
             Example:
-              e164 account edit jane@carrier-a.example --role ocnManager
+              e164 account update jane@carrier-a.example --role ocnManager
             """
     )
 

@@ -2,14 +2,14 @@ import ArgumentParser
 import RegistryClient
 import RegistryContract
 
-/// `e164 port hand-over`.
-struct PortHandOver: AsyncParsableCommand {
+/// `e164 port transfer`.
+struct PortTransfer: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "hand-over",
+        commandName: "transfer",
         abstract: "Transfer one of your numbers to another carrier immediately.",
         discussion: """
             Example:
-              e164 port hand-over +12125550123 --to 073H
+              e164 port transfer +12125550123 --to 073H
             """
     )
 

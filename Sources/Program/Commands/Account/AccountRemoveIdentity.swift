@@ -2,10 +2,10 @@ import ArgumentParser
 import RegistryClient
 import RegistryContract
 
-/// `e164 account forget-identity`.
-struct AccountForgetIdentity: AsyncParsableCommand {
+/// `e164 account remove-identity`.
+struct AccountRemoveIdentity: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "forget-identity",
+        commandName: "remove-identity",
         abstract: "Unlink an account from its single sign-on identity and end all its sessions.",
         discussion: """
             The first time a user logs in with single sign-on, their account is linked to their user ID at the \
@@ -13,7 +13,7 @@ struct AccountForgetIdentity: AsyncParsableCommand {
             provider was reinstalled. The user's next single sign-on login links the account to the new user ID.
 
             Example:
-              e164 account forget-identity jane@carrier-a.example
+              e164 account remove-identity jane@carrier-a.example
             """
     )
 

@@ -82,14 +82,14 @@ struct CustomerAdd: AsyncParsableCommand {
     }
 }
 
-/// `e164 customer edit`.
-struct CustomerEdit: AsyncParsableCommand {
+/// `e164 customer update`.
+struct CustomerUpdate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "edit",
+        commandName: "update",
         abstract: "Change a customer's details.",
         discussion: """
             Example:
-              e164 customer edit A-1077 --name "Acme Corporation"
+              e164 customer update A-1077 --name "Acme Corporation"
             """
     )
 

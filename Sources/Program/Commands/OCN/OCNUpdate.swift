@@ -2,7 +2,7 @@ import ArgumentParser
 import RegistryClient
 import RegistryContract
 
-/// Options shared by `ocn add` and `ocn edit`.
+/// Options shared by `ocn add` and `ocn update`.
 struct OCNDetails: ParsableArguments {
     @Option(help: ArgumentHelp("The carrier's state or province, such as NY.", valueName: "state"))
     var state: String?
@@ -65,7 +65,7 @@ struct OCNAdd: AsyncParsableCommand {
                     $0.fields = members
                 }
             }
-            let record = try await replacement.adding("OCN \(ocn)", edit: "e164 ocn edit") {
+            let record = try await replacement.adding("OCN \(ocn)", edit: "e164 ocn update") {
                 () async throws(ClientError) in
                 try await client.v1.carriers.create(version: replacement.version, id: request.id) {
                     $0[text: \.ocn] = ocn
@@ -79,19 +79,19 @@ struct OCNAdd: AsyncParsableCommand {
     }
 }
 
-/// `e164 ocn edit`.
-struct OCNEdit: AsyncParsableCommand {
+/// `e164 ocn update`.
+struct OCNUpdate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "edit",
+        commandName: "update",
         abstract: "Update an OCN.",
         discussion: """
             A carrier can set its own LRNs. A carrier's OCN managers can also set its contacts, but not in the same \
             command as other changes. Only system administrators can change anything other than LRNs and contacts.
 
             Examples:
-              e164 ocn edit 9104 --status inactive
-              e164 ocn edit 9104 --lrn +12125550000 --area-routing 917=+19175550000
-              e164 ocn edit 9104 --contact "Port Desk <ports@carrier-a.example> +12125550100"
+              e164 ocn update 9104 --status inactive
+              e164 ocn update 9104 --lrn +12125550000 --area-routing 917=+19175550000
+              e164 ocn update 9104 --contact "Port Desk <ports@carrier-a.example> +12125550100"
             """
     )
 

@@ -3,15 +3,15 @@ import Formats
 import RegistryClient
 import RegistryContract
 
-/// `e164 key edit`.
-struct KeyEdit: AsyncParsableCommand {
+/// `e164 key update`.
+struct KeyUpdate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "edit",
+        commandName: "update",
         abstract: "Change an API key's name, scopes or expiration. The key's secret token does not change.",
         discussion: """
             Examples:
-              e164 key edit ab12cdef --name "billing, new server"
-              e164 key edit ab12cdef --scope listHoldings --scope showNumber --expires never
+              e164 key update ab12cdef --name "billing, new server"
+              e164 key update ab12cdef --scope listHoldings --scope showNumber --expires never
             """
     )
 

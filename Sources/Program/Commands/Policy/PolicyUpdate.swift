@@ -3,10 +3,10 @@ import Numbering
 import RegistryClient
 import RegistryContract
 
-/// `e164 policy set`.
-struct PolicySet: AsyncParsableCommand {
+/// `e164 policy update`.
+struct PolicyUpdate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "set",
+        commandName: "update",
         abstract: "Change settings of the cluster's policy on every node, without a restart.",
         discussion: """
             The first change takes all other settings from the nodes' node.yaml files, which no longer apply \
@@ -14,9 +14,9 @@ struct PolicySet: AsyncParsableCommand {
             restores a setting's default, and 'none' clears a list or a limit. A list replaces the whole previous list.
 
             Examples:
-              e164 policy set porting.pinDays=3 porting.silence=refuses
-              e164 policy set porting.holidays=2026-12-24,2026-12-31 --dry-run
-              e164 policy set --from-node 1
+              e164 policy update porting.pinDays=3 porting.silence=refuses
+              e164 policy update porting.holidays=2026-12-24,2026-12-31 --dry-run
+              e164 policy update --from-node 1
             """
     )
 

@@ -1,0 +1,200 @@
+import ArgumentParser
+import RegistryClient
+import RegistryContract
+
+/// `e164 block request`.
+struct BlockRequestCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "request",
+        abstract: "Request blocks from the registry, and view and answer requests.",
+        discussion: "To grant a request, use `e164 block grant --request`.",
+        subcommands: [
+            BlockRequestAdd.self, BlockRequestList.self, BlockRequestShow.self, BlockRequestCancel.self,
+            BlockRequestReject.self,
+        ],
+        defaultSubcommand: BlockRequestAdd.self
+    )
+
+    static let columns = ["id", "state", "ocn", "areaCode", "place", "purpose", "block", "reason", "createdAt"]
+}
+
+/// `e164 block request add`.
+struct BlockRequestAdd: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "add",
+        abstract: "Request a block from the registry.",
+        discussion: """
+            A system administrator reviews your carrier's number utilization, then grants or rejects the request.
+
+            Example:
+              e164 block request add --area-code 425 --near BELLEVUE --for "800 lines for a hospital in May"
+            """
+    )
+
+    @Option(help: ArgumentHelp("The area code that you need a block in.", valueName: "code"))
+    var areaCode: String?
+
+    @Option(name: .customLong("for"), help: ArgumentHelp("Why you need the block.", valueName: "text"))
+    var purpose: String?
+
+    @Option(help: ArgumentHelp("The preferred rate center or town.", valueName: "name"))
+    var near: String?
+
+    @Flag(help: "Request a full CO code (10,000 numbers) instead of a thousands-block.")
+    var coCode = false
+
+    @Flag(name: .customLong("whole-code"), help: .hidden)
+    var oldCoCode = false
+
+    var wholeCode: Bool { coCode || oldCoCode }
+
+    @Option(help: ArgumentHelp("The requesting carrier. Defaults to your own carrier.", valueName: "ocn"))
+    var ocn: String?
+
+    // The released forms of `list`, `show` and `cancel`. They arrive here because this is the default subcommand.
+    @Flag(help: .private) var list = false
+    @Option(help: .private) var show: String?
+    @Option(help: .private) var withdraw: String?
+
+    @OptionGroup var request: RequestOptions
+    @OptionGroup(title: "Output") var output: OutputOptions
+    @OptionGroup(title: "Cluster") var client: ClientOptions
+
+    func validate() throws {
+        let others = [list, show != nil, withdraw != nil].count { $0 }
+        guard others <= 1, others == 0 || (areaCode == nil && purpose == nil) else {
+            throw ValidationError("Use only one of --list, --show, --withdraw, or the options for a new request.")
+        }
+        guard others == 1 || (areaCode != nil && purpose != nil) else {
+            throw ValidationError("A new request needs --area-code and --for.")
+        }
+    }
+
+    func run() async throws {
+        try await client.run { client in
+            let printer = RecordPrinter("id", columns: BlockRequestCommand.columns, output)
+            let requests = client.v1.blockRequests
+            if list { return try await printer.list(requests.list.pages(limit: 1_000) { $0[text: \.ocn] = ocn }) }
+            if let show { return printer.show(try await requests.show(show)) }
+            if let withdraw { return printer.show(try await requests.withdraw(withdraw, id: request.id)) }
+            let created = try await requests.create(id: request.id) {
+                $0[text: \.areaCode] = areaCode
+                $0[text: \.purpose] = purpose
+                $0.place = near
+                $0.wholeCode = wholeCode
+                $0[text: \.ocn] = ocn
+            }
+            printer.show(created)
+        }
+    }
+}
+
+/// `e164 block request list`.
+struct BlockRequestList: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "list",
+        abstract: "List block requests, newest first.",
+        discussion: """
+            Example:
+              e164 block request list
+            """
+    )
+
+    @Option(help: ArgumentHelp("Filter by carrier.", valueName: "ocn"))
+    var ocn: String?
+
+    @OptionGroup var list: ListOptions
+    @OptionGroup(title: "Output") var output: OutputOptions
+    @OptionGroup(title: "Cluster") var client: ClientOptions
+
+    func run() async throws {
+        try await client.run { client in
+            let pages = client.v1.blockRequests.list.pages(limit: list.count) { $0[text: \.ocn] = ocn }
+            try await RecordPrinter("id", columns: BlockRequestCommand.columns, output).list(pages)
+        }
+    }
+}
+
+/// `e164 block request show`.
+struct BlockRequestShow: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "show",
+        abstract: "Show a block request and the requesting carrier's number utilization.",
+        discussion: """
+            Example:
+              e164 block request show 7K4M2XQD1A
+            """
+    )
+
+    @Argument(help: "The block request's ID.")
+    var id: String
+
+    @OptionGroup(title: "Output") var output: OutputOptions
+    @OptionGroup(title: "Cluster") var client: ClientOptions
+
+    func run() async throws {
+        try await client.run { client in
+            let record = try await client.v1.blockRequests.show(id)
+            RecordPrinter("id", columns: BlockRequestCommand.columns, output).show(record)
+        }
+    }
+}
+
+/// `e164 block request cancel`.
+struct BlockRequestCancel: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "cancel",
+        abstract: "Cancel your carrier's block request.",
+        discussion: """
+            Example:
+              e164 block request cancel 7K4M2XQD1A
+            """
+    )
+
+    @Argument(help: "The block request's ID.")
+    var id: String
+
+    @OptionGroup var request: RequestOptions
+    @OptionGroup(title: "Output") var output: OutputOptions
+    @OptionGroup(title: "Cluster") var client: ClientOptions
+
+    func run() async throws {
+        try await client.run { client in
+            let record = try await client.v1.blockRequests.withdraw(id, id: request.id)
+            RecordPrinter("id", columns: BlockRequestCommand.columns, output).show(record)
+        }
+    }
+}
+
+/// `e164 block request reject`.
+struct BlockRequestReject: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "reject",
+        abstract: "Reject a carrier's block request.",
+        discussion: """
+            Example:
+              e164 block request reject 7K4M2XQD1A --reason "Half of your numbers there are free."
+            """
+    )
+
+    @Argument(help: "The block request's ID.")
+    var id: String
+
+    @Option(help: ArgumentHelp("The reason for the rejection, which the carrier will see.", valueName: "text"))
+    var reason: String
+
+    @OptionGroup var options: ChangeOptions
+
+    func run() async throws {
+        try await options.client.run(change: options.dryRun.apply) { client in
+            let refused = try await client.v1.blockRequests.refuse(
+                id,
+                version: options.ifVersion,
+                id: options.request.id
+            ) {
+                $0.reason = reason
+            }
+            RecordPrinter("id", columns: BlockRequestCommand.columns, options.output).show(refused)
+        }
+    }
+}
