@@ -23,10 +23,7 @@ struct AccountList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
         abstract: "List the accounts that you manage.",
-        discussion: """
-            Example:
-              e164 account list --role ocnManager
-            """
+        example: "e164 account list --role ocnManager"
     )
 
     @Option(help: ArgumentHelp("Filter by role.", valueName: "role"))
@@ -38,18 +35,13 @@ struct AccountList: AsyncParsableCommand {
     @Option(help: ArgumentHelp("Filter by customer.", valueName: "id"))
     var customer: String?
 
-    @OptionGroup var list: ListOptions
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var list: PagedListOptions
 
     func run() async throws {
-        try await client.run { client in
-            let pages = client.v1.accounts.list.pages(limit: list.count) {
-                $0[text: \.role] = role
-                $0[text: \.ocn] = ocn
-                $0[text: \.customer] = customer
-            }
-            try await RecordPrinter("mail", columns: AccountCommand.columns, output).list(pages)
+        try await list.run(\.accounts.list, id: "mail", columns: AccountCommand.columns) {
+            $0[text: \.role] = role
+            $0[text: \.ocn] = ocn
+            $0[text: \.customer] = customer
         }
     }
 }
@@ -59,22 +51,13 @@ struct AccountShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
         abstract: "Show an account.",
-        discussion: """
-            Example:
-              e164 account show jane@carrier-a.example
-            """
+        example: "e164 account show jane@carrier-a.example"
     )
 
     @Argument(help: ArgumentHelp("The account's email address.", valueName: "email"))
     var mail: String
 
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var show: ShowOptions
 
-    func run() async throws {
-        try await client.run { client in
-            let account = try await client.v1.accounts.show(mail)
-            RecordPrinter("mail", columns: AccountCommand.columns, output).show(account)
-        }
-    }
+    func run() async throws { try await show.run(\.accounts.show, mail, id: "mail") }
 }

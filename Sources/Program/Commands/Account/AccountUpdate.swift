@@ -55,10 +55,7 @@ struct AccountUpdate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "update",
         abstract: "Change an account's name, role or carrier.",
-        discussion: """
-            Example:
-              e164 account update jane@carrier-a.example --role ocnManager
-            """
+        example: "e164 account update jane@carrier-a.example --role ocnManager"
     )
 
     @Argument(help: ArgumentHelp("The account's email address.", valueName: "email"))
@@ -103,10 +100,7 @@ struct AccountDisable: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "disable",
         abstract: "Disable an account, so that its sessions and API keys stop working.",
-        discussion: """
-            Example:
-              e164 account disable jane@carrier-a.example
-            """
+        example: "e164 account disable jane@carrier-a.example"
     )
 
     @Argument(help: ArgumentHelp("The account's email address.", valueName: "email"))
@@ -128,10 +122,7 @@ struct AccountEnable: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "enable",
         abstract: "Enable a disabled account.",
-        discussion: """
-            Example:
-              e164 account enable jane@carrier-a.example
-            """
+        example: "e164 account enable jane@carrier-a.example"
     )
 
     @Argument(help: ArgumentHelp("The account's email address.", valueName: "email"))

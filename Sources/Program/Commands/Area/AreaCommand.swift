@@ -35,22 +35,12 @@ struct AreaList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
         abstract: "List area codes.",
-        discussion: """
-            Example:
-              e164 area list --all
-            """
+        example: "e164 area list --all"
     )
 
-    @OptionGroup var list: ListOptions
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var list: PagedListOptions
 
-    func run() async throws {
-        try await client.run { client in
-            let pages = client.v1.areaCodes.list.pages(limit: list.count)
-            try await RecordPrinter("areaCode", columns: AreaCommand.columns, output).list(pages)
-        }
-    }
+    func run() async throws { try await list.run(\.areaCodes.list, id: "areaCode", columns: AreaCommand.columns) }
 }
 
 /// `e164 area show`.
@@ -58,22 +48,13 @@ struct AreaShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
         abstract: "Show an area code.",
-        discussion: """
-            Example:
-              e164 area show 212
-            """
+        example: "e164 area show 212"
     )
 
     @Argument(help: "The area code, such as 212. For an area code outside +1, include the country code, as in 44-20.")
     var areaCode: String
 
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var show: ShowOptions
 
-    func run() async throws {
-        try await client.run { client in
-            let record = try await client.v1.areaCodes.show(areaCode)
-            RecordPrinter("areaCode", columns: AreaCommand.columns, output).show(record)
-        }
-    }
+    func run() async throws { try await show.run(\.areaCodes.show, areaCode, id: "areaCode") }
 }

@@ -7,10 +7,7 @@ struct AreaOpen: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "open",
         abstract: "Open an area code so that its numbers can be allocated.",
-        discussion: """
-            Example:
-              e164 area open 212
-            """
+        example: "e164 area open 212"
     )
 
     @Argument(help: "The area code, such as 212, or 44-20 with a country code.")

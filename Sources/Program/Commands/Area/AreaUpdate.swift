@@ -58,10 +58,7 @@ struct AreaAdd: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "add",
         abstract: "Add an area code.",
-        discussion: """
-            Example:
-              e164 area add 212 --place NY --country US --latitude 40.75 --longitude=-73.98
-            """
+        example: "e164 area add 212 --place NY --country US --latitude 40.75 --longitude=-73.98"
     )
 
     @Argument(help: "The area code, such as 212. For an area code outside +1, include the country code, as in 44-20.")
@@ -107,10 +104,7 @@ struct AreaUpdate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "update",
         abstract: "Change an area code's status or details.",
-        discussion: """
-            Example:
-              e164 area update 212 --status closed
-            """
+        example: "e164 area update 212 --status closed"
     )
 
     @Argument(help: "The area code, such as 212. For an area code outside +1, include the country code, as in 44-20.")

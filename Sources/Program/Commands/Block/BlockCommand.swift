@@ -35,10 +35,7 @@ struct BlockList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
         abstract: "List blocks.",
-        discussion: """
-            Example:
-              e164 block list --ocn 9104 --area-code 212
-            """
+        example: "e164 block list --ocn 9104 --area-code 212"
     )
 
     @Option(help: ArgumentHelp("Filter by carrier.", valueName: "ocn"))
@@ -47,17 +44,12 @@ struct BlockList: AsyncParsableCommand {
     @Option(help: ArgumentHelp("Filter by area code.", valueName: "code"))
     var areaCode: String?
 
-    @OptionGroup var list: ListOptions
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var list: PagedListOptions
 
     func run() async throws {
-        try await client.run { client in
-            let pages = client.v1.blocks.list.pages(limit: list.count) {
-                $0[text: \.ocn] = ocn
-                $0[text: \.areaCode] = areaCode
-            }
-            try await RecordPrinter("block", columns: BlockCommand.columns, output).list(pages)
+        try await list.run(\.blocks.list, id: "block", columns: BlockCommand.columns) {
+            $0[text: \.ocn] = ocn
+            $0[text: \.areaCode] = areaCode
         }
     }
 }
@@ -67,22 +59,13 @@ struct BlockShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
         abstract: "Show a block and its holder.",
-        discussion: """
-            Example:
-              e164 block show 1212736-1
-            """
+        example: "e164 block show 1212736-1"
     )
 
     @Argument(help: "A CO code such as 1212736, or a thousands-block such as 1212736-1.")
     var block: String
 
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var show: ShowOptions
 
-    func run() async throws {
-        try await client.run { client in
-            let record = try await client.v1.blocks.show(block)
-            RecordPrinter("block", columns: BlockCommand.columns, output).show(record)
-        }
-    }
+    func run() async throws { try await show.run(\.blocks.show, block, id: "block") }
 }

@@ -94,23 +94,17 @@ struct BlockRequestList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
         abstract: "List block requests, newest first.",
-        discussion: """
-            Example:
-              e164 block request list
-            """
+        example: "e164 block request list"
     )
 
     @Option(help: ArgumentHelp("Filter by carrier.", valueName: "ocn"))
     var ocn: String?
 
-    @OptionGroup var list: ListOptions
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var list: PagedListOptions
 
     func run() async throws {
-        try await client.run { client in
-            let pages = client.v1.blockRequests.list.pages(limit: list.count) { $0[text: \.ocn] = ocn }
-            try await RecordPrinter("id", columns: BlockRequestCommand.columns, output).list(pages)
+        try await list.run(\.blockRequests.list, id: "id", columns: BlockRequestCommand.columns) {
+            $0[text: \.ocn] = ocn
         }
     }
 }
@@ -120,24 +114,15 @@ struct BlockRequestShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
         abstract: "Show a block request and the requesting carrier's number utilization.",
-        discussion: """
-            Example:
-              e164 block request show 7K4M2XQD1A
-            """
+        example: "e164 block request show 7K4M2XQD1A"
     )
 
     @Argument(help: "The block request's ID.")
     var id: String
 
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var show: ShowOptions
 
-    func run() async throws {
-        try await client.run { client in
-            let record = try await client.v1.blockRequests.show(id)
-            RecordPrinter("id", columns: BlockRequestCommand.columns, output).show(record)
-        }
-    }
+    func run() async throws { try await show.run(\.blockRequests.show, id, id: "id") }
 }
 
 /// `e164 block request cancel`.
@@ -145,10 +130,7 @@ struct BlockRequestCancel: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "cancel",
         abstract: "Cancel your carrier's block request.",
-        discussion: """
-            Example:
-              e164 block request cancel 7K4M2XQD1A
-            """
+        example: "e164 block request cancel 7K4M2XQD1A"
     )
 
     @Argument(help: "The block request's ID.")

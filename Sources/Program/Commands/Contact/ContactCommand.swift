@@ -27,23 +27,15 @@ struct ContactShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
         abstract: "Show the contacts of a number's subscriber.",
-        discussion: """
-            Example:
-              e164 contact show +12125550123
-            """
+        example: "e164 contact show +12125550123"
     )
 
     @Argument(help: "The phone number, in any common format.")
     var number: String
 
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var show: ShowOptions
 
-    func run() async throws {
-        try await client.run { client in
-            ContactCommand.show(try await client.v1.contacts.show(number), output)
-        }
-    }
+    func run() async throws { try await show.run(\.contacts.show, number, printing: ContactCommand.show) }
 }
 
 /// `e164 contact update`.
@@ -102,10 +94,7 @@ struct ContactVerify: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "verify",
         abstract: "Verify a contact with the code that was sent to it.",
-        discussion: """
-            Example:
-              e164 contact verify +12125550123 --code 7Q4M-K2XD
-            """
+        example: "e164 contact verify +12125550123 --code 7Q4M-K2XD"
     )
 
     @Argument(help: "The phone number, in any common format.")

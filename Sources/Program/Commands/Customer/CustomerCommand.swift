@@ -22,24 +22,16 @@ struct CustomerList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
         abstract: "List your customers, sorted by name.",
-        discussion: """
-            Example:
-              e164 customer list --text acme
-            """
+        example: "e164 customer list --text acme"
     )
 
     @Option(help: ArgumentHelp("List only customers whose name or reference contains this text.", valueName: "text"))
     var text: String?
 
-    @OptionGroup var list: ListOptions
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var list: PagedListOptions
 
     func run() async throws {
-        try await client.run { client in
-            let pages = client.v1.customers.list.pages(limit: list.count) { $0.text = text }
-            try await RecordPrinter("id", columns: CustomerCommand.columns, output).list(pages)
-        }
+        try await list.run(\.customers.list, id: "id", columns: CustomerCommand.columns) { $0.text = text }
     }
 }
 
@@ -48,30 +40,22 @@ struct CustomerShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
         abstract: "Show a customer. To list a customer's numbers, use `e164 number list --customer`.",
-        discussion: """
-            Example:
-              e164 customer show A-1077
-            """
+        example: "e164 customer show A-1077"
     )
 
     @Argument(help: "The customer's ID, or your own reference for the customer.")
     var customer: String
 
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var show: ShowOptions
 
-    func run() async throws {
-        try await client.run { client in
-            let record = try await client.v1.customers.show(customer)
-            RecordPrinter("id", columns: CustomerCommand.columns, output).show(record)
-        }
-    }
+    func run() async throws { try await show.run(\.customers.show, customer, id: "id") }
 }
 
 /// `e164 customer history`.
 struct CustomerHistory: AsyncParsableCommand {
-    static let configuration = TableHistoryOptions.configuration(
-        "Show every version of a customer's record.",
+    static let configuration = CommandConfiguration(
+        commandName: "history",
+        abstract: "Show every version of a customer's record.",
         example: "e164 customer history A-1077"
     )
 

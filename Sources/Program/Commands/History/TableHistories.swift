@@ -19,24 +19,13 @@ struct TableHistoryOptions: ParsableArguments {
             try HistoryPrinter(options: options, output: output, defaults: defaults).show(history)
         }
     }
-
-    /// Builds the configuration of a `history` command.
-    static func configuration(_ abstract: String, example: String) -> CommandConfiguration {
-        CommandConfiguration(
-            commandName: "history",
-            abstract: abstract,
-            discussion: """
-                Example:
-                  \(example)
-                """
-        )
-    }
 }
 
 /// `e164 block history`.
 struct BlockHistory: AsyncParsableCommand {
-    static let configuration = TableHistoryOptions.configuration(
-        "Show a block's history, including who held it and when.",
+    static let configuration = CommandConfiguration(
+        commandName: "history",
+        abstract: "Show a block's history, including who held it and when.",
         example: "e164 block history 1212736-1 --verify"
     )
 
@@ -50,8 +39,9 @@ struct BlockHistory: AsyncParsableCommand {
 
 /// `e164 area history`.
 struct AreaHistory: AsyncParsableCommand {
-    static let configuration = TableHistoryOptions.configuration(
-        "Show an area code's history.",
+    static let configuration = CommandConfiguration(
+        commandName: "history",
+        abstract: "Show an area code's history.",
         example: "e164 area history 212"
     )
 
@@ -65,8 +55,9 @@ struct AreaHistory: AsyncParsableCommand {
 
 /// `e164 ocn history`.
 struct OCNHistory: AsyncParsableCommand {
-    static let configuration = TableHistoryOptions.configuration(
-        "Show an OCN's history.",
+    static let configuration = CommandConfiguration(
+        commandName: "history",
+        abstract: "Show an OCN's history.",
         example: "e164 ocn history 9104"
     )
 
@@ -80,8 +71,9 @@ struct OCNHistory: AsyncParsableCommand {
 
 /// `e164 key history`.
 struct KeyHistory: AsyncParsableCommand {
-    static let configuration = TableHistoryOptions.configuration(
-        "Show an API key's history. The history never includes secrets.",
+    static let configuration = CommandConfiguration(
+        commandName: "history",
+        abstract: "Show an API key's history. The history never includes secrets.",
         example: "e164 key history ab12cdef"
     )
 
@@ -95,11 +87,12 @@ struct KeyHistory: AsyncParsableCommand {
 
 /// `e164 account history`.
 struct AccountHistory: AsyncParsableCommand {
-    static let configuration = TableHistoryOptions.configuration(
-        """
-        Show an account's history: status, invitations, password changes and failed logins. The history never includes \
-        secrets.
-        """,
+    static let configuration = CommandConfiguration(
+        commandName: "history",
+        abstract: """
+            Show an account's history: status, invitations, password changes and failed logins. The history never \
+            includes secrets.
+            """,
         example: "e164 account history jane@carrier.example"
     )
 

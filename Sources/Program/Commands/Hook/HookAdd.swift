@@ -56,10 +56,7 @@ struct HookSecretCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "secret",
         abstract: "Rotate a webhook's signing secret. The old secret stays valid for 24 hours.",
-        discussion: """
-            Example:
-              e164 hook secret ab12cdef
-            """
+        example: "e164 hook secret ab12cdef"
     )
 
     @Argument(help: "The webhook's ID.")

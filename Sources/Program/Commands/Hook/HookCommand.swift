@@ -49,23 +49,12 @@ struct HookList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
         abstract: "List webhooks.",
-        discussion: """
-            Example:
-              e164 hook list
-            """
+        example: "e164 hook list"
     )
 
-    @OptionGroup var list: ListOptions
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var list: PagedListOptions
 
-    func run() async throws {
-        try await client.run { client in
-            try await RecordPrinter("id", columns: HookCommand.columns, output).list(
-                client.v1.hooks.list.pages(limit: list.count)
-            )
-        }
-    }
+    func run() async throws { try await list.run(\.hooks.list, id: "id", columns: HookCommand.columns) }
 }
 
 /// `e164 hook show`.
@@ -73,23 +62,15 @@ struct HookShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
         abstract: "Show a webhook.",
-        discussion: """
-            Example:
-              e164 hook show ab12cdef
-            """
+        example: "e164 hook show ab12cdef"
     )
 
     @Argument(help: "The webhook's ID.")
     var id: String
 
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var show: ShowOptions
 
-    func run() async throws {
-        try await client.run { client in
-            RecordPrinter("id", columns: HookCommand.columns, output).show(try await client.v1.hooks.show(id))
-        }
-    }
+    func run() async throws { try await show.run(\.hooks.show, id, id: "id") }
 }
 
 /// `e164 hook remove`.
@@ -97,10 +78,7 @@ struct HookRemove: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "remove",
         abstract: "Remove a webhook.",
-        discussion: """
-            Example:
-              e164 hook remove ab12cdef
-            """
+        example: "e164 hook remove ab12cdef"
     )
 
     @Argument(help: "The webhook's ID.")

@@ -18,20 +18,10 @@ struct KeyList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
         abstract: "List API keys.",
-        discussion: """
-            Example:
-              e164 key list
-            """
+        example: "e164 key list"
     )
 
-    @OptionGroup var list: ListOptions
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var list: PagedListOptions
 
-    func run() async throws {
-        try await client.run { client in
-            let pages = client.v1.apiKeys.list.pages(limit: list.count)
-            try await RecordPrinter("id", columns: KeyCommand.columns, output).list(pages)
-        }
-    }
+    func run() async throws { try await list.run(\.apiKeys.list, id: "id", columns: KeyCommand.columns) }
 }

@@ -59,10 +59,7 @@ struct WhoAmICommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "whoami",
         abstract: "Show the current account and its role.",
-        discussion: """
-            Example:
-              e164 whoami --format json
-            """
+        example: "e164 whoami --format json"
     )
 
     @OptionGroup(title: "Output") var output: OutputOptions

@@ -97,10 +97,7 @@ struct MergerShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
         abstract: "Show a merger's progress and conflicts.",
-        discussion: """
-            Example:
-              e164 merger show 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10 --wait
-            """
+        example: "e164 merger show 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10 --wait"
     )
 
     @Argument(help: "The merger's ID.")
@@ -152,22 +149,17 @@ struct MergerList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
         abstract: "List mergers, newest first.",
-        discussion: """
-            Example:
-              e164 merger list
-            """
+        example: "e164 merger list"
     )
 
-    @OptionGroup var list: ListOptions
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var list: PagedListOptions
 
     func run() async throws {
-        try await client.run { client in
-            let printer = RecordPrinter("id", columns: ["id", "state", "from", "to", "numbers", "startedAt"], output)
-            try await printer.list(client.v1.mergers.list.pages(limit: list.count)) {
-                $0.json.setting("numbers", .number("\($0.moved.numbers)"))
-            }
-        }
+        try await list.run(
+            \.mergers.list,
+            id: "id",
+            columns: ["id", "state", "from", "to", "numbers", "startedAt"],
+            flattening: { $0.json.setting("numbers", .number("\($0.moved.numbers)")) }
+        )
     }
 }

@@ -36,8 +36,7 @@ struct NumberShow: AsyncParsableCommand {
     @Option(help: ArgumentHelp("Show this version of the record.", valueName: "version"))
     var atVersion: Int?
 
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var show: ShowOptions
 
     func validate() throws {
         guard [local, asOf != nil, atVersion != nil].count(where: { $0 }) <= 1 else {
@@ -46,13 +45,10 @@ struct NumberShow: AsyncParsableCommand {
     }
 
     func run() async throws {
-        try await client.run { client in
-            let record = try await client.v1.numbers.show(number) {
-                $0.consistency = local ? .local : nil
-                $0[text: \.asOf] = asOf
-                $0.version = atVersion
-            }
-            RecordPrinter("number", columns: NumberCommand.columns, output).show(record)
+        try await show.run(\.numbers.show, number, id: "number") {
+            $0.consistency = local ? .local : nil
+            $0[text: \.asOf] = asOf
+            $0.version = atVersion
         }
     }
 }

@@ -6,10 +6,7 @@ struct NumberSuspend: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "suspend",
         abstract: "Suspend a number's service. The holder keeps the number.",
-        discussion: """
-            Example:
-              e164 number suspend +12125550123
-            """
+        example: "e164 number suspend +12125550123"
     )
 
     @OptionGroup var move: MoveOptions

@@ -6,10 +6,7 @@ struct NumberUnlock: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "unlock",
         abstract: "Remove a lock from a number.",
-        discussion: """
-            Example:
-              e164 number unlock +12125550123 --lock carrier_port
-            """
+        example: "e164 number unlock +12125550123 --lock carrier_port"
     )
 
     @OptionGroup var locks: LockOptions

@@ -6,10 +6,7 @@ struct OCNActivate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "activate",
         abstract: "Activate an OCN so that it can receive numbers again.",
-        discussion: """
-            Example:
-              e164 ocn activate 9104
-            """
+        example: "e164 ocn activate 9104"
     )
 
     @Argument(help: "The OCN, such as 9104 or 073H.")

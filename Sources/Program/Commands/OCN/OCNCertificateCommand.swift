@@ -68,10 +68,7 @@ struct OCNCertificateList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
         abstract: "List a carrier's active certificates and their x5u URLs.",
-        discussion: """
-            Example:
-              e164 ocn certificate list 9104
-            """
+        example: "e164 ocn certificate list 9104"
     )
 
     @Argument(help: "The OCN, such as 9104 or 073H.")
@@ -92,10 +89,7 @@ struct OCNCertificateShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
         abstract: "Show a certificate.",
-        discussion: """
-            Example:
-              e164 ocn certificate show 9104 7f0c2a91
-            """
+        example: "e164 ocn certificate show 9104 7f0c2a91"
     )
 
     @Argument(help: "The OCN, such as 9104 or 073H.")
@@ -104,13 +98,10 @@ struct OCNCertificateShow: AsyncParsableCommand {
     @Argument(help: "The certificate's fingerprint, or a prefix of at least 8 hex digits.")
     var fingerprint: String
 
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var show: ShowOptions
 
     func run() async throws {
-        try await client.run { client in
-            OCNCertificateCommand.show(try await client.v1.certificates.show((ocn, fingerprint)), output)
-        }
+        try await show.run(\.certificates.show, (ocn, fingerprint), printing: OCNCertificateCommand.show)
     }
 }
 
@@ -119,10 +110,7 @@ struct OCNCertificateRemove: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "remove",
         abstract: "Permanently remove a certificate and add it to the revocation list.",
-        discussion: """
-            Example:
-              e164 ocn certificate remove 9104 7f0c2a91
-            """
+        example: "e164 ocn certificate remove 9104 7f0c2a91"
     )
 
     @Argument(help: "The OCN, such as 9104 or 073H.")
@@ -144,8 +132,9 @@ struct OCNCertificateRemove: AsyncParsableCommand {
 
 /// `e164 ocn certificate history`.
 struct OCNCertificateHistory: AsyncParsableCommand {
-    static let configuration = TableHistoryOptions.configuration(
-        "Show who added a certificate and who removed it.",
+    static let configuration = CommandConfiguration(
+        commandName: "history",
+        abstract: "Show who added a certificate and who removed it.",
         example: "e164 ocn certificate history 9104 7f0c2a91"
     )
 

@@ -35,22 +35,12 @@ struct OCNList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
         abstract: "List OCNs.",
-        discussion: """
-            Example:
-              e164 ocn list --all --format csv
-            """
+        example: "e164 ocn list --all --format csv"
     )
 
-    @OptionGroup var list: ListOptions
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var list: PagedListOptions
 
-    func run() async throws {
-        try await client.run { client in
-            let pages = client.v1.carriers.list.pages(limit: list.count)
-            try await RecordPrinter("ocn", columns: OCNCommand.columns, output).list(pages)
-        }
-    }
+    func run() async throws { try await list.run(\.carriers.list, id: "ocn", columns: OCNCommand.columns) }
 }
 
 /// `e164 ocn show`.
@@ -58,21 +48,13 @@ struct OCNShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
         abstract: "Show an OCN.",
-        discussion: """
-            Example:
-              e164 ocn show 9104
-            """
+        example: "e164 ocn show 9104"
     )
 
     @Argument(help: "The OCN, such as 9104 or 073H.")
     var ocn: String
 
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var show: ShowOptions
 
-    func run() async throws {
-        try await client.run { client in
-            RecordPrinter("ocn", columns: OCNCommand.columns, output).show(try await client.v1.carriers.show(ocn))
-        }
-    }
+    func run() async throws { try await show.run(\.carriers.show, ocn, id: "ocn") }
 }

@@ -134,23 +134,15 @@ struct OCNIdentityProviderShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
         abstract: "Show a carrier's identity provider and the redirect URIs that it needs.",
-        discussion: """
-            Example:
-              e164 ocn identity-provider show 9104
-            """
+        example: "e164 ocn identity-provider show 9104"
     )
 
     @Argument(help: "The OCN, such as 9104 or 073H.")
     var ocn: String
 
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var show: ShowOptions
 
-    func run() async throws {
-        try await client.run { client in
-            OCNIdentityProviderCommand.printer(output).show(try await client.v1.identityProviders.show(ocn))
-        }
-    }
+    func run() async throws { try await show.run(\.identityProviders.show, ocn, id: "ocn") }
 }
 
 /// `e164 ocn identity-provider test`.
@@ -191,10 +183,7 @@ struct OCNIdentityProviderRemove: AsyncParsableCommand {
             Remove a carrier's identity provider and end all single sign-on sessions that used it. The carrier keeps \
             its email domains.
             """,
-        discussion: """
-            Example:
-              e164 ocn identity-provider remove 9104
-            """
+        example: "e164 ocn identity-provider remove 9104"
     )
 
     @Argument(help: "The OCN, such as 9104 or 073H.")
@@ -213,8 +202,9 @@ struct OCNIdentityProviderRemove: AsyncParsableCommand {
 
 /// `e164 ocn identity-provider history`.
 struct OCNIdentityProviderHistory: AsyncParsableCommand {
-    static let configuration = TableHistoryOptions.configuration(
-        "Show the history of a carrier's identity provider and email domains.",
+    static let configuration = CommandConfiguration(
+        commandName: "history",
+        abstract: "Show the history of a carrier's identity provider and email domains.",
         example: "e164 ocn identity-provider history 9104"
     )
 

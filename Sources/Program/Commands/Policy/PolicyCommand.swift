@@ -17,10 +17,7 @@ struct PolicyShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
         abstract: "Show the cluster's policy, and any node whose configuration file disagrees.",
-        discussion: """
-            Example:
-              e164 policy show
-            """
+        example: "e164 policy show"
     )
 
     @OptionGroup(title: "Output") var output: OutputOptions
@@ -44,8 +41,9 @@ struct PolicyShow: AsyncParsableCommand {
 
 /// `e164 policy history`.
 struct PolicyHistory: AsyncParsableCommand {
-    static let configuration = TableHistoryOptions.configuration(
-        "Show who changed the cluster's policy, and when.",
+    static let configuration = CommandConfiguration(
+        commandName: "history",
+        abstract: "Show who changed the cluster's policy, and when.",
         example: "e164 policy history"
     )
 

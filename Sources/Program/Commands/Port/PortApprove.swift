@@ -7,10 +7,7 @@ struct PortApprove: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "approve",
         abstract: "Approve a port-out as the losing carrier, which sends the firm order confirmation (FOC).",
-        discussion: """
-            Example:
-              e164 port approve +12125550123 --due 2026-02-01T12:00:00Z
-            """
+        example: "e164 port approve +12125550123 --due 2026-02-01T12:00:00Z"
     )
 
     @OptionGroup var port: PortOptions

@@ -7,10 +7,7 @@ struct PortCancel: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "cancel",
         abstract: "Cancel a port request, or stop a port as the subscriber.",
-        discussion: """
-            Example:
-              e164 port cancel +12125550123
-            """
+        example: "e164 port cancel +12125550123"
     )
 
     @OptionGroup var port: PortOptions

@@ -8,10 +8,7 @@ struct PortDispute: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "dispute",
         abstract: "Dispute a port as the losing carrier, which puts the port in the conflict state.",
-        discussion: """
-            Example:
-              e164 port dispute +12125550123 --cause general
-            """
+        example: "e164 port dispute +12125550123 --cause general"
     )
 
     @OptionGroup var port: PortOptions

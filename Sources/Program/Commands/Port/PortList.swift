@@ -28,18 +28,14 @@ struct PortList: AsyncParsableCommand {
     @Option(help: ArgumentHelp("List only ports in this state, such as requested.", valueName: "state"))
     var state: String?
 
-    @OptionGroup var list: ListOptions
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var list: PagedListOptions
 
     func run() async throws {
-        try await client.run { client in
-            let pages = client.v1.ports.list.pages(limit: list.count) {
-                $0.filter = Model(isLosing: losing, isEnded: ended, ocn: ocn)
-                $0[text: \.state] = state
-            }
-            try await RecordPrinter("number", columns: PortCommand.columns, output)
-                .list(pages, flattening: PortOptions.row)
+        try await list.run(\.ports.list, id: "number", columns: PortCommand.columns) {
+            $0.filter = Model(isLosing: losing, isEnded: ended, ocn: ocn)
+            $0[text: \.state] = state
+        } flattening: {
+            PortOptions.row($0)
         }
     }
 }

@@ -8,10 +8,7 @@ struct PortReject: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "reject",
         abstract: "Reject a port-out as the losing carrier, for a permitted cause.",
-        discussion: """
-            Example:
-              e164 port reject +12125550123 --cause not-authorized
-            """
+        example: "e164 port reject +12125550123 --cause not-authorized"
     )
 
     @OptionGroup var port: PortOptions

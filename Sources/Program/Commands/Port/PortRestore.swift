@@ -7,10 +7,7 @@ struct PortRestore: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "restore",
         abstract: "Restore a port that was canceled within the last day.",
-        discussion: """
-            Example:
-              e164 port restore +12125550123
-            """
+        example: "e164 port restore +12125550123"
     )
 
     @OptionGroup var port: PortOptions

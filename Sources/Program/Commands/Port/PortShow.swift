@@ -7,19 +7,13 @@ struct PortShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
         abstract: "Show a number's port status.",
-        discussion: """
-            Example:
-              e164 port show +12125550123
-            """
+        example: "e164 port show +12125550123"
     )
 
     @Argument(help: "The phone number, in any common format.")
     var number: String
 
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var show: ShowOptions
 
-    func run() async throws {
-        try await client.run { client in PortOptions.show(try await client.v1.ports.show(number), output) }
-    }
+    func run() async throws { try await show.run(\.ports.show, number, printing: PortOptions.show) }
 }

@@ -7,10 +7,7 @@ struct PortTransfer: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "transfer",
         abstract: "Transfer one of your numbers to another carrier immediately.",
-        discussion: """
-            Example:
-              e164 port transfer +12125550123 --to 073H
-            """
+        example: "e164 port transfer +12125550123 --to 073H"
     )
 
     @OptionGroup var port: PortOptions

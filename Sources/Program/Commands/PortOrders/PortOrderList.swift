@@ -18,12 +18,10 @@ struct PortOrderShow: AsyncParsableCommand {
     @Argument(help: "The order's ID.")
     var id: String
 
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var show: ShowOptions
 
     func run() async throws {
-        try await client.run { client in PortOrderPrinter(output: output).show(try await client.v1.portOrders.show(id))
-        }
+        try await show.run(\.portOrders.show, id, printing: { PortOrderPrinter(output: $1).show($0) })
     }
 }
 
@@ -50,17 +48,13 @@ struct PortOrderList: AsyncParsableCommand {
     @Option(help: ArgumentHelp("Filter by carrier. Defaults to the API key's carrier.", valueName: "ocn"))
     var ocn: String?
 
-    @OptionGroup var list: ListOptions
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var list: PagedListOptions
 
     func run() async throws {
-        try await client.run { client in
-            let pages = client.v1.portOrders.list.pages(limit: list.count) {
-                $0.filter = Model(isLosing: losing, isEnded: ended, ocn: ocn)
-            }
-            try await RecordPrinter("id", columns: PortOrderCommand.columns, output)
-                .list(pages, flattening: PortOrderPrinter.row)
+        try await list.run(\.portOrders.list, id: "id", columns: PortOrderCommand.columns) {
+            $0.filter = Model(isLosing: losing, isEnded: ended, ocn: ocn)
+        } flattening: {
+            PortOrderPrinter.row($0)
         }
     }
 }

@@ -55,10 +55,7 @@ struct PortOrderApprove: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "approve",
         abstract: "Approve a port-out order as the losing carrier, which sends the firm order confirmation (FOC).",
-        discussion: """
-            Example:
-              e164 port order approve 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10
-            """
+        example: "e164 port order approve 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10"
     )
 
     @OptionGroup var order: PortOrderOptions
@@ -107,10 +104,7 @@ struct PortOrderCancel: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "cancel",
         abstract: "Cancel a port-in order, or remove numbers from it, as the gaining carrier.",
-        discussion: """
-            Example:
-              e164 port order cancel 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10 --number +12125550123
-            """
+        example: "e164 port order cancel 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10 --number +12125550123"
     )
 
     @OptionGroup var order: PortOrderOptions

@@ -29,25 +29,17 @@ struct PortReversalList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
         abstract: "List your carrier's port reversals, newest first.",
-        discussion: """
-            Example:
-              e164 port reversal list
-            """
+        example: "e164 port reversal list"
     )
 
     @Option(help: ArgumentHelp("The carrier. Defaults to your own, or to all carriers.", valueName: "ocn"))
     var ocn: String?
 
-    @OptionGroup var list: ListOptions
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var list: PagedListOptions
 
     func run() async throws {
-        try await client.run { client in
-            let columns = ["id", "state", "number", "order", "count", "gaining", "losing", "requestedBy", "respondBy"]
-            let pages = client.v1.portReversals.list.pages(limit: list.count) { $0[text: \.ocn] = ocn }
-            try await RecordPrinter("id", columns: columns, output).list(pages)
-        }
+        let columns = ["id", "state", "number", "order", "count", "gaining", "losing", "requestedBy", "respondBy"]
+        try await list.run(\.portReversals.list, id: "id", columns: columns) { $0[text: \.ocn] = ocn }
     }
 }
 
@@ -56,23 +48,15 @@ struct PortReversalShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
         abstract: "Show a port reversal. JSON and CSV output include all of its numbers.",
-        discussion: """
-            Example:
-              e164 port reversal show 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10
-            """
+        example: "e164 port reversal show 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10"
     )
 
     @Argument(help: "The reversal's ID.")
     var id: String
 
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var show: ShowOptions
 
-    func run() async throws {
-        try await client.run { client in
-            try PortReversalCommand.show(try await client.v1.portReversals.show(id), output)
-        }
-    }
+    func run() async throws { try await show.run(\.portReversals.show, id, printing: PortReversalCommand.show) }
 }
 
 /// Options shared by the commands that answer a request.
@@ -98,10 +82,7 @@ struct PortReversalApprove: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "approve",
         abstract: "Approve the other carrier's request, which reverses the port immediately.",
-        discussion: """
-            Example:
-              e164 port reversal approve 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10
-            """
+        example: "e164 port reversal approve 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10"
     )
 
     @OptionGroup var reversal: PortReversalOptions
@@ -117,10 +98,7 @@ struct PortReversalReject: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "reject",
         abstract: "Reject the other carrier's request, so that the port stands.",
-        discussion: """
-            Example:
-              e164 port reversal reject 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10
-            """
+        example: "e164 port reversal reject 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10"
     )
 
     @OptionGroup var reversal: PortReversalOptions
@@ -133,10 +111,7 @@ struct PortReversalCancel: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "cancel",
         abstract: "Cancel your own request.",
-        discussion: """
-            Example:
-              e164 port reversal cancel 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10
-            """
+        example: "e164 port reversal cancel 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10"
     )
 
     @OptionGroup var reversal: PortReversalOptions
