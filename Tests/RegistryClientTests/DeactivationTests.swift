@@ -24,7 +24,7 @@ struct DeactivationTests {
         try await FakeNode.run([node]) { addresses in
             try await withClient(addresses) { client in
                 var reports: [[Int]] = []
-                let record = await client.settled(DeactivationTests.begun, "/v1/blocks", "1212736") {
+                let record = await client.settled(DeactivationTests.begun, polling: .get("/v1/blocks/1212736")) {
                     reports.append($0)
                 }
                 #expect(record["status"]?.text == "settled")
@@ -39,7 +39,7 @@ struct DeactivationTests {
     func timeOver() async throws {
         try await FakeNode.run([DeactivationTests.node(endsAfter: .max)]) { addresses in
             try await withClient(addresses, change: { $0.timeout = .seconds(6) }) { client in
-                let record = await client.settled(DeactivationTests.begun, "/v1/blocks", "1212736") { _ in }
+                let record = await client.settled(DeactivationTests.begun, polling: .get("/v1/blocks/1212736")) { _ in }
                 #expect(record["status"]?.text == "changing")
                 #expect(record["waitingFor"]?.elements?.compactMap(\.integer) == [3])
             }

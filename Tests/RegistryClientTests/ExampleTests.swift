@@ -9,7 +9,10 @@ struct ExampleTests {
     private static func source(of target: String) -> String { root + "/Examples/Client/Sources/\(target)/main.swift" }
 
     /// Checked against the modules that were built for these tests, which takes a second; building the package would take minutes.
-    @Test("The examples compile using only the public API", arguments: ["Client", "UntypedClient"])
+    @Test(
+        "The examples compile using only the public API, and only the untyped one is deprecated",
+        arguments: ["Client", "UntypedClient"]
+    )
     func compiles(target: String) throws {
         let products = URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath().deletingLastPathComponent()
         let checkouts = products.deletingLastPathComponent().deletingLastPathComponent().path + "/checkouts"
@@ -33,6 +36,7 @@ struct ExampleTests {
         let text = String(decoding: output.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
         compiler.waitUntilExit()
         #expect(compiler.terminationStatus == 0, "\(text)")
+        #expect(text.contains("is deprecated") == (target == "UntypedClient"), "\(text)")
     }
 
     @Test("The API page shows the current example")

@@ -2,6 +2,7 @@ import Formats
 import NIOHTTP1
 import Numbering
 import RegistryClient
+import RegistryContract
 import Testing
 
 /// What the client does when nodes fail.
@@ -69,7 +70,10 @@ struct FailOverTests {
         try await FakeNode.run(nodes) { addresses in
             try await withClient(addresses) { client in
                 let error = await #expect(throws: ClientError.self) {
-                    try await client.logIn(.account("jane@a.example"), password: "wrong")
+                    try await client.v1.sessions.logIn {
+                        $0[text: \.mail] = "jane@a.example"
+                        $0[text: \.password] = "wrong"
+                    }
                 }
                 #expect(error?.problem?.code == code)
             }

@@ -11,6 +11,7 @@ public struct NewAPIKey: Sendable {
     public var key: APIKey?
 }
 
+@available(*, deprecated, message: "Use the typed methods under `client.v1`.")
 extension RegistryClient {
     /// Creates an API key.
     ///

@@ -10,6 +10,7 @@ public enum LogInName: Sendable {
 }
 
 /// Accounts, passwords and sessions.
+@available(*, deprecated, message: "Use the typed methods under `client.v1`.")
 extension RegistryClient {
     /// Creates an account.
     ///

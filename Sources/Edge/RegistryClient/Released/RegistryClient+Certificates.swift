@@ -3,6 +3,7 @@ import Numbering
 import RegistryContract
 
 /// Carriers' STIR/SHAKEN call signing certificates.
+@available(*, deprecated, message: "Use the typed methods under `client.v1`.")
 extension RegistryClient {
     /// Adds a call signing certificate to a carrier. `chain` is in PEM format, with the carrier's own certificate
     /// first.

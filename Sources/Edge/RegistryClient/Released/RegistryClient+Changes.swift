@@ -11,6 +11,7 @@ public struct ChangesPage: Sendable {
     public var isRestarted: Bool
 }
 
+@available(*, deprecated, message: "Use the typed methods under `client.v1`.")
 extension RegistryClient {
     /// Returns the changes after a cursor.
     ///

@@ -3,6 +3,7 @@ import Numbering
 import RegistryContract
 
 /// A subscriber's backup email address and phone number.
+@available(*, deprecated, message: "Use the typed methods under `client.v1`.")
 extension RegistryClient {
     /// The contacts of a number's subscriber.
     public func contacts(_ number: String) async throws(ClientError) -> JSONValue {

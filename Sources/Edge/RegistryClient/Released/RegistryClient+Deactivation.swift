@@ -1,5 +1,6 @@
 import Formats
 
+@available(*, deprecated, message: "Use the typed methods under `client.v1`.")
 extension RegistryClient {
     /// Waits for a change that the nodes finish in the background: closing an area code or OCN, or moving a block.
     ///

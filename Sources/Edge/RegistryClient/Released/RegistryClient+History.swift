@@ -1,6 +1,7 @@
 import Formats
 import RegistryContract
 
+@available(*, deprecated, message: "Use the typed methods under `client.v1`.")
 extension RegistryClient {
     /// The versions of a number.
     public func history(_ number: String, _ request: HistoryRequest) async throws(ClientError) -> JSONValue {

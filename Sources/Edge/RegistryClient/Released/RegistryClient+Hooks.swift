@@ -3,6 +3,7 @@ import Numbering
 import RegistryContract
 
 /// Webhooks, which notify other systems of number events.
+@available(*, deprecated, message: "Use the typed methods under `client.v1`.")
 extension RegistryClient {
     /// Creates a webhook. The response includes its `secret`, which is returned only once.
     ///

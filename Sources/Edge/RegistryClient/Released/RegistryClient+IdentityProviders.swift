@@ -28,6 +28,7 @@ public struct IdentityProviderChange: Sendable {
 }
 
 /// Single sign-on for carriers' users.
+@available(*, deprecated, message: "Use the typed methods under `client.v1`.")
 extension RegistryClient {
     public func identityProvider(of ocn: String) async throws(ClientError) -> JSONValue {
         try await value(v1.identityProviders.show.request(ocn))

@@ -2,6 +2,7 @@ import Formats
 import RegistryContract
 
 /// Message delivery status and provider health.
+@available(*, deprecated, message: "Use the typed methods under `client.v1`.")
 extension RegistryClient {
     /// Returns the health of each node's message providers, in configuration order.
     public func messageServices() async -> [(node: String, answer: Result<JSONValue, ClientError>)] {

@@ -3,6 +3,7 @@ import NIOHTTP1
 import Numbering
 import RegistryContract
 
+@available(*, deprecated, message: "Use the typed methods under `client.v1`.")
 extension RegistryClient {
     /// Returns the API path of a phone number. The number can be in any format, because the node parses it.
     public static func path(number: String, _ rest: String = "") -> String {
@@ -93,12 +94,6 @@ extension RegistryClient {
         let response = try await send(v1.routes.lookUp.request(()) { $0.numbers = numbers })
         return try RegistryPage(response, node: configuration.nodes[response.node])
     }
-
-    /// The maximum count of numbers per routing request.
-    public static var routeListSize: Int { NumberRoute.listSize }
-
-    /// The maximum count of numbers per lookup.
-    public static var lookUpSize: Int { API.LookUp.maximumCount }
 
     /// Allocates, updates or releases numbers in bulk. `order` is the API's request body.
     public func order(_ order: JSONValue, id: RequestID? = nil) async throws(ClientError) -> JSONValue {

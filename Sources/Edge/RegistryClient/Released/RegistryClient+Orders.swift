@@ -2,6 +2,7 @@ import Formats
 import RegistryContract
 
 /// Large orders and past versions of numbers.
+@available(*, deprecated, message: "Use the typed methods under `client.v1`.")
 extension RegistryClient {
     /// Returns a large order's progress and one page of its results.
     public func order(

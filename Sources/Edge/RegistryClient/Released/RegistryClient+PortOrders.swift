@@ -22,6 +22,7 @@ public enum PortOrderStep: String, CaseIterable, Sendable {
 }
 
 /// Port orders, which port many numbers at the same time.
+@available(*, deprecated, message: "Use the typed methods under `client.v1`.")
 extension RegistryClient {
     /// Places a port order. `order` is the API's request body.
     public func placePortOrder(_ order: JSONValue, id: RequestID? = nil) async throws(ClientError) -> JSONValue {

@@ -29,6 +29,7 @@ public enum PortStep: String, CaseIterable, Sendable {
     }
 }
 
+@available(*, deprecated, message: "Use the typed methods under `client.v1`.")
 extension RegistryClient {
     /// Sets the porting PIN to `chosen`, or to a generated PIN if `chosen` is `nil`.
     public func setPIN(_ number: String, chosen: String? = nil, id: RequestID? = nil) async throws(ClientError)

@@ -4,6 +4,7 @@ import Numbering
 import RegistryContract
 
 /// Reference tables managed by system administrators: area codes, OCNs, blocks.
+@available(*, deprecated, message: "Use the typed methods under `client.v1`.")
 extension RegistryClient {
     /// Adds an area code, or updates it. Fields that are `nil` stay unchanged.
     ///

@@ -28,6 +28,7 @@ extension ClientRequest {
     }
 }
 
+@available(*, deprecated, message: "Use the typed methods under `client.v1`.")
 extension RegistryClient {
     /// Returns one page of a list. Filters with `nil` values are omitted. `cursor` is the previous page's `next`.
     public func page(

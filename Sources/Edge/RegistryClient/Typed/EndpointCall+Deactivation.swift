@@ -24,7 +24,9 @@ extension EndpointCall where Path == String, Input == API.NoQuery {
 }
 
 extension RegistryClient {
-    func settled(_ record: JSONValue, polling request: ClientRequest, report: ([Int]) -> Void) async -> JSONValue {
+    package func settled(_ record: JSONValue, polling request: ClientRequest, report: ([Int]) -> Void) async
+        -> JSONValue
+    {
         let end = ContinuousClock.now + configuration.timeout
         var latest = record
         var reported: [Int] = []
