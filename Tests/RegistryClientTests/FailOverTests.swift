@@ -2,6 +2,7 @@ import Formats
 import NIOHTTP1
 import Numbering
 import RegistryClient
+import RegistryContract
 import Testing
 
 /// What the client does when nodes fail.
@@ -11,6 +12,13 @@ struct FailOverTests {
         var request = ClientRequest(method: .POST, path: path)
         request.body = .json(["a": 1])
         request.requestID = id ?? .random()
+        return request
+    }
+
+    /// A write like an import's, which goes to the first node and may take long.
+    private static func longWrite() -> ClientRequest {
+        var request = write()
+        (request.preferredNode, request.attemptTimeout) = (0, .seconds(600))
         return request
     }
 
@@ -60,6 +68,33 @@ struct FailOverTests {
         #expect(Set(second.asked.map(\.requestID)) == ["order-66"])
     }
 
+    @Test("A long request leaves a frozen node early, and the next request passes over it", .timeLimit(.minutes(1)))
+    func frozenNode() async throws {
+        let frozen = FakeNode { _, _ in .init(delay: .seconds(90)) }
+        let second = FakeNode { _, _ in .init(status: 201) }
+        try await FakeNode.run([frozen, second]) { addresses in
+            try await withClient(addresses, change: { $0.attemptTimeout = .seconds(1) }) { client in
+                for _ in 0..<2 {
+                    let response = try await client.send(FailOverTests.longWrite())
+                    #expect(response.node == 1)
+                }
+            }
+        }
+        #expect(frozen.asked.map(\.target) == ["/v1/x", "/healthz"])
+    }
+
+    @Test("A long request stays at a busy node that answers health checks")
+    func busyNode() async throws {
+        let busy = FakeNode { asked, _ in .init(delay: asked.target == "/healthz" ? .zero : .seconds(4)) }
+        let second = FakeNode { _, _ in .init() }
+        try await FakeNode.run([busy, second]) { addresses in
+            try await withClient(addresses, change: { $0.attemptTimeout = .seconds(3) }) { client in
+                _ = try await client.send(FailOverTests.longWrite())
+            }
+        }
+        #expect(second.asked.isEmpty)
+    }
+
     @Test(
         "A wrong password is tried on only one node, because every attempt counts",
         arguments: [(401, "wrong-credentials"), (403, "wrong-code"), (429, "rate-limited")]
@@ -69,7 +104,10 @@ struct FailOverTests {
         try await FakeNode.run(nodes) { addresses in
             try await withClient(addresses) { client in
                 let error = await #expect(throws: ClientError.self) {
-                    try await client.logIn(.account("jane@a.example"), password: "wrong")
+                    try await client.v1.sessions.logIn {
+                        $0[text: \.mail] = "jane@a.example"
+                        $0[text: \.password] = "wrong"
+                    }
                 }
                 #expect(error?.problem?.code == code)
             }

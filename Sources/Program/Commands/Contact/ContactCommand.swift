@@ -14,7 +14,7 @@ struct ContactCommand: AsyncParsableCommand {
             verify a contact. For several days after a contact changes, any port that uses a PIN is delayed so that \
             the subscriber has time to stop it.
             """,
-        subcommands: [ContactShow.self, ContactSet.self, ContactVerify.self, ContactRemove.self]
+        subcommands: [ContactShow.self, ContactUpdate.self, ContactVerify.self, ContactRemove.self]
     )
 
     static func show(_ answer: Model<API.Contacts>, _ output: OutputOptions) {
@@ -27,35 +27,27 @@ struct ContactShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
         abstract: "Show the contacts of a number's subscriber.",
-        discussion: """
-            Example:
-              e164 contact show +12125550123
-            """
+        example: "e164 contact show +12125550123"
     )
 
     @Argument(help: "The phone number, in any common format.")
     var number: String
 
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var show: ShowOptions
 
-    func run() async throws {
-        try await client.run { client in
-            ContactCommand.show(try await client.v1.contacts.show(number), output)
-        }
-    }
+    func run() async throws { try await show.run(\.contacts.show, number, printing: ContactCommand.show) }
 }
 
-/// `e164 contact set`.
-struct ContactSet: AsyncParsableCommand {
+/// `e164 contact update`.
+struct ContactUpdate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "set",
-        abstract: "Set a subscriber's contact and send it a verification code that expires in 10 minutes.",
+        commandName: "update",
+        abstract: "Add or change a subscriber's contact, and send it a code that expires in 10 minutes.",
         discussion: """
             Examples:
-              e164 contact set +12125550123 --email jane@example.net
-              e164 contact set +12125550123 --telephone +12125550188
-              e164 contact set +12125550123 --telephone +12125550188 --voice
+              e164 contact update +12125550123 --email jane@example.net
+              e164 contact update +12125550123 --telephone +12125550188
+              e164 contact update +12125550123 --telephone +12125550188 --voice
             """
     )
 
@@ -102,10 +94,7 @@ struct ContactVerify: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "verify",
         abstract: "Verify a contact with the code that was sent to it.",
-        discussion: """
-            Example:
-              e164 contact verify +12125550123 --code 7Q4M-K2XD
-            """
+        example: "e164 contact verify +12125550123 --code 7Q4M-K2XD"
     )
 
     @Argument(help: "The phone number, in any common format.")

@@ -56,10 +56,7 @@ struct HookSecretCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "secret",
         abstract: "Rotate a webhook's signing secret. The old secret stays valid for 24 hours.",
-        discussion: """
-            Example:
-              e164 hook secret ab12cdef
-            """
+        example: "e164 hook secret ab12cdef"
     )
 
     @Argument(help: "The webhook's ID.")
@@ -81,17 +78,17 @@ struct HookSecretCommand: AsyncParsableCommand {
     }
 }
 
-/// `e164 hook edit`.
-struct HookEdit: AsyncParsableCommand {
+/// `e164 hook update`.
+struct HookUpdate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "edit",
+        commandName: "update",
         abstract: "Change a webhook's URL or event types, or pause or resume it.",
         discussion: """
             Events that occur while a webhook is paused are never delivered.
 
             Examples:
-              e164 hook edit ab12cdef --kind port
-              e164 hook edit ab12cdef --state paused
+              e164 hook update ab12cdef --kind port
+              e164 hook update ab12cdef --state paused
             """
     )
 

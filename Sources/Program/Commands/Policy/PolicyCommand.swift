@@ -8,7 +8,7 @@ struct PolicyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "policy",
         abstract: "Manage the rules that every node applies, such as porting rules and login requirements.",
-        subcommands: [PolicyShow.self, PolicySet.self, PolicyHistory.self]
+        subcommands: [PolicyShow.self, PolicyUpdate.self, PolicyHistory.self]
     )
 }
 
@@ -17,10 +17,7 @@ struct PolicyShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
         abstract: "Show the cluster's policy, and any node whose configuration file disagrees.",
-        discussion: """
-            Example:
-              e164 policy show
-            """
+        example: "e164 policy show"
     )
 
     @OptionGroup(title: "Output") var output: OutputOptions
@@ -35,7 +32,7 @@ struct PolicyShow: AsyncParsableCommand {
                 rows: policy.settings.map { [$0.name, $0.value, $0.meaning] }
             ).write(as: output.format, json: policy.json)
             if policy.version == 0 {
-                Terminal.say("Each node follows its own node.yaml until you run 'e164 policy set'.")
+                Terminal.say("Each node follows its own node.yaml until you run 'e164 policy update'.")
             }
             Terminal.warn(about: policy.differences)
         }
@@ -44,8 +41,9 @@ struct PolicyShow: AsyncParsableCommand {
 
 /// `e164 policy history`.
 struct PolicyHistory: AsyncParsableCommand {
-    static let configuration = TableHistoryOptions.configuration(
-        "Show who changed the cluster's policy, and when.",
+    static let configuration = CommandConfiguration(
+        commandName: "history",
+        abstract: "Show who changed the cluster's policy, and when.",
         example: "e164 policy history"
     )
 
@@ -69,6 +67,6 @@ extension Model<API.PolicyFileDifference> {
     /// What the operator should do about the difference.
     package var advice: String {
         self.isInForce
-            ? "Decide for all nodes with 'e164 policy set'." : "Remove or correct the outdated keys in node.yaml."
+            ? "Decide for all nodes with 'e164 policy update'." : "Remove or correct the outdated keys in node.yaml."
     }
 }

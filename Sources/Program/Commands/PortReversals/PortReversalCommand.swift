@@ -10,8 +10,8 @@ struct PortReversalCommand: AsyncParsableCommand {
         abstract: "View and answer requests to reverse a port.",
         discussion: "To make a request, use `e164 port reverse`.",
         subcommands: [
-            PortReversalList.self, PortReversalShow.self, PortReversalApprove.self, PortReversalDecline.self,
-            PortReversalWithdraw.self,
+            PortReversalList.self, PortReversalShow.self, PortReversalApprove.self, PortReversalReject.self,
+            PortReversalCancel.self,
         ]
     )
 
@@ -29,25 +29,17 @@ struct PortReversalList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
         abstract: "List your carrier's port reversals, newest first.",
-        discussion: """
-            Example:
-              e164 port reversal list
-            """
+        example: "e164 port reversal list"
     )
 
     @Option(help: ArgumentHelp("The carrier. Defaults to your own, or to all carriers.", valueName: "ocn"))
     var ocn: String?
 
-    @OptionGroup var list: ListOptions
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var list: PagedListOptions
 
     func run() async throws {
-        try await client.run { client in
-            let columns = ["id", "state", "number", "order", "count", "gaining", "losing", "requestedBy", "respondBy"]
-            let pages = client.v1.portReversals.list.pages(limit: list.count) { $0[text: \.ocn] = ocn }
-            try await RecordPrinter("id", columns: columns, output).list(pages)
-        }
+        let columns = ["id", "state", "number", "order", "count", "gaining", "losing", "requestedBy", "respondBy"]
+        try await list.run(\.portReversals.list, id: "id", columns: columns) { $0[text: \.ocn] = ocn }
     }
 }
 
@@ -56,23 +48,15 @@ struct PortReversalShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
         abstract: "Show a port reversal. JSON and CSV output include all of its numbers.",
-        discussion: """
-            Example:
-              e164 port reversal show 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10
-            """
+        example: "e164 port reversal show 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10"
     )
 
     @Argument(help: "The reversal's ID.")
     var id: String
 
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var show: ShowOptions
 
-    func run() async throws {
-        try await client.run { client in
-            try PortReversalCommand.show(try await client.v1.portReversals.show(id), output)
-        }
-    }
+    func run() async throws { try await show.run(\.portReversals.show, id, printing: PortReversalCommand.show) }
 }
 
 /// Options shared by the commands that answer a request.
@@ -98,10 +82,7 @@ struct PortReversalApprove: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "approve",
         abstract: "Approve the other carrier's request, which reverses the port immediately.",
-        discussion: """
-            Example:
-              e164 port reversal approve 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10
-            """
+        example: "e164 port reversal approve 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10"
     )
 
     @OptionGroup var reversal: PortReversalOptions
@@ -112,15 +93,12 @@ struct PortReversalApprove: AsyncParsableCommand {
     }
 }
 
-/// `e164 port reversal decline`.
-struct PortReversalDecline: AsyncParsableCommand {
+/// `e164 port reversal reject`.
+struct PortReversalReject: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "decline",
-        abstract: "Decline the other carrier's request, so that the port stands.",
-        discussion: """
-            Example:
-              e164 port reversal decline 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10
-            """
+        commandName: "reject",
+        abstract: "Reject the other carrier's request, so that the port stands.",
+        example: "e164 port reversal reject 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10"
     )
 
     @OptionGroup var reversal: PortReversalOptions
@@ -128,15 +106,12 @@ struct PortReversalDecline: AsyncParsableCommand {
     func run() async throws { try await reversal.run(\.decline) }
 }
 
-/// `e164 port reversal withdraw`.
-struct PortReversalWithdraw: AsyncParsableCommand {
+/// `e164 port reversal cancel`.
+struct PortReversalCancel: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "withdraw",
-        abstract: "Withdraw your own request.",
-        discussion: """
-            Example:
-              e164 port reversal withdraw 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10
-            """
+        commandName: "cancel",
+        abstract: "Cancel your own request.",
+        example: "e164 port reversal cancel 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10"
     )
 
     @OptionGroup var reversal: PortReversalOptions

@@ -58,10 +58,7 @@ struct AreaAdd: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "add",
         abstract: "Add an area code.",
-        discussion: """
-            Example:
-              e164 area add 212 --place NY --country US --latitude 40.75 --longitude=-73.98
-            """
+        example: "e164 area add 212 --place NY --country US --latitude 40.75 --longitude=-73.98"
     )
 
     @Argument(help: "The area code, such as 212. For an area code outside +1, include the country code, as in 44-20.")
@@ -88,7 +85,7 @@ struct AreaAdd: AsyncParsableCommand {
                     $0.fields = details.members
                 }
             }
-            let record = try await replacement.adding("Area code \(areaCode)", edit: "e164 area edit") {
+            let record = try await replacement.adding("Area code \(areaCode)", edit: "e164 area update") {
                 () async throws(ClientError) in
                 try await client.v1.areaCodes.create(version: replacement.version, id: request.id) {
                     $0[text: \.areaCode] = areaCode
@@ -102,15 +99,12 @@ struct AreaAdd: AsyncParsableCommand {
     }
 }
 
-/// `e164 area edit`.
-struct AreaEdit: AsyncParsableCommand {
+/// `e164 area update`.
+struct AreaUpdate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "edit",
+        commandName: "update",
         abstract: "Change an area code's status or details.",
-        discussion: """
-            Example:
-              e164 area edit 212 --status closed
-            """
+        example: "e164 area update 212 --status closed"
     )
 
     @Argument(help: "The area code, such as 212. For an area code outside +1, include the country code, as in 44-20.")
