@@ -34,10 +34,22 @@ public struct CivilZone: Hashable, Sendable {
         return (day, (seconds - 86_400 * day) / 3_600)
     }
 
-    /// Formats the local time with the zone's name, such as `2026-12-26 22:00 America/New_York`.
+    /// Formats the local time with the zone's name, such as `2026-12-26 22:00 America/New_York`. A time that
+    /// occurs twice has its offset too, such as `2026-11-01 01:30-04:00 America/New_York`.
     public func clock(_ time: Timestamp) -> String {
         let shown = reading(time).description
-        return "\(shown.prefix(10)) \(shown.dropFirst(11).prefix(5)) \(name)"
+        return "\(shown.prefix(10)) \(shown.dropFirst(11).prefix(5))\(distinguishingOffset(at: time) ?? "") \(name)"
+    }
+
+    /// Returns the UTC offset, such as `-04:00`, if the local time occurs twice because the clocks are set back.
+    public func distinguishingOffset(at time: Timestamp) -> String? {
+        let seconds = Int(time.millisecondsSinceEpoch / 1_000)
+        let own = offset(at: time)
+        let nearby = [seconds - 86_400, seconds + 86_400].map { offset(at: Self.timestamp($0)) }
+        guard nearby.contains(where: { $0 != own && offset(at: Self.timestamp(seconds + own - $0)) == $0 }) else {
+            return nil
+        }
+        return (own < 0 ? "-" : "+") + String(Self.timestamp(abs(own)).description.dropFirst(11).prefix(5))
     }
 
     /// Shifts a timestamp by the zone's offset, so that its UTC description shows the local date and time.

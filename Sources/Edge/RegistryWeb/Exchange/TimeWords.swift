@@ -68,7 +68,7 @@ enum TimeWords {
     /// The local date and time, such as `Sat, Jan 16, 2027, 10:00 PM ET`.
     static func clock(_ time: Timestamp, _ zone: CivilZone) -> String {
         let reading = zone.reading(time)
-        return "\(weekday(reading)), \(date(reading)), \(timeOfDay(reading)) \(abbreviation(of: zone))"
+        return "\(weekday(reading)), \(date(reading)), \(timeOfDay(reading)) \(abbreviation(of: zone, at: time))"
     }
 
     /// Like `clock`, but shows midnight as 11:59 PM on the previous day. If midnight were shown as 12:00 AM, readers
@@ -87,7 +87,7 @@ enum TimeWords {
     static func dueDate(_ time: Timestamp, _ zone: CivilZone) -> String {
         let reading = zone.reading(time)
         let day = date(reading).prefix { $0 != "," }
-        return "\(weekday(reading)), \(day), \(timeOfDay(reading)) \(abbreviation(of: zone))"
+        return "\(weekday(reading)), \(day), \(timeOfDay(reading)) \(abbreviation(of: zone, at: time))"
     }
 
     private static func weekday(_ reading: Timestamp) -> Substring {
@@ -100,8 +100,9 @@ enum TimeWords {
         return "\((hour + 11) % 12 + 1)\(rest) \(hour < 12 ? "AM" : "PM")"
     }
 
-    private static func abbreviation(of zone: CivilZone) -> String {
-        zoneAbbreviations[zone.name] ?? name(of: zone)
+    private static func abbreviation(of zone: CivilZone, at time: Timestamp) -> String {
+        let short = zoneAbbreviations[zone.name] ?? name(of: zone)
+        return zone.distinguishingOffset(at: time).map { "\(short) (UTC\($0))" } ?? short
     }
 
     /// A zone's name, such as `New York time`. A zone without a city keeps its identifier.
