@@ -14,7 +14,7 @@ struct AliasTests {
         ("port order @", "move", "reschedule"),
         ("block @", "add", "grant"),
         ("block @", "edit", "transfer"),
-        ("block @", "refuse", "request reject"),
+        ("block @", "refuse", "requests reject"),
         ("account @", "edit", "update"),
         ("area @", "edit", "update"),
         ("customer @", "edit", "update"),
@@ -34,7 +34,7 @@ struct AliasTests {
         ("number find @ BELLEVUE", "--rate-centre", "--rate-center"),
         ("port resubmit +12125550123 @ 2026-12-24", "--authorised", "--loa-date"),
         ("block update 1212736-1 @ +12127360000", "--routing-number", "--lrn"),
-        ("block request add --area-code 212 --for growth @", "--whole-code", "--co-code"),
+        ("block request --area-code 212 --for growth @", "--whole-code", "--co-code"),
         ("cluster add my-cluster d.example.net @ 60", "--patience", "--wait-timeout"),
         ("login @ jane@a.example", "--mail", "--email"),
         ("contact update +12125550123 @ jane@a.example", "--mail", "--email"),
@@ -50,9 +50,10 @@ struct AliasTests {
     @Test("An old command name selects the renamed command", arguments: commands)
     func command(line: String, old: String, new: String) throws {
         let (status, help) = try ProgramHelp.run(Self.words(line, with: old) + ["--help"])
-        let usage = "USAGE: e164 " + Self.words(line, with: new).joined(separator: " ")
-        #expect(status == 0 && help.contains(usage), "\(help)")
-        #expect(try ProgramHelp.run(["help"] + Self.words(line, with: old)).output.contains(usage))
+        let (former, present) = (Self.words(line, with: old), Self.words(line, with: new))
+        func usage(_ words: [String]) -> String { "USAGE: e164 " + words.joined(separator: " ") }
+        let expected = try ProgramHelp.run(present + ["--help"]).output
+        #expect(status == 0 && help == expected.replacing(usage(present), with: usage(former)), "\(help)")
     }
 
     @Test("Help shows one verb for each meaning, and no option that should be a subcommand")
@@ -65,7 +66,7 @@ struct AliasTests {
             let words = command.path.components(separatedBy: " ")
             let starts = words.map { String($0.prefix { $0 != "-" }) }
             #expect(retired.isDisjoint(with: words + starts), "\(command.path)")
-            #expect(command.aliases.isEmpty, "\(command.path): put former names in FormerCommands")
+            #expect(command.aliases.isEmpty, "\(command.path): use Former for a former name")
             #expect(command.visibleOptions.isDisjoint(with: ["--list", "--show", "--withdraw"]), "\(command.path)")
         }
     }
@@ -82,11 +83,11 @@ struct AliasTests {
             return result.text.trimmingCharacters(in: .newlines)
         }
         let first = try await block("request --area-code 212 --for list --ocn 9104 --quiet")
-        let second = try await block("request add --area-code 212 --for growth --ocn 9104 --quiet")
+        let second = try await block("request --area-code 212 --for growth --ocn 9104 --quiet")
         #expect(try await block("request --withdraw \(first)").contains("withdrawn"))
         #expect(try await block("refuse \(second) --reason unused").contains("refused"))
         for (old, new) in [("--list", "list"), ("--show \(first)", "show \(first)")] {
-            let expected = try await block("request \(new)")
+            let expected = try await block("requests \(new)")
             #expect(expected.contains(first))
             #expect(try await block("request \(old)") == expected)
         }

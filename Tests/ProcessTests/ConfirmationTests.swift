@@ -14,7 +14,7 @@ struct ConfirmationTests {
         "number allocate", "number reserve", "number resume", "number administrative", "port dispute", "port restore",
         "port resubmit", "port reversal reject", "port reversal cancel", "contact update", "contact verify",
         "customer add",
-        "customer ports", "block request", "block grant", "ocn activate", "ocn contacts",
+        "customer ports", "block request", "block requests", "block grant", "ocn activate", "ocn contacts",
         "ocn certificate add", "area open", "account add", "account enable", "account password", "key add", "hook add",
         "hook deliveries", "hook resend", "account invite", "merger stop",
     ]

@@ -32,7 +32,9 @@ struct ProgramHelp {
     }
 
     private static func leaves(of command: [String: Any], path: [String]) -> [Command] {
-        let inner = (command["subcommands"] as? [[String: Any]] ?? []).filter { $0["commandName"] as? String != "help" }
+        let inner = (command["subcommands"] as? [[String: Any]] ?? []).filter {
+            $0["commandName"] as? String != "help" && $0["shouldDisplay"] as? Bool != false
+        }
         guard inner.isEmpty else {
             return inner.flatMap { leaves(of: $0, path: path + [$0["commandName"] as? String ?? ""]) }
         }

@@ -34,7 +34,7 @@ struct E164: AsyncParsableCommand {
         ThreadPolicy.acceptPriorities()
         ThreadPolicy.shareHeaps()
         do {
-            let words = FormerCommands.renaming(try CommandWords.read())
+            let words = try CommandWords.read()
             if let misspelled = MisspelledCommand.find(in: words, of: Self.self) {
                 throw UsageProblem(misspelled.sentence)
             }

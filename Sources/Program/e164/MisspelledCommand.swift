@@ -14,7 +14,7 @@ struct MisspelledCommand {
         var parent = root._commandName
         for word in words {
             let configuration = command.configuration
-            let names = configuration.subcommands.map { $0._commandName }
+            let names = configuration.subcommands.filter { $0.configuration.shouldDisplay }.map { $0._commandName }
             guard !names.isEmpty, !word.hasPrefix("-"), word != "help" else { return nil }
             if let next = configuration.subcommands.first(where: { $0._commandName == word }) {
                 command = next

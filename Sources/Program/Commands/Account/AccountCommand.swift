@@ -8,8 +8,10 @@ struct AccountCommand: AsyncParsableCommand {
         commandName: "account",
         abstract: "Manage user accounts for carriers and the registry.",
         subcommands: [
-            AccountList.self, AccountShow.self, AccountAdd.self, AccountUpdate.self, AccountInvite.self,
-            AccountPassword.self, AccountRemovePasskeys.self, AccountRemoveIdentity.self, AccountDisable.self,
+            AccountList.self, AccountShow.self, AccountAdd.self, AccountUpdate.self,
+            Former<Word.Edit, AccountUpdate>.self, AccountInvite.self,
+            AccountPassword.self, AccountRemovePasskeys.self, AccountRemoveIdentity.self,
+            Former<Word.ForgetIdentity, AccountRemoveIdentity>.self, AccountDisable.self,
             AccountEnable.self,
             AccountHistory.self,
         ]

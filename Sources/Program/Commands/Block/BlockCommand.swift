@@ -8,7 +8,9 @@ struct BlockCommand: AsyncParsableCommand {
         commandName: "block",
         abstract: "Manage the CO codes and thousands-blocks that carriers hold.",
         subcommands: [
-            BlockList.self, BlockShow.self, BlockRequestCommand.self, BlockGrant.self, BlockTransfer.self,
+            BlockList.self, BlockShow.self, BlockRequestCommand.self, BlockRequestAdd.self,
+            Former<Word.Refuse, BlockRequestReject>.self, BlockGrant.self, Former<Word.Add, BlockGrant>.self,
+            BlockTransfer.self, Former<Word.Edit, BlockTransfer>.self,
             BlockDonate.self, BlockReclaim.self, BlockUpdate.self, BlockHistory.self, BlockImportCommand.self,
         ]
     )

@@ -2,32 +2,28 @@ import ArgumentParser
 import RegistryClient
 import RegistryContract
 
-/// `e164 block request`.
+/// `e164 block requests`.
 struct BlockRequestCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "request",
-        abstract: "Request blocks from the registry, and view and answer requests.",
-        discussion: "To grant a request, use `e164 block grant --request`.",
-        subcommands: [
-            BlockRequestAdd.self, BlockRequestList.self, BlockRequestShow.self, BlockRequestCancel.self,
-            BlockRequestReject.self,
-        ],
-        defaultSubcommand: BlockRequestAdd.self
+        commandName: "requests",
+        abstract: "View and answer requests for blocks.",
+        discussion: "To make a request, use `e164 block request`. To grant one, use `e164 block grant --request`.",
+        subcommands: [BlockRequestList.self, BlockRequestShow.self, BlockRequestCancel.self, BlockRequestReject.self]
     )
 
     static let columns = ["id", "state", "ocn", "areaCode", "place", "purpose", "block", "reason", "createdAt"]
 }
 
-/// `e164 block request add`.
+/// `e164 block request`.
 struct BlockRequestAdd: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "add",
+        commandName: "request",
         abstract: "Request a block from the registry.",
         discussion: """
             A system administrator reviews your carrier's number utilization, then grants or rejects the request.
 
             Example:
-              e164 block request add --area-code 425 --near BELLEVUE --for "800 lines for a hospital in May"
+              e164 block request --area-code 425 --near BELLEVUE --for "800 lines for a hospital in May"
             """
     )
 
@@ -51,7 +47,7 @@ struct BlockRequestAdd: AsyncParsableCommand {
     @Option(help: ArgumentHelp("The requesting carrier. Defaults to your own carrier.", valueName: "ocn"))
     var ocn: String?
 
-    // The released forms of `list`, `show` and `cancel`. They arrive here because this is the default subcommand.
+    // The released forms of `block requests list`, `show` and `cancel`.
     @Flag(help: .private) var list = false
     @Option(help: .private) var show: String?
     @Option(help: .private) var withdraw: String?
@@ -89,12 +85,12 @@ struct BlockRequestAdd: AsyncParsableCommand {
     }
 }
 
-/// `e164 block request list`.
+/// `e164 block requests list`.
 struct BlockRequestList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
         abstract: "List block requests, newest first.",
-        example: "e164 block request list"
+        example: "e164 block requests list"
     )
 
     @Option(help: ArgumentHelp("Filter by carrier.", valueName: "ocn"))
@@ -109,12 +105,12 @@ struct BlockRequestList: AsyncParsableCommand {
     }
 }
 
-/// `e164 block request show`.
+/// `e164 block requests show`.
 struct BlockRequestShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
         abstract: "Show a block request and the requesting carrier's number utilization.",
-        example: "e164 block request show 7K4M2XQD1A"
+        example: "e164 block requests show 7K4M2XQD1A"
     )
 
     @Argument(help: "The block request's ID.")
@@ -125,12 +121,12 @@ struct BlockRequestShow: AsyncParsableCommand {
     func run() async throws { try await show.run(\.blockRequests.show, id, id: "id") }
 }
 
-/// `e164 block request cancel`.
+/// `e164 block requests cancel`.
 struct BlockRequestCancel: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "cancel",
         abstract: "Cancel your carrier's block request.",
-        example: "e164 block request cancel 7K4M2XQD1A"
+        example: "e164 block requests cancel 7K4M2XQD1A"
     )
 
     @Argument(help: "The block request's ID.")
@@ -148,14 +144,14 @@ struct BlockRequestCancel: AsyncParsableCommand {
     }
 }
 
-/// `e164 block request reject`.
+/// `e164 block requests reject`.
 struct BlockRequestReject: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "reject",
         abstract: "Reject a carrier's block request.",
         discussion: """
             Example:
-              e164 block request reject 7K4M2XQD1A --reason "Half of your numbers there are free."
+              e164 block requests reject 7K4M2XQD1A --reason "Half of your numbers there are free."
             """
     )
 

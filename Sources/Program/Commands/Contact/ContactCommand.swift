@@ -14,7 +14,10 @@ struct ContactCommand: AsyncParsableCommand {
             verify a contact. For several days after a contact changes, any port that uses a PIN is delayed so that \
             the subscriber has time to stop it.
             """,
-        subcommands: [ContactShow.self, ContactUpdate.self, ContactVerify.self, ContactRemove.self]
+        subcommands: [
+            ContactShow.self, ContactUpdate.self, Former<Word.Set, ContactUpdate>.self, ContactVerify.self,
+            ContactRemove.self,
+        ]
     )
 
     static func show(_ answer: Model<API.Contacts>, _ output: OutputOptions) {

@@ -8,7 +8,8 @@ struct CustomerCommand: AsyncParsableCommand {
         commandName: "customer",
         abstract: "Manage your company's customers.",
         subcommands: [
-            CustomerList.self, CustomerShow.self, CustomerAdd.self, CustomerUpdate.self, CustomerRemove.self,
+            CustomerList.self, CustomerShow.self, CustomerAdd.self, CustomerUpdate.self,
+            Former<Word.Edit, CustomerUpdate>.self, CustomerRemove.self,
             CustomerPIN.self, CustomerPorts.self, CustomerStop.self, CustomerLock.self, CustomerUnlock.self,
             CustomerHistory.self,
         ]

@@ -9,7 +9,8 @@ struct HookCommand: AsyncParsableCommand {
         commandName: "hook",
         abstract: "Manage webhooks, which notify your systems of number events.",
         subcommands: [
-            HookAdd.self, HookList.self, HookShow.self, HookUpdate.self, HookSecretCommand.self, HookDeliveries.self,
+            HookAdd.self, HookList.self, HookShow.self, HookUpdate.self, Former<Word.Edit, HookUpdate>.self,
+            HookSecretCommand.self, HookDeliveries.self,
             HookTest.self, HookResend.self, HookRemove.self,
         ]
     )

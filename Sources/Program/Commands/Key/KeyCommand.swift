@@ -7,7 +7,10 @@ struct KeyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "key",
         abstract: "Manage API keys, which programs use to act for a carrier.",
-        subcommands: [KeyList.self, KeyAdd.self, KeyUpdate.self, KeyRevoke.self, KeyHistory.self]
+        subcommands: [
+            KeyList.self, KeyAdd.self, KeyUpdate.self, Former<Word.Edit, KeyUpdate>.self, KeyRevoke.self,
+            KeyHistory.self,
+        ]
     )
 
     static let columns = ["id", "name", "role", "ocn", "owner", "lastUsedAt", "expiresAt", "revokedAt"]

@@ -8,7 +8,8 @@ struct OCNIdentityProviderCommand: AsyncParsableCommand {
         commandName: "identity-provider",
         abstract: "Manage single sign-on (OpenID Connect) for a carrier's users.",
         subcommands: [
-            OCNIdentityProviderUpdate.self, OCNIdentityProviderShow.self, OCNIdentityProviderTest.self,
+            OCNIdentityProviderUpdate.self, Former<Word.Set, OCNIdentityProviderUpdate>.self,
+            OCNIdentityProviderShow.self, OCNIdentityProviderTest.self,
             OCNIdentityProviderRemove.self, OCNIdentityProviderHistory.self,
         ]
     )

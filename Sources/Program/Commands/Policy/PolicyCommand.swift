@@ -8,7 +8,7 @@ struct PolicyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "policy",
         abstract: "Manage the rules that every node applies, such as porting rules and login requirements.",
-        subcommands: [PolicyShow.self, PolicyUpdate.self, PolicyHistory.self]
+        subcommands: [PolicyShow.self, PolicyUpdate.self, Former<Word.Set, PolicyUpdate>.self, PolicyHistory.self]
     )
 }
 

@@ -12,7 +12,7 @@ struct PortOrderCommand: AsyncParsableCommand {
             """,
         subcommands: [
             PortOrderPlace.self, PortOrderShow.self, PortOrderList.self, PortOrderApprove.self, PortOrderReject.self,
-            PortOrderCancel.self, PortOrderMove.self,
+            PortOrderCancel.self, PortOrderMove.self, Former<Word.Move, PortOrderMove>.self,
         ]
     )
 

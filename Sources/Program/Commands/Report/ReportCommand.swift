@@ -8,7 +8,10 @@ struct ReportCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "report",
         abstract: "Report on number utilization, forecast exhaustion and disconnected numbers.",
-        subcommands: [ReportUtilization.self, ReportExhaust.self, ReportDisconnected.self]
+        subcommands: [
+            ReportUtilization.self, Former<Word.Utilization, ReportUtilization>.self, ReportExhaust.self,
+            ReportDisconnected.self,
+        ]
     )
 }
 
