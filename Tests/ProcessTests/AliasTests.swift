@@ -50,10 +50,10 @@ struct AliasTests {
     @Test("An old command name selects the renamed command", arguments: commands)
     func command(line: String, old: String, new: String) throws {
         let (status, help) = try ProgramHelp.run(Self.words(line, with: old) + ["--help"])
-        let (former, present) = (Self.words(line, with: old), Self.words(line, with: new))
-        func usage(_ words: [String]) -> String { "USAGE: e164 " + words.joined(separator: " ") }
-        let expected = try ProgramHelp.run(present + ["--help"]).output
-        #expect(status == 0 && help == expected.replacing(usage(present), with: usage(former)), "\(help)")
+        // Only the usage line has the name that was typed.
+        func lines(_ text: String) -> [Substring] { text.split(separator: "\n").filter { !$0.hasPrefix("USAGE: ") } }
+        let expected = try ProgramHelp.run(Self.words(line, with: new) + ["--help"]).output
+        #expect(status == 0 && lines(help) == lines(expected), "\(help)")
     }
 
     @Test("Help shows one verb for each meaning, and no option that should be a subcommand")

@@ -33,7 +33,7 @@ enum Word {
     enum Move: FormerName { static let word = "move" }
     enum Refuse: FormerName { static let word = "refuse" }
     enum Set: FormerName { static let word = "set" }
-    enum TakeOver: FormerName { static let word = "take-over" }
+    enum Migration: FormerName { static let word = "take-over" }
     enum Utilization: FormerName { static let word = "utilisation" }
     enum Withdraw: FormerName { static let word = "withdraw" }
 }

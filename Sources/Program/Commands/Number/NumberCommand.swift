@@ -13,7 +13,7 @@ struct NumberCommand: AsyncParsableCommand {
             NumberResume.self,
             NumberLock.self, NumberUnlock.self, NumberIntermediate.self, NumberAdministrative.self,
             NumberQuarantine.self, NumberHistory.self, NumberImportCommand.self, NumberMigrate.self,
-            Former<Word.TakeOver, NumberMigrate>.self, NumberExport.self,
+            Former<Word.Migration, NumberMigrate>.self, NumberExport.self,
         ]
     )
 
