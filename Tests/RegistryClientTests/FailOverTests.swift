@@ -15,13 +15,6 @@ struct FailOverTests {
         return request
     }
 
-    /// A write like an import's, which goes to the first node and may take long.
-    private static func longWrite() -> ClientRequest {
-        var request = write()
-        (request.preferredNode, request.attemptTimeout) = (0, .seconds(600))
-        return request
-    }
-
     @Test("A node that is down is skipped")
     func passesOverDeadNode() async throws {
         let node = FakeNode { _, _ in .init(status: 201, body: #"{"ok":true}"#, etag: "\"7\"") }
@@ -66,33 +59,6 @@ struct FailOverTests {
         }
         #expect(Set(slow.asked.map(\.requestID)) == ["order-66"])
         #expect(Set(second.asked.map(\.requestID)) == ["order-66"])
-    }
-
-    @Test("A long request leaves a frozen node early, and the next request passes over it", .timeLimit(.minutes(1)))
-    func frozenNode() async throws {
-        let frozen = FakeNode { _, _ in .init(delay: .seconds(90)) }
-        let second = FakeNode { _, _ in .init(status: 201) }
-        try await FakeNode.run([frozen, second]) { addresses in
-            try await withClient(addresses, change: { $0.attemptTimeout = .seconds(1) }) { client in
-                for _ in 0..<2 {
-                    let response = try await client.send(FailOverTests.longWrite())
-                    #expect(response.node == 1)
-                }
-            }
-        }
-        #expect(frozen.asked.map(\.target) == ["/v1/x", "/healthz"])
-    }
-
-    @Test("A long request stays at a busy node that answers health checks")
-    func busyNode() async throws {
-        let busy = FakeNode { asked, _ in .init(delay: asked.target == "/healthz" ? .zero : .seconds(4)) }
-        let second = FakeNode { _, _ in .init() }
-        try await FakeNode.run([busy, second]) { addresses in
-            try await withClient(addresses, change: { $0.attemptTimeout = .seconds(3) }) { client in
-                _ = try await client.send(FailOverTests.longWrite())
-            }
-        }
-        #expect(second.asked.isEmpty)
     }
 
     @Test(

@@ -34,11 +34,8 @@ struct NodeOrder: Sendable {
         if !isPreferred { current = node }
     }
 
-    /// Records a failure. A node that took a request and never answered (`isSilent`) gets the longest backoff at once,
-    /// because trying it again can cost a whole timeout.
-    mutating func failed(_ node: Int, isSilent: Bool, now: ContinuousClock.Instant, distrust: Duration) {
-        let multiple = isSilent ? NodeOrder.longestDistrust : 1 << min(failures[node], 16)
-        distrustedUntil[node] = now + distrust * min(multiple, NodeOrder.longestDistrust)
+    mutating func failed(_ node: Int, now: ContinuousClock.Instant, distrust: Duration) {
+        distrustedUntil[node] = now + distrust * min(1 << min(failures[node], 16), NodeOrder.longestDistrust)
         failures[node] += 1
     }
 }

@@ -4,7 +4,6 @@ import NIOCore
 import NIOHTTP1
 import NIOSSL
 import Numbering
-import RegistryContract
 import Synchronization
 
 /// A cluster client that fails over to the next node when one doesn't respond.
@@ -60,7 +59,7 @@ public final class RegistryClient: Sendable {
             for node in order.withLock({ $0.nodes(preferring: request.preferredNode, now: clock.now) }) {
                 let left = deadline - clock.now
                 guard left > .zero, !Task.isCancelled else { break }
-                let attempt = await watchedAttempt(request, at: node, within: left)
+                let attempt = await attempt(request, at: node, within: left)
                 note(attempt, of: request, at: node)
                 switch Verdict(attempt, isWrite: request.requestID != nil) {
                 case .done(let response): return response
@@ -119,46 +118,12 @@ public final class RegistryClient: Sendable {
             if case .answered(let response) = attempt, response.status < 500 {
                 order.answered(node, isPreferred: request.preferredNode != nil)
             } else {
-                let isSilent = if case .lost = attempt { true } else { false }
-                order.failed(node, isSilent: isSilent, now: clock.now, distrust: configuration.distrust)
+                order.failed(node, now: clock.now, distrust: configuration.distrust)
             }
         }
     }
 
     // MARK: - One attempt
-
-    /// Makes one attempt. A request that may take long is given up early if the node stops answering health checks,
-    /// so that a frozen node delays it little more than any other request.
-    private func watchedAttempt(_ request: ClientRequest, at node: Int, within left: Duration) async -> Attempt {
-        let usual = configuration.attemptTimeout
-        guard configuration.nodes.count > 1, request.attemptTimeout ?? usual > usual else {
-            return await attempt(request, at: node, within: left)
-        }
-        let frozen = Attempt.lost(reason: "no answer to a health check within \(usual.plainText)")
-        return await withTaskGroup(of: Attempt?.self) { group in
-            group.addTask { await self.attempt(request, at: node, within: left) }
-            group.addTask { await self.freezes(node) ? frozen : nil }
-            defer { group.cancelAll() }
-            for await case let result? in group { return result }
-            return frozen
-        }
-    }
-
-    /// Checks a node's health until a check times out or the task is canceled. A refused connection doesn't count,
-    /// because a node that is stopping still finishes its requests.
-    private func freezes(_ node: Int) async -> Bool {
-        let limit = configuration.attemptTimeout
-        let check = outgoing(v1.cluster.health.request(()), node: node)
-        while (try? await Task.sleep(for: limit / 6)) != nil {
-            let status = try? await Deadline.run(for: limit) { [http] () -> UInt in
-                let response = try? await http.execute(check, timeout: TimeAmount(limit + .seconds(1)))
-                _ = try? await response?.body.collect(upTo: 1_024)
-                return response?.status.code ?? 0
-            }
-            if status == nil { return !Task.isCancelled }
-        }
-        return false
-    }
 
     /// Makes one attempt on one node, without failover.
     func attempt(_ request: ClientRequest, at node: Int, within left: Duration) async -> Attempt {
