@@ -4,6 +4,7 @@ import Numbering
 import Registry
 import RegistryTestSupport
 import Testing
+import Wire
 
 @Suite("The receiving carrier of a merger takes the old carrier's place")
 struct MergerSuccessorTests: MergerFixture {
@@ -66,6 +67,28 @@ struct MergerSuccessorTests: MergerFixture {
             try await api.must(.post, order + "/reverse", as: token, "{}")
         }
         #expect(try numbers.map { try record($0).customer?.ocn.description } == ["073H", movesBoth ? "073H" : "9104"])
+    }
+
+    @Test("An order that a stopped merger had moved is reversed to the carrier that it names")
+    func orderOfStoppedMerger() async throws {
+        let order = try await api.orderPort(of: [OwnedNumber.number], as: third)
+        let orderID = try #require(Identifier(uuid: String(order.split(separator: "/")[2])))
+        // The merger moves the order, and then can't go on.
+        let key = RegisterKeys.key(RegistryFixture.number(OwnedNumber.number))
+        api.core.registers.pause(key)
+        let id = try #require(try await api.must(.post, "/v1/mergers", as: root, Self.body([]))["id"]?.string)
+        await api.core.registers.arrival(key)
+        try await api.must(.post, "/v1/mergers/\(id)/stop", as: root)
+        api.core.registers.setQuorumReachable(false)
+        api.core.registers.resume(key)
+        await api.core.registry.mergers.workOnce()
+        api.core.registers.setQuorumReachable(true)
+        try #require(try record(OwnedNumber.number).ocn == RegistryFixture.verizon)
+
+        await api.passDueDate()
+        try #require(try record(OwnedNumber.number).port?.order == orderID)
+        for token in [owned.telnyx, third] { try await api.must(.post, order + "/reverse", as: token, "{}") }
+        #expect(try record(OwnedNumber.number).customer?.ocn == RegistryFixture.telnyx)
     }
 
     @Test("What the successor gave away before it became the successor doesn't count")

@@ -73,7 +73,9 @@ struct CarrierMergers {
                     }
                 }
                 let next = known[holder]?.first { merger in
-                    merger.end >= time && merger.scope.covers(number) && !chain.contains { $0.id == merger.id }
+                    let hasMovedOrder = merger.state == .stopped && port.order != nil && chain.isEmpty
+                    return (merger.end >= time || hasMovedOrder) && merger.scope.covers(number)
+                        && !chain.contains { $0.id == merger.id }
                 }
                 guard let next else { break }
                 chain.append(next)
