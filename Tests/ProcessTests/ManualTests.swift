@@ -21,6 +21,7 @@ struct ManualTests {
     static let pages = [
         Page(file: "README.md", hasWildcards: true),
         Page(file: "docs/start/GUIDE.md", hasDemo: true),
+        Page(file: "Tests/Manual/EVERY-COMMAND.md", hasDemo: true),
         Page(file: "docs/operating/OPERATIONS.md"),
         Page(file: "docs/reference/CONFIGURATION.md"),
         Page(file: "docs/guides/API.md", hasDemo: true),
@@ -54,7 +55,12 @@ struct ManualTests {
         "usermod": "changes the machine",
     ]
 
-    @Test("Every command of a page does what the page says", .timeLimit(.minutes(10)), arguments: pages)
+    /// Set `E164_TEST_PAGE` to part of a page's path to run only that page's commands.
+    static let chosenPages = pages.filter { page in
+        ProcessInfo.processInfo.environment["E164_TEST_PAGE"].map { page.file.contains($0) } ?? true
+    }
+
+    @Test("Every command of a page does what the page says", .timeLimit(.minutes(10)), arguments: chosenPages)
     func commands(page: Page) async throws {
         let commands = try page.commands().commands.filter { command in
             !Self.untyped.keys.contains { command.text.hasPrefix($0) }

@@ -1,17 +1,17 @@
 import Testing
 
-/// Checks that docs/start/GUIDE.md covers the commands. `ManualTests` runs its examples.
+/// Checks that Tests/Manual/EVERY-COMMAND.md covers the commands. `ManualTests` runs its examples.
 @Suite(.enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
-struct GuideTests {
-    @Test("The guide shows every command")
+struct EveryCommandTests {
+    @Test("Every command is run on some page")
     func complete() throws {
-        let commands = try ManualTests.Page(file: "docs/start/GUIDE.md").commands().commands
+        let commands = try ManualTests.Page(file: "Tests/Manual/EVERY-COMMAND.md").commands().commands
         let typed = commands.filter { !$0.isHidden }.map(\.text).joined(separator: "\n")
         let help = try ProgramHelp.load()
         // These run indefinitely or create what the demo already has. Their help has examples.
         let others: Set<String> = ["demo run", "node", "route-server", "simulate", "changes follow"]
         for command in help.leaves where !others.contains(command.path) && !Self.isOthers(command.path) {
-            #expect(typed.contains("e164 \(command.path)"), "docs/start/GUIDE.md does not show e164 \(command.path)")
+            #expect(typed.contains("e164 \(command.path)"), "no page runs e164 \(command.path)")
         }
     }
 
