@@ -61,6 +61,21 @@ struct FailOverTests {
         #expect(Set(second.asked.map(\.requestID)) == ["order-66"])
     }
 
+    @Test("A request that may take long is not sent to a frozen node", .timeLimit(.minutes(1)))
+    func frozenNode() async throws {
+        let frozen = FakeNode(isFrozen: true) { _, _ in .init(delay: .seconds(600)) }
+        let second = FakeNode { _, _ in .init(status: 201) }
+        try await FakeNode.run([frozen, second]) { addresses in
+            try await withClient(addresses, change: { $0.attemptTimeout = .seconds(2) }) { client in
+                var request = FailOverTests.write()
+                (request.preferredNode, request.attemptTimeout) = (0, .seconds(30))
+                let response = try await client.send(request)
+                #expect(response.node == 1)
+            }
+        }
+        #expect(frozen.asked.isEmpty)
+    }
+
     @Test(
         "A wrong password is tried on only one node, because every attempt counts",
         arguments: [(401, "wrong-credentials"), (403, "wrong-code"), (429, "rate-limited")]

@@ -34,8 +34,11 @@ final class FakeNode: Sendable {
 
     private let log = Mutex<[Asked]>([])
     private let behavior: Behavior
+    /// Whether health checks get no answer. They are never recorded.
+    private let isFrozen: Bool
 
-    init(_ behavior: @escaping Behavior) {
+    init(isFrozen: Bool = false, _ behavior: @escaping Behavior) {
+        self.isFrozen = isFrozen
         self.behavior = behavior
     }
 
@@ -89,6 +92,10 @@ final class FakeNode: Sendable {
     }
 
     private func answer(_ request: Request) async throws -> Response {
+        if request.uri.path == "/healthz" {
+            if isFrozen { try await Task.sleep(for: .seconds(600)) }
+            return Response(status: .ok)
+        }
         let body = try await request.body.collect(upTo: 1 << 24)
         let asked = Asked(
             method: request.method.rawValue,

@@ -7,6 +7,8 @@ struct NodeOrder: Sendable {
     /// The number of consecutive failures of each node. The more often a node fails, the longer it stays at the end of
     /// the order.
     private var failures: [Int]
+    /// The nodes whose last attempt succeeded.
+    private(set) var responsive: Set<Int> = []
 
     /// The backoff starts at `distrust` and doubles with each failure, up to this multiple.
     static let longestDistrust = 16
@@ -31,11 +33,13 @@ struct NodeOrder: Sendable {
     mutating func answered(_ node: Int, isPreferred: Bool) {
         distrustedUntil[node] = nil
         failures[node] = 0
+        responsive.insert(node)
         if !isPreferred { current = node }
     }
 
     mutating func failed(_ node: Int, now: ContinuousClock.Instant, distrust: Duration) {
         distrustedUntil[node] = now + distrust * min(1 << min(failures[node], 16), NodeOrder.longestDistrust)
         failures[node] += 1
+        responsive.remove(node)
     }
 }

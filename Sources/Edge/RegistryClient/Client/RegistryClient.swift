@@ -4,6 +4,7 @@ import NIOCore
 import NIOHTTP1
 import NIOSSL
 import Numbering
+import RegistryContract
 import Synchronization
 
 /// A cluster client that fails over to the next node when one doesn't respond.
@@ -57,9 +58,8 @@ public final class RegistryClient: Sendable {
         var round = 0
         while true {
             for node in order.withLock({ $0.nodes(preferring: request.preferredNode, now: clock.now) }) {
-                let left = deadline - clock.now
-                guard left > .zero, !Task.isCancelled else { break }
-                let attempt = await attempt(request, at: node, within: left)
+                guard clock.now < deadline, !Task.isCancelled else { break }
+                let attempt = await checkedAttempt(request, at: node, by: deadline)
                 note(attempt, of: request, at: node)
                 switch Verdict(attempt, isWrite: request.requestID != nil) {
                 case .done(let response): return response
@@ -124,6 +124,21 @@ public final class RegistryClient: Sendable {
     }
 
     // MARK: - One attempt
+
+    /// Makes one attempt. A frozen node accepts connections and would hold a slow request for its whole timeout, so
+    /// such a request first waits for a health check, unless the node has just answered or is the only one.
+    private func checkedAttempt(_ request: ClientRequest, at node: Int, by deadline: ContinuousClock.Instant) async
+        -> Attempt
+    {
+        let isSlow = request.attemptTimeout.map { $0 > configuration.attemptTimeout } ?? false
+        if isSlow, configuration.nodes.count > 1, !order.withLock({ $0.responsive.contains(node) }) {
+            switch await attempt(v1.cluster.health.request(()), at: node, within: deadline - clock.now) {
+            case .answered: break
+            case .lost(let reason), .notSent(let reason): return .notSent(reason: reason)
+            }
+        }
+        return await attempt(request, at: node, within: deadline - clock.now)
+    }
 
     /// Makes one attempt on one node, without failover.
     func attempt(_ request: ClientRequest, at node: Int, within left: Duration) async -> Attempt {
