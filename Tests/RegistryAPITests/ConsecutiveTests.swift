@@ -74,6 +74,21 @@ struct ConsecutiveTests {
         #expect(try await order(981)["state"] == "undone")
     }
 
+    @Test("A late retry leaves a run in service, even if one of its numbers has forgotten the order")
+    func lateRetry() async throws {
+        #expect(try await order()["state"] == "done")
+        for day in 1...RequestRing.capacity + 2 {
+            api.core.clock.advance(days: 1)
+            let body = #"{"cnam": "DAY \#(day)"}"#
+            try await api.must(.patch, "/v1/numbers/+12122201020", as: api.core.verizonToken, body)
+        }
+        try await api.must(.post, "/v1/numbers/+12122201020/release", as: api.core.verizonToken, "{}")
+        let report = try await order()
+        #expect(lines(report["results"]) == Array(1019...1028))
+        #expect(try await state(1019) == "assigned")
+        #expect(try await state(1029) == "available")
+    }
+
     @Test("A run is found whole wherever a page's work ends", arguments: Array(stride(from: 160, to: 260, by: 11)))
     func paging(steps: Int) async throws {
         var limits = RegistryFixture.limits

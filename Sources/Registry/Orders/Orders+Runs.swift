@@ -1,4 +1,5 @@
 import Numbering
+import Wire
 
 /// Orders for a run of consecutive numbers.
 ///
@@ -35,9 +36,10 @@ extension Orders {
             guard plan.numbers.count > tried.count else { break }
             let run = Array(plan.numbers.suffix(count))
             let results = await decide(try await items(order, run, request))
-            guard results.contains(where: \.outcome.isRejected) || wasGivenUp(run, request) else {
+            let isLost = results.contains(where: \.outcome.isRejected) && !results.contains(where: isLongAllocated)
+            guard isLost || wasGivenUp(run, request) else {
                 // A number with an unknown outcome may be allocated, so the run is kept for a retry to complete.
-                guard results.allSatisfy(\.outcome.isDone) else { throw .unknown }
+                guard results.allSatisfy({ $0.outcome.isDone || $0.outcome.isRejected }) else { throw .unknown }
                 return OrderReport(state: .done, results: results)
             }
             for result in results {
@@ -51,6 +53,14 @@ extension Orders {
         }
         guard let failure else { throw Self.noRun(of: count) }
         return failure
+    }
+
+    /// Whether an attempt of long ago allocated this number. Its run may be in service, and a number that has left the
+    /// run since may have forgotten the request and so look lost. Such a run is never given up.
+    private func isLongAllocated(_ result: OrderReport.Result) -> Bool {
+        let known = records.local(RegisterKeys.key(result.number), as: NumberRecord.self)
+        guard result.outcome.isDone, let since = known?.record.createdAt else { return false }
+        return since.adding(milliseconds: RequestRing.retention) < records.now
     }
 
     /// Picks a run and checks it with a quorum. Giving up a run leaves its numbers aging, so a run that only looks
