@@ -7,6 +7,28 @@ struct OCNIdentityProviderCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "identity-provider",
         abstract: "Manage single sign-on (OpenID Connect) for a carrier's users.",
+        discussion: """
+            At the provider, register a web application with the authorization code flow, which may require PKCE. It \
+            needs a redirect URI for each node, and for each load balancer that a node names in api.publicURL. The \
+            provider must send the claims email and email_verified, in the ID token or from UserInfo.
+
+            Entra ID: Use a client secret and the tenant's own issuer, which ends in /v2.0. Add the optional claims \
+            email and xms_edov to the ID token. Accounts are linked by object ID, so a new client ID keeps them. A \
+            wrong redirect URI is reported only after a user signs in.
+
+            Google: The user must belong to a Google Workspace domain that is one of the carrier's email domains.
+
+            Keycloak and Okta: Both mark the addresses of directory users as unverified. If only administrators can \
+            set those addresses, use --accept-unverified-email. The nodes must be able to reach Okta's UserInfo \
+            endpoint.
+
+            authentik: Since 2025.10, its default email scope mapping marks every address as unverified. Use your own \
+            mapping to send email_verified.
+
+            Glewlwyd: Add email_verified to the OpenID Connect plugin as a mandatory additional claim of type boolean.
+
+            LemonLDAP::NG: Add email_verified to the relying party's exported attributes, with the type boolean.
+            """,
         subcommands: [
             OCNIdentityProviderUpdate.self, Former<Word.Set, OCNIdentityProviderUpdate>.self,
             OCNIdentityProviderShow.self, OCNIdentityProviderTest.self,

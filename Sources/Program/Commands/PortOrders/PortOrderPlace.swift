@@ -74,7 +74,7 @@ struct PortOrderPlace: AsyncParsableCommand {
     @Flag(help: "Skip numbers that are not portable and place the order for the remaining numbers.")
     var leaveOut = false
 
-    @Flag(help: "Check whether the numbers are portable, without placing the order.")
+    @Flag(help: "Check the numbers without placing the order. The exit status is 1 if any of them is not portable.")
     var dryRun = false
 
     @OptionGroup var confirmation: Confirmation
