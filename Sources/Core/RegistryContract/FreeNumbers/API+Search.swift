@@ -30,7 +30,7 @@ extension API {
         public let ocn = Member("ocn", optional: .ocn, "Find numbers that this carrier can allocate.")
         public let consecutive = Member(
             "consecutive", optional: .integer(1...1_000),
-            "Return one run of this many numbers per page, ignoring `limit`."
+            "Return one run of this many numbers in one CO code per page, ignoring `limit`."
         )
         public let cursor = Member.cursor
         public let limit = Member.limit(default: 20)

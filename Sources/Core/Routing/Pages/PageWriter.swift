@@ -1,7 +1,7 @@
 public import Numbering
 
 extension RoutePage {
-    /// The first byte of an encoded page. `docs/guides/ROUTE-SERVER.md` describes the format.
+    /// The first byte of an encoded page. `PageWriter` describes the format.
     static let format: UInt64 = 1
 
     /// The line types by their code, which is their index plus 1. New types go at the end.
@@ -16,6 +16,36 @@ extension RoutePage {
     }
 }
 
+/// Writes a page of the route feed.
+///
+/// `GET /v1/routes/feed` returns one page, and `?cursor=` the page after it. The first pages are a snapshot, and later
+/// pages are changes. If nothing has changed, the node waits for up to half a second. A cursor works on every node, and
+/// a node that can't continue from it sends a new snapshot.
+///
+/// Every item is the whole state of one record. A follower applies an item only if its version is greater than the one
+/// that it has, and starts with an empty table if the cluster ID changes. A number's version is twice its record's
+/// version, plus 1 once a port order is certain to port it.
+///
+/// Every integer and flag is an unsigned LEB128 varint. A list is its count followed by its elements, and text is a
+/// list of UTF-8 bytes. A phone number is its digits as an integer, an OCN is its four characters as a big-endian
+/// integer, and 0 means none. A time is in milliseconds since 1970. A reader ignores any bytes after the last part.
+///
+/// 1. The header: the format (1), the cluster ID, the cursor, the node's time, and flags for `policy.routeByBlock`,
+///    whether the node has more, and whether it reaches a majority.
+/// 2. A list of area codes: the code as text (`1-212`), its version, whether it is open, and its state.
+/// 3. A list of carriers: the OCN, version, company and default LRN, and a list of area codes as text with their LRNs.
+/// 4. A list of blocks: the CO code (1212555), the thousands digit plus 1 or 0 for a CO code, and the version, holder
+///    and LRN.
+/// 5. A list of profiles: a destination and a flag for a scheduled port. If it is set, the due time and the next
+///    destination follow.
+/// 6. A list of numbers: the difference from the previous number or from 0 in zigzag encoding, the version, and an
+///    index into this page's profiles.
+///
+/// A destination starts with the number's OCN, and ends there if that is 0, for a number that is not in use. Otherwise
+/// it continues with the number's LRN, its original OCN, the LRN recorded with its last port, its line type (see
+/// `RoutePage.lineTypes`), and a list of bytes with its SIP addresses. Each address is its order, preference and length
+/// as 16-bit little-endian integers, followed by its URI, in which a zero byte stands for the number's digits. The URI
+/// is escaped for switches. Nodes of earlier releases don't escape it, so a route server escapes it again.
 private struct PageWriter {
     var bytes: [UInt8] = []
 

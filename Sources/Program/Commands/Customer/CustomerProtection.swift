@@ -40,7 +40,7 @@ struct CustomerStop: AsyncParsableCommand {
         abstract: "Stop pending ports of your numbers, as a customer.",
         discussion: """
             Other customers' numbers in the same port order are not affected. The gaining carrier can request the port \
-            again unless you lock the numbers.
+            again unless you lock the numbers. The command covers up to 20,000 numbers and is safe to repeat.
 
             Examples:
               e164 customer stop
@@ -68,7 +68,8 @@ struct CustomerLock: AsyncParsableCommand {
         commandName: "lock",
         abstract: "Lock all your numbers against porting, as a customer.",
         discussion: """
-            Locking your numbers also stops their pending ports and revokes their porting PINs.
+            Locking your numbers also stops their pending ports and revokes their porting PINs. The command covers \
+            up to 20,000 numbers and is safe to repeat.
 
             Example:
               e164 customer lock
@@ -89,7 +90,8 @@ struct CustomerUnlock: AsyncParsableCommand {
         commandName: "unlock",
         abstract: "Remove your port lock from all your numbers, as a customer.",
         discussion: """
-            Locks set by your carrier or the registry stay in place.
+            Locks set by your carrier or the registry stay in place. The command covers up to 20,000 numbers and is \
+            safe to repeat.
 
             Example:
               e164 customer unlock

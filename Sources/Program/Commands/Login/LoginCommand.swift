@@ -16,7 +16,8 @@ struct LoginCommand: AsyncParsableCommand {
             the command reads the password or API key from standard input instead of prompting.
 
             Settings are saved in ~/.config/e164/profile.yaml, which only you can read. Command-line options and \
-            environment variables override the saved settings.
+            environment variables override the saved settings. To keep a second login, set XDG_CONFIG_HOME to \
+            another directory.
 
             Examples:
               e164 login --node https://a.example.net:8441 --browser

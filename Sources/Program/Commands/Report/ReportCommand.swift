@@ -63,7 +63,8 @@ struct ReportUtilization: AsyncParsableCommand {
         abstract: "Count numbers in the FCC's six usage categories.",
         discussion: """
             The report is read from a single node. The `available` column counts the unused numbers in the carrier's \
-            blocks, and `utilisationPercent` is the percentage of numbers that are assigned.
+            blocks, and `utilisationPercent` is the percentage of numbers that are assigned. The categories are those \
+            of 47 CFR 52.15(f). Suspended numbers count as assigned, and quarantined numbers as administrative.
 
             Examples:
               e164 report utilization

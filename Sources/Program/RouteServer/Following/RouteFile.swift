@@ -4,7 +4,11 @@ import Numbering
 import Routing
 
 /// The file `routes` in a route server's data directory: the pages of a whole table, followed by later pages of the
-/// route feed. `docs/guides/ROUTE-SERVER.md` describes the format.
+/// route feed.
+///
+/// The file starts with the line `e164 routes`. Each page follows its length and its CRC-32, which are 32-bit
+/// little-endian integers. The pages up to the first one without `hasMore` are the table. While the file is rewritten,
+/// the route server applies no changes, but keeps answering.
 ///
 /// Every page carries its cursor and a checksum. A crash can therefore only cut the file short, and the route server
 /// then asks a node for what is missing.
