@@ -22,6 +22,8 @@ struct ManualTests {
         Page(file: "README.md", hasWildcards: true),
         Page(file: "docs/start/GUIDE.md", hasDemo: true),
         Page(file: "Tests/Manual/EVERY-COMMAND.md", hasDemo: true),
+        Page(file: "Tests/Manual/HTTP.md", hasDemo: true),
+        Page(file: "Tests/Manual/ROUTES.md", hasDemo: true),
         Page(file: "docs/operating/OPERATIONS.md"),
         Page(file: "docs/reference/CONFIGURATION.md"),
         Page(file: "docs/guides/API.md", hasDemo: true),
