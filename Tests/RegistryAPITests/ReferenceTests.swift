@@ -16,8 +16,8 @@ struct ReferenceTests {
     @Test("ERRORS lists every error code")
     func errors() throws {
         let rows = ProblemCode.allCases.sorted { ($0.status.code, $0.rawValue) < ($1.status.code, $1.rawValue) }
-            .map { ["`\($0.rawValue)`", "\($0.status.code)", $0.title, $0.explanation] }
-        let table = GeneratedDocs.table(["Code", "HTTP status", "Title", "Meaning"], rows)
+            .map { ["`\($0.rawValue)`", "\($0.status.code)", $0.explanation] }
+        let table = GeneratedDocs.table(["Code", "HTTP status", "Meaning"], rows)
         try GeneratedDocs.expect("docs/reference/ERRORS.md", has: [("codes", table)])
     }
 
@@ -30,12 +30,12 @@ struct ReferenceTests {
             let editors =
                 switch field.editors {
                 case .registry: "Nobody"
-                case .carrier: "The carrier"
-                case .carrierAndSubscriber: "The carrier or the owner"
+                case .carrier: "Carrier"
+                case .carrierAndSubscriber: "Carrier, owner"
                 }
-            return ["`\(field.name)`", entry[1], entry[2], editors]
+            return ["`\(field.name)`", entry[2], editors]
         }
-        let table = GeneratedDocs.table(["Field", "In the console", "Meaning", "Who can edit it"], rows)
+        let table = GeneratedDocs.table(["Field", "Meaning", "Who can edit it"], rows)
         try GeneratedDocs.expect("docs/reference/FIELDS.md", has: [("fields", table)])
     }
 
