@@ -28,6 +28,7 @@ struct ManualTests {
         Page(file: "docs/reference/CONFIGURATION.md"),
         Page(file: "docs/guides/API.md", hasDemo: true),
         Page(file: "docs/concepts/ACCOUNTS.md", hasDemo: true),
+        Page(file: "Tests/Manual/LOGINS.md", hasDemo: true),
         Page(file: "docs/guides/ERASURE.md", hasDemo: true, hasWildcards: true),
         Page(file: "docs/guides/MERGERS.md", hasDemo: true),
         Page(file: "docs/start/CONSOLE.md"),
