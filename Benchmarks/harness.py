@@ -3,6 +3,7 @@
 Each system gets TLS with certificates on both sides between its nodes, and no encryption towards the load generator.
 """
 import argparse
+import datetime
 import json
 import os
 import pathlib
@@ -91,13 +92,20 @@ def add_records_option(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--records", choices=list(RECORDS), default="typical", help=f"what to send (default: typical). {kinds}")
 
 
-def put_into_document(script: str, lines: list[str], part: str | None = None) -> None:
-    """Replaces what the script wrote before. `part` selects one of several places that the script writes to."""
+def put_into_document(script: str, lines: list[str], binary: str | None, part: str | None = None,
+                      page: pathlib.Path = DOCUMENT) -> None:
+    """Replaces what the script wrote before, and names the build of `binary` below it.
+
+    `part` selects one of several places that the script writes to.
+    """
+    if binary:
+        version = subprocess.run([binary, "--version"], stdout=subprocess.PIPE, text=True, check=True).stdout.strip()
+        lines = [*lines, "", f"Measured on {datetime.date.today()} with build {version}."]
     mark = MARK.format(script, f": {part}" if part else "")
-    text = DOCUMENT.read_text()
+    text = page.read_text()
     begin = text.index(mark)
     end = text.index(END, begin)
-    DOCUMENT.write_text(text[:begin] + mark + "\n" + "\n".join(lines) + "\n\n" + text[end:])
+    page.write_text(text[:begin] + mark + "\n" + "\n".join(lines) + "\n\n" + text[end:])
 
 
 def free_ports(count):
