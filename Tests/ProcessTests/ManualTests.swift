@@ -26,6 +26,8 @@ struct ManualTests {
         Page(file: "Tests/Manual/ROUTES.md", hasDemo: true),
         Page(file: "docs/operating/OPERATIONS.md"),
         Page(file: "docs/reference/CONFIGURATION.md"),
+        Page(file: "Tests/Manual/CLUSTER.md"),
+        Page(file: "Tests/Manual/NODE-FILE.md"),
         Page(file: "docs/guides/API.md", hasDemo: true),
         Page(file: "docs/concepts/ACCOUNTS.md", hasDemo: true),
         Page(file: "Tests/Manual/LOGINS.md", hasDemo: true),
