@@ -107,7 +107,7 @@ public final class BlockRequests: Sendable {
             return .rejected(records.denial(of: .manageBlocks, caller: request.caller, resource: .common) ?? .notFound)
         case let other: return other.withoutValue() ?? .unavailable(.noQuorum)
         }
-        return await end(id, answer, "You were granted block \(block).")
+        return await end(id, answer, "You were granted block \(block.written).")
     }
 
     public func refuse(

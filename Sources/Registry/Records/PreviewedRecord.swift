@@ -151,7 +151,7 @@ extension AuditedRecord {
 }
 
 extension BlockRecord: PreviewedRecord {
-    var previewName: String { "block \(prefix)" }
+    var previewName: String { "block \(prefix.written)" }
 }
 
 extension AreaCodeRecord: PreviewedRecord {

@@ -60,7 +60,7 @@ extension API {
 
     public struct BlockRequestGrant: RequestBody {
         public static let shape = Shape(Self())
-        public let block = Member("block", .block)
+        public let block = Member("block", .blockInput)
         public let rateCenter = Member(
             "rateCentre", optional: .text(1...60), "The block's rate center, such as SEATTLE, WA.")
     }

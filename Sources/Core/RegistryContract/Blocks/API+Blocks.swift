@@ -36,7 +36,7 @@ extension API {
 
     public struct BlockGrant: RequestBody {
         public static let shape = Shape(Self())
-        public let block = Member("block", .block)
+        public let block = Member("block", .blockInput)
         public let ocn = Member("ocn", .ocn)
     }
 

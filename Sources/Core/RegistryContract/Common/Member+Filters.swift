@@ -9,7 +9,7 @@ extension Member where Value == AreaCode? {
 }
 
 extension Member where Value == BlockPrefix? {
-    package static let blockFilter = Member("block", optional: .block, "Filter by block, such as 1212555 or 1212555-1.")
+    package static let blockFilter = Member("block", optional: .blockInput, "Filter by block, such as 212-555-1.")
 }
 
 extension Member where Value == Timestamp? {

@@ -15,7 +15,7 @@ extension EndpointDetails {
         case "number": ValueType.numberInput.syntax.schema.setting("examples", ["+12127360001"])
         case "field": ValueType.choice(NumberField.self).syntax.schema
         case "kind": ValueType.choice(ContactKind.self).syntax.schema
-        case "block": ValueType.block.syntax.schema
+        case "block": ValueType.blockInput.syntax.schema
         case "areaCode": ValueType.areaCode.syntax.schema
         case "ocn": ValueType.ocn.syntax.schema
         case "id", "delivery": ValueType.text(1...64).syntax.schema

@@ -18,10 +18,18 @@ extension ValueType where Value == AreaCode {
 }
 
 extension ValueType where Value == BlockPrefix {
+    /// A block's key, for responses.
     package static let block = string(
         "must be a CO code or thousands-block, such as 1212555 or 1212555-1",
         schema: ["pattern": "^1[0-9]{6}(-[0-9])?$", "examples": ["1212736-1"]],
         parse: { BlockPrefix($0) }
+    )
+
+    /// A block's key or its NPA-NXX-X, for requests.
+    package static let blockInput = string(
+        "must be a CO code or thousands-block, such as 212-555 or 212-555-1",
+        schema: ["minLength": 6, "maxLength": 32, "examples": ["212-736-1", "1212736-1"]],
+        parse: { BlockPrefix(written: $0) }
     )
 }
 

@@ -23,7 +23,8 @@ extension API {
         public let from = Member("from", .ocn, "The carrier that gives up the records.")
         public let to = Member("to", .ocn, "The carrier that receives them.")
         public let blocks = Member(
-            "blocks", optional: .list(.block, minimum: 1, limit: MergerScope.maximumBlockCount), refusesNull: true,
+            "blocks", optional: .list(.blockInput, minimum: 1, limit: MergerScope.maximumBlockCount),
+            refusesNull: true,
             "Move only what lies in these CO codes and thousands-blocks. Omit it to move the whole carrier."
         )
     }

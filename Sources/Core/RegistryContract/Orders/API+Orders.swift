@@ -21,7 +21,7 @@ extension API {
             "A list of numbers. Give exactly one of numbers, range, block, matching and where."
         )
         public let range = Member("range", optional: .object(OrderRange.self), refusesNull: true)
-        public let block = Member("block", optional: .block, refusesNull: true)
+        public let block = Member("block", optional: .blockInput, refusesNull: true)
         public let matching = Member(
             "matching", optional: .object(OrderSearch.self), refusesNull: true,
             "Let the registry pick available numbers."

@@ -32,7 +32,7 @@ struct BlockController: Controller {
     }
 
     private func show(_ call: APIRequest) throws(Problem) -> Reply<API.Block> {
-        guard let entry = blocks.show(try call.parameter("block", as: .block)) else {
+        guard let entry = blocks.show(try call.parameter("block", as: .blockInput)) else {
             throw Problem(.noSuchResource, "The registry has no record of this block.")
         }
         return Reply(model(entry), version: entry.version)
@@ -42,13 +42,13 @@ struct BlockController: Controller {
         _ call: APIRequest,
         _ query: Model<API.HistoryQuery>
     ) async throws(Problem) -> Reply<API.History> {
-        let block = try call.parameter("block", as: .block)
+        let block = try call.parameter("block", as: .blockInput)
         let answer = await blocks.history(of: block, query.window, caller: try call.identifiedCaller())
         return try Reply(answer, query) { $0.block = block.description }
     }
 
     private func update(_ call: APIRequest, _ body: Model<API.BlockChange>) async throws(Problem) -> Reply<API.Block> {
-        let block = try call.parameter("block", as: .block)
+        let block = try call.parameter("block", as: .blockInput)
         switch (body.ocn, body.lrn) {
         case (let holder?, nil): return try await change(call, .correct(holder.value), of: block, mustExist: true)
         case (nil, let lrn?):
@@ -64,7 +64,7 @@ struct BlockController: Controller {
 
     /// Changes the holder of the block in the path.
     private func change(_ call: APIRequest, _ change: BlockChange) async throws(Problem) -> Reply<API.Block> {
-        try await self.change(call, change, of: try call.parameter("block", as: .block))
+        try await self.change(call, change, of: try call.parameter("block", as: .blockInput))
     }
 
     private func change(

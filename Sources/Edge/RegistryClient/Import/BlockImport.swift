@@ -80,7 +80,7 @@ package struct BlockImport: ImportFormat {
             let hint = "check whether the thousands-block column has a name other than x"
             return RowProblem(
                 code: "contested",
-                reason: "the file assigns \(entry.prefix) to several carriers; \(hint)"
+                reason: "the file assigns \(entry.prefix.written) to several carriers; \(hint)"
             )
         }
         return plan.violation(entry).map { violation in

@@ -86,7 +86,7 @@ struct BlockRequestPages: Sendable {
         ]
         // Omit missing values so that the template skips their sections.
         if let place = record.place { model["place"] = place }
-        if let block = record.block { model["block"] = block.description }
+        if let block = record.block { model["block"] = BlockPages.link(block) }
         if let reason = record.reason { model["reason"] = reason }
         return model
     }
@@ -147,7 +147,7 @@ struct BlockRequestPages: Sendable {
                 limit: Self.suggestions
             )
             model["free"] = Choices.model(
-                free.map { ($0.description, BlockPages.text($0)) },
+                free.map { ($0.description, $0.written) },
                 chosen: request.form["suggested"] ?? free.first?.description
             )
         }

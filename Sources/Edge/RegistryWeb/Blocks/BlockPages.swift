@@ -44,10 +44,11 @@ struct BlockPages: Sendable {
         var model: Model = [
             "areaCode": query["areaCode"] ?? "", "ocn": query["ocn"] ?? "", "isOwn": isCarrier,
             "canManage": request.may(.manageBlocks, .common), "isEmpty": shown.isEmpty, "list": list,
-            "formBlock": request.form["block"] ?? "", "formOCN": request.form["ocn"] ?? "",
+            "canRequest": request.caller?.carrier != nil, "formBlock": request.form["block"] ?? "",
+            "formOCN": request.form["ocn"] ?? "",
             "rows": shown.map { block -> Model in
                 var row: Model = [
-                    "block": block.prefix.description, "text": Self.text(block.prefix),
+                    "block": block.prefix.description, "text": block.prefix.written,
                     "size": block.prefix.thousandsDigit == nil ? "10,000" : "1,000",
                     "updated": request.site.timeModel(block.updatedAt), "isChanging": block.deactivation != nil,
                 ]
@@ -75,16 +76,14 @@ struct BlockPages: Sendable {
         )
     }
 
-    /// Formats a block like `(212) 555-1xxx`.
-    static func text(_ prefix: BlockPrefix) -> String {
-        let digits = String(prefix.code).dropFirst()
-        return "(\(digits.prefix(3))) \(digits.suffix(3))-" + (prefix.thousandsDigit.map { "\($0)xxx" } ?? "xxxx")
-    }
+    /// A link to a block: the key for its address, and its text.
+    static func link(_ prefix: BlockPrefix) -> Model { ["block": prefix.description, "text": prefix.written] }
+
+    /// What a field for a block must be.
+    static let rule = "must be a block, such as 212-555 or 212-555-1"
 
     static func prefix(_ text: String) throws -> BlockPrefix {
-        guard let prefix = BlockPrefix(written: text) else {
-            throw Explanation.field("block", "must be a block, such as 212-555 or 212-555-1")
-        }
+        guard let prefix = BlockPrefix(written: text) else { throw Explanation.field("block", rule) }
         return prefix
     }
 
@@ -164,10 +163,12 @@ struct BlockPages: Sendable {
         let prefix = try Self.prefix(try request.parameter("block"))
         let record = blocks.show(prefix) ?? blocks.show(prefix.wholeCode)
         var model: Model = [
-            "block": prefix.description, "text": Self.text(prefix), "isThousand": prefix.thousandsDigit != nil,
+            "block": prefix.description, "text": prefix.written, "isThousand": prefix.thousandsDigit != nil,
             "hasRecord": blocks.show(prefix) != nil, "canManage": request.may(.manageBlocks, .common),
             "isAdministrator": request.caller?.role == .systemAdministrator, "formOCN": request.form["ocn"] ?? "",
         ]
+        model["range"] = [prefix.numbers.lowerBound, prefix.numbers.upperBound]
+            .map { request.site.configuration.national($0) }.joined(separator: " to ")
         if let own = blocks.show(prefix)?.record, own.holder != nil, request.may(.setRouting, .init(ocn: own.holder)) {
             model["canRoute"] = true
             model["routingNumber"] = request.form["routingNumber"] ?? own.routingNumber?.description ?? ""
@@ -178,7 +179,7 @@ struct BlockPages: Sendable {
         if prefix.thousandsDigit == nil {
             model["parts"] = (0...9).compactMap { digit -> Model? in
                 guard let part = BlockPrefix(code: prefix.code, thousandsDigit: UInt8(digit)) else { return nil }
-                var row: Model = ["block": part.description, "text": Self.text(part)]
+                var row: Model = ["block": part.description, "text": part.written]
                 let holder = blocks.show(part)?.record.holder ?? record?.record.holder
                 if let carrier = request.site.carrierModel(holder) { row["carrier"] = carrier }
                 return row
@@ -187,7 +188,7 @@ struct BlockPages: Sendable {
             model["grid"] = try await grid(prefix, request)
         }
         if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("block", title: "Block " + Self.text(prefix), model, status: problem?.status ?? .ok)
+        return request.page("block", title: "Block " + prefix.written, model, status: problem?.status ?? .ok)
     }
 
     /// Builds the grid of a thousands-block, in 20 rows of 50 numbers. The grid shows each number's state, and its

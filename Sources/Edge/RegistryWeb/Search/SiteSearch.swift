@@ -121,7 +121,7 @@ struct SiteSearch: Sendable {
             request.records.tables.areaCode(of: block.numbers.lowerBound) != nil
         else { return [] }
         let place = freeNumbers.origin(of: block.numbers.upperBound).place ?? ""
-        return [Result(text: BlockPages.text(block), detail: place, path: "/blocks/\(block)")]
+        return [Result(text: block.written, detail: place, path: "/blocks/\(block)")]
     }
 
     private func holdings(_ text: String, _ request: PageRequest) async -> [Result] {

@@ -61,10 +61,10 @@ struct BlockShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
         abstract: "Show a block and its holder.",
-        example: "e164 block show 1212736-1"
+        example: "e164 block show 212-736-1"
     )
 
-    @Argument(help: "A CO code such as 1212736, or a thousands-block such as 1212736-1.")
+    @Argument(help: "A CO code such as 212-736, or a thousands-block such as 212-736-1.")
     var block: String
 
     @OptionGroup var show: ShowOptions

@@ -11,12 +11,12 @@ struct BlockGrant: AsyncParsableCommand {
             If other carriers already hold numbers in the block, they keep those numbers, and the command lists them.
 
             Examples:
-              e164 block grant 1212736-1 --ocn 9104
-              e164 block grant 1212736-1 --request 7K4M2XQD1A
+              e164 block grant 212-736-1 --ocn 9104
+              e164 block grant 212-736-1 --request 7K4M2XQD1A
             """
     )
 
-    @Argument(help: "A CO code such as 1212736, or a thousands-block such as 1212736-1.")
+    @Argument(help: "A CO code such as 212-736, or a thousands-block such as 212-736-1.")
     var block: String
 
     @Option(help: ArgumentHelp("The carrier that receives the block.", valueName: "ocn"))

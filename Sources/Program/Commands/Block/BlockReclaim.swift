@@ -10,11 +10,11 @@ struct BlockReclaim: AsyncParsableCommand {
             Numbers that are in use stay with their current carriers, and the command lists those numbers.
 
             Example:
-              e164 block reclaim 1212736-1
+              e164 block reclaim 212-736-1
             """
     )
 
-    @Argument(help: "A CO code such as 1212736, or a thousands-block such as 1212736-1.")
+    @Argument(help: "A CO code such as 212-736, or a thousands-block such as 212-736-1.")
     var block: String
 
     @OptionGroup var options: ChangeOptions

@@ -10,11 +10,11 @@ struct BlockTransfer: AsyncParsableCommand {
             Numbers that are in use stay with their current carriers, and the command lists those numbers.
 
             Example:
-              e164 block transfer 1212736-1 --ocn 073H
+              e164 block transfer 212-736-1 --ocn 073H
             """
     )
 
-    @Argument(help: "A CO code such as 1212736, or a thousands-block such as 1212736-1.")
+    @Argument(help: "A CO code such as 212-736, or a thousands-block such as 212-736-1.")
     var block: String
 
     @Option(help: ArgumentHelp("The gaining carrier.", valueName: "ocn"))

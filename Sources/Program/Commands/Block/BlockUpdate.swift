@@ -11,11 +11,11 @@ struct BlockUpdate: AsyncParsableCommand {
             ocn update`). The block's LRN does not apply to numbers that another carrier holds.
 
             Example:
-              e164 block update 1212736-1 --lrn +12127360000
+              e164 block update 212-736-1 --lrn +12127360000
             """
     )
 
-    @Argument(help: "A CO code such as 1212736, or a thousands-block such as 1212736-1.")
+    @Argument(help: "A CO code such as 212-736, or a thousands-block such as 212-736-1.")
     var block: String
 
     @Option(

@@ -26,10 +26,10 @@ struct BlockHistory: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "history",
         abstract: "Show a block's history, including who held it and when.",
-        example: "e164 block history 1212736-1 --verify"
+        example: "e164 block history 212-736-1 --verify"
     )
 
-    @Argument(help: "A CO code such as 1212736, or a thousands-block such as 1212736-1.")
+    @Argument(help: "A CO code such as 212-736, or a thousands-block such as 212-736-1.")
     var block: String
 
     @OptionGroup var table: TableHistoryOptions

@@ -27,7 +27,7 @@ struct MergerStart: AsyncParsableCommand {
             moves whatever the old carrier has gained since.
             Examples:
               e164 merger start --from 9104 --to 073H --dry-run
-              e164 merger start --from 9104 --to 073H --block 1212736 --block 1212737-4
+              e164 merger start --from 9104 --to 073H --block 212-736 --block 212-737-4
             """
     )
 

@@ -42,7 +42,7 @@ struct MergerPrinter {
     ]
 
     static func lines(_ merger: Model<API.Merger>) -> [String] {
-        let part = merger.blocks.isEmpty ? "" : " (\(merger.blocks.map(\.description).joined(separator: ", ")))"
+        let part = merger.blocks.isEmpty ? "" : " (\(merger.blocks.map(\.written).joined(separator: ", ")))"
         var table = TextTable(["records", "planned", "moved", "remaining"])
         for (name, count) in kinds {
             let moved = merger.state == .planned ? "" : "\(count(merger.moved))"

@@ -7,7 +7,7 @@ struct SearchOptions: ParsableArguments {
     @Option(help: ArgumentHelp("Select numbers in this area code, such as 212.", valueName: "code"))
     var areaCode: String?
 
-    @Option(help: ArgumentHelp("Select numbers in this block, such as 1212555 or 1212555-1.", valueName: "block"))
+    @Option(help: ArgumentHelp("Select numbers in this block, such as 212-555 or 212-555-1.", valueName: "block"))
     var block: String?
 
     @Option(

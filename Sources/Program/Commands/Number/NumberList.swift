@@ -10,7 +10,7 @@ struct HoldingsOptions: ParsableArguments {
     @Option(help: ArgumentHelp("Include only numbers in this area code, such as 212.", valueName: "code"))
     var areaCode: String?
 
-    @Option(help: ArgumentHelp("Include only numbers in this block, such as 1212555 or 1212555-1.", valueName: "block"))
+    @Option(help: ArgumentHelp("Include only numbers in this block, such as 212-555 or 212-555-1.", valueName: "block"))
     var block: String?
 
     @Option(help: ArgumentHelp("Include only numbers in this state, such as assigned or aging.", valueName: "state"))

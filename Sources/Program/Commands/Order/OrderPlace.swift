@@ -18,7 +18,7 @@ struct OrderPlace: AsyncParsableCommand {
             Examples:
               e164 order place allocate --range +12127360000 --count 5000 --dry-run
               e164 order place allocate --count 50000 --area-code 212 --all-or-nothing
-              e164 order place release --block 1212736-1
+              e164 order place release --block 212-736-1
               e164 order place suspend --state assigned --text overdue --dry-run
               e164 order place update --file numbers.csv --set type=mobile
               e164 order place update --tag fax --add-tag audit
