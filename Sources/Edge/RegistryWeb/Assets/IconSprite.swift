@@ -8,7 +8,7 @@ enum IconSprite {
         "key", "lightning", "list", "lock", "moon", "pencil", "people", "person-circle", "phone", "play", "plus-lg",
         "question-circle", "scissors", "search", "shield-check", "shield-lock", "slash-circle", "sun", "telephone",
         "trash", "unlock", "upload", "x-circle", "x-lg", "pause-circle", "patch-check", "telephone-plus", "hdd-stack",
-        "house",
+        "house", "gear",
     ]
 
     /// Builds the sprite, or returns `nil` if the package is not installed. `read` loads a file relative to a directory

@@ -43,7 +43,7 @@ enum FrameModel {
         let others = otherNodes(request)
         model["otherNodes"] = others
         model["hasOtherNodes"] = !others.isEmpty
-        model["navigation"] = Navigation.groups(for: request)
+        model["navigation"] = Navigation.model(for: request)
         model["hasNavigation"] = request.caller != nil
         return model
     }
@@ -129,97 +129,6 @@ extension Role {
         switch self {
         case .customer: "/my-numbers"
         case .subscriber, .carrier, .ocnManager, .systemAdministrator, .auditor: "/home"
-        }
-    }
-}
-
-/// The sidebar, limited to the pages that the permissions table allows for the visitor's role.
-enum Navigation {
-    struct Item: Sendable {
-        let path: String
-        let text: String
-        let icon: String
-        let access: PageRoute.Access
-    }
-
-    /// Stands for the page of the visitor's own carrier.
-    private static let company = "/ocns/{ocn}"
-
-    static let groups: [(text: String, items: [Item])] = [
-        (
-            "",
-            [
-                Item(path: "/home", text: "Home", icon: "house", access: .operation(.listPorts)),
-                Item(path: "/my-number", text: "My number", icon: "phone", access: .operation(.setPassword)),
-                Item(path: "/my-numbers", text: "My numbers", icon: "phone", access: .operation(.listOwnNumbers)),
-                Item(path: "/numbers", text: "Numbers", icon: "telephone", access: .operation(.listHoldings)),
-                Item(path: "/customers", text: "Customers", icon: "building", access: .operation(.manageCustomers)),
-                Item(path: "/lookup", text: "Look up", icon: "search", access: LookUpListPages.access),
-                Item(path: "/blocks", text: "Blocks", icon: "grid-3x3-gap", access: .operation(.listHoldings)),
-                Item(
-                    path: "/block-requests",
-                    text: "Block requests",
-                    icon: "plus-lg",
-                    access: .operation(.requestBlock)
-                ),
-                Item(path: "/ports", text: "Ports", icon: "arrow-left-right", access: .operation(.listPorts)),
-                Item(path: "/orders", text: "Orders", icon: "collection", access: .operation(.importNumbers)),
-                Item(path: "/import", text: "Import", icon: "upload", access: .operation(.importNumbers)),
-                Item(path: "/activity", text: "Activity", icon: "clock-history", access: .operation(.listHoldings)),
-                Item(path: "/jobs", text: "Jobs", icon: "arrow-repeat", access: .operation(.importNumbers)),
-                Item(path: "/reports", text: "Reports", icon: "bar-chart", access: .operation(.listHoldings)),
-                Item(path: "/keys", text: "API keys", icon: "key", access: .operation(.manageAPIKeys)),
-                Item(path: "/hooks", text: "Webhooks", icon: "bell", access: .operation(.manageHooks)),
-                Item(path: "/people", text: "People", icon: "people", access: .operation(.manageAccounts)),
-                Item(path: company, text: "Your company", icon: "building", access: .operation(.listHoldings)),
-                Item(path: "/erase", text: "Erase data", icon: "trash", access: .operation(.eraseData)),
-            ]
-        ),
-        (
-            "Registry",
-            [
-                Item(path: "/ocns", text: "Carriers", icon: "building", access: .operation(.manageOCNs)),
-                Item(path: "/mergers", text: "Mergers", icon: "arrow-repeat", access: .operation(.mergeCarriers)),
-                Item(path: "/area-codes", text: "Area codes", icon: "geo-alt", access: .operation(.manageAreaCodes)),
-                Item(path: "/take-over", text: "Migration", icon: "upload", access: .operation(.takeOverNumber)),
-                Item(path: "/cluster", text: "Cluster", icon: "diagram-3", access: .operation(.showCluster)),
-                Item(path: "/policy", text: "Policy", icon: "shield-check", access: .operation(.showCluster)),
-                Item(path: "/messages", text: "Messages", icon: "bell", access: .operation(.readOutbox)),
-                Item(path: "/outbox", text: "Outbox", icon: "envelope", access: .operation(.readOutbox)),
-                Item(path: "/experiment", text: "Experiment", icon: "lightning", access: .operation(.manageBlocks)),
-            ]
-        ),
-    ]
-
-    static func groups(for request: PageRequest) -> [Model] {
-        groups.compactMap { group in
-            let items = group.items.filter { isShown($0, request) }.map { item -> Model in
-                let path = request.http.uri.path
-                let target = item.path.replacing("{ocn}", with: request.caller?.ocn?.description ?? "")
-                let isHere = path == target || path.hasPrefix(target + "/")
-                return [
-                    "path": target, "text": item.text, "icon": item.icon, "current": isHere,
-                    "assets": request.site.assets.base, "count": badge(of: item, request),
-                ]
-            }
-            return items.isEmpty ? nil : ["text": group.text, "items": items]
-        }
-    }
-
-    private static func badge(of item: Item, _ request: PageRequest) -> String {
-        if item.path == "/block-requests" { return request.pendingBlockRequests }
-        guard item.path == "/ports", let counts = request.portCounts, counts.attention > 0 else { return "" }
-        return PortQueueModel.figure(counts.attention, counts)
-    }
-
-    private static func isShown(_ item: Item, _ request: PageRequest) -> Bool {
-        switch item.path {
-        case "/my-number": request.caller?.role == .subscriber
-        case company: request.caller?.carrier != nil
-        case "/outbox": request.site.configuration.hasOutbox && PageRoute.admits(request.caller, item.access)
-        case "/experiment":
-            request.site.configuration.experiment != nil && PageRoute.admits(request.caller, item.access)
-        default: PageRoute.admits(request.caller, item.access)
         }
     }
 }

@@ -1,0 +1,190 @@
+import Numbering
+import Registry
+
+/// The sidebar: a few entries in order of importance, each with its rarer pages folded under it.
+///
+/// An entry leads to the first of its pages that the visitor may open, and is left out if there is none.
+enum Navigation {
+    private typealias Condition = @Sendable (PageRequest) -> Bool
+
+    private struct Entry: Sendable {
+        let text: String
+        let icon: String
+        var isShown: Condition = { _ in true }
+        let pages: [Page]
+    }
+
+    private struct Page: Sendable {
+        let text: String
+        /// `{ocn}` stands for the visitor's carrier.
+        let address: String
+        let isShown: Condition
+        /// The path of the page's details, if they are not below its address.
+        var details: String?
+        /// How many things on the page await the visitor, or an empty string if none do.
+        var badge: @Sendable (PageRequest) -> String = { _ in "" }
+    }
+
+    private static func may(_ operation: Numbering.Operation) -> Condition {
+        { PageRoute.admits($0.caller, .operation(operation)) }
+    }
+
+    private static let entries: [Entry] = [
+        Entry(
+            text: "Home",
+            icon: "house",
+            pages: [Page(text: "Home", address: "/home", isShown: { $0.caller?.role.home == "/home" })]
+        ),
+        Entry(
+            text: "My number",
+            icon: "phone",
+            pages: [Page(text: "My number", address: "/my-number", isShown: { $0.caller?.role == .subscriber })]
+        ),
+        Entry(
+            text: "My numbers",
+            icon: "phone",
+            pages: [Page(text: "My numbers", address: "/my-numbers", isShown: may(.listOwnNumbers))]
+        ),
+        Entry(
+            text: "Find a number",
+            icon: "search",
+            pages: [Page(text: "Find a number", address: "/find", isShown: { $0.caller?.role.isServed == true })]
+        ),
+        Entry(
+            text: "Ports",
+            icon: "arrow-left-right",
+            isShown: may(.listPorts),
+            pages: [
+                Page(text: "Ports", address: "/ports", isShown: may(.listPorts), badge: portsToReview),
+                Page(
+                    text: "Port orders",
+                    address: "/ports?kind=order",
+                    isShown: may(.listPorts),
+                    details: "/port-orders"
+                ),
+                Page(text: "New port-in", address: "/ports/request", isShown: may(.requestPort)),
+                Page(text: "New port order", address: "/port-orders/new", isShown: may(.requestPort)),
+                Page(text: "Reversals", address: "/port-reversals", isShown: may(.listPorts)),
+            ]
+        ),
+        Entry(
+            text: "Numbers",
+            icon: "telephone",
+            isShown: may(.listHoldings),
+            pages: [
+                Page(text: "Numbers", address: "/numbers", isShown: may(.listHoldings)),
+                Page(text: "Find a number", address: "/find", isShown: { _ in true }),
+                Page(text: "Look up", address: "/lookup", isShown: may(.listHoldings)),
+                Page(text: "Number orders", address: "/orders", isShown: may(.importNumbers)),
+                Page(text: "Import", address: "/import", isShown: may(.importNumbers)),
+                Page(text: "Migration", address: "/take-over", isShown: may(.takeOverNumber)),
+                Page(text: "Jobs", address: "/jobs", isShown: may(.importNumbers)),
+            ]
+        ),
+        Entry(
+            text: "Customers",
+            icon: "people",
+            pages: [Page(text: "Customers", address: "/customers", isShown: may(.manageCustomers))]
+        ),
+        Entry(
+            text: "Carriers",
+            icon: "building",
+            pages: [
+                Page(text: "Carriers", address: "/ocns", isShown: may(.manageOCNs)),
+                Page(text: "Mergers", address: "/mergers", isShown: may(.mergeCarriers)),
+            ]
+        ),
+        Entry(
+            text: "Blocks",
+            icon: "grid-3x3-gap",
+            pages: [
+                Page(text: "Blocks", address: "/blocks", isShown: may(.listHoldings)),
+                Page(
+                    text: "Block requests",
+                    address: "/block-requests",
+                    isShown: may(.requestBlock),
+                    badge: { $0.pendingBlockRequests }
+                ),
+                Page(text: "Area codes", address: "/area-codes", isShown: may(.manageAreaCodes)),
+            ]
+        ),
+        Entry(
+            text: "Reports",
+            icon: "bar-chart",
+            pages: [
+                Page(text: "Utilization", address: "/reports", isShown: may(.listHoldings)),
+                Page(text: "Disconnections", address: "/reports/disconnected", isShown: may(.listHoldings)),
+                Page(text: "Activity", address: "/activity", isShown: may(.listHoldings)),
+            ]
+        ),
+        Entry(
+            text: "Experiment",
+            icon: "lightning",
+            isShown: { $0.site.configuration.experiment != nil },
+            pages: [Page(text: "Experiment", address: "/experiment", isShown: may(.manageBlocks))]
+        ),
+        Entry(
+            text: "Settings",
+            icon: "gear",
+            pages: [
+                Page(text: "Your company", address: "/ocns/{ocn}", isShown: { $0.caller?.carrier != nil }),
+                Page(text: "Cluster", address: "/cluster", isShown: may(.showCluster)),
+                Page(text: "Policy", address: "/policy", isShown: may(.showCluster)),
+                Page(text: "People", address: "/people", isShown: may(.manageAccounts)),
+                Page(text: "API keys", address: "/keys", isShown: may(.manageAPIKeys)),
+                Page(text: "Webhooks", address: "/hooks", isShown: may(.manageHooks)),
+                Page(text: "Messages", address: "/messages", isShown: may(.readOutbox)),
+                Page(
+                    text: "Outbox",
+                    address: "/outbox",
+                    isShown: { $0.site.configuration.hasOutbox && may(.readOutbox)($0) }
+                ),
+                Page(text: "Erase data", address: "/erase", isShown: may(.eraseData)),
+            ]
+        ),
+    ]
+
+    /// The model of the `sidebar` partial.
+    static func model(for request: PageRequest) -> [Model] {
+        let shown = entries.filter { $0.isShown(request) }.map { entry in
+            (entry: entry, pages: entry.pages.filter { $0.isShown(request) })
+        }
+        let current = currentAddress(among: shown.flatMap(\.pages), request)
+        return shown.compactMap { entry, pages -> Model? in
+            guard let first = pages.first else { return nil }
+            // The entry itself stands for the page that has its name.
+            let folded = pages.filter { $0.text != entry.text }.map { page -> Model in
+                [
+                    "path": address(of: page, request), "text": page.text, "current": page.address == current,
+                    "count": page.badge(request),
+                ]
+            }
+            return [
+                "path": address(of: first, request), "text": entry.text, "icon": entry.icon,
+                "current": first.text == entry.text && first.address == current,
+                "isOpen": pages.contains { $0.address == current }, "pages": folded, "hasPages": !folded.isEmpty,
+                "count": pages.map { $0.badge(request) }.filter { !$0.isEmpty }.joined(separator: " + "),
+            ]
+        }
+    }
+
+    private static func address(of page: Page, _ request: PageRequest) -> String {
+        page.address.replacing("{ocn}", with: request.caller?.ocn?.description ?? "")
+    }
+
+    /// The address of the page that the request is for or is below. The longest match wins.
+    private static func currentAddress(among pages: [Page], _ request: PageRequest) -> String? {
+        let asked = request.ownAddress + "/"
+        let matches = pages.flatMap { page in
+            [address(of: page, request), page.details].compactMap(\.self)
+                .filter { start in ["/", "?", "&"].contains { asked.hasPrefix(start + $0) } }
+                .map { (address: page.address, length: $0.count) }
+        }
+        return matches.max { $0.length < $1.length }?.address
+    }
+
+    private static func portsToReview(_ request: PageRequest) -> String {
+        guard let counts = request.portCounts, counts.attention > 0 else { return "" }
+        return PortQueueModel.figure(counts.attention, counts)
+    }
+}
