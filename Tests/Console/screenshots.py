@@ -21,7 +21,8 @@ PAGES = [
     ("carrier", "holdings", "/numbers"), ("carrier", "no-holdings", "/numbers?q=nothing"), ("carrier", "number", NUMBER),
     ("carrier", "history", NUMBER + "/history"), ("carrier", "take", "/numbers/+12125550177"),
     ("carrier", "asked", "/numbers/+12125550101"), ("carrier", "conflict", "/numbers/+12125550103"),
-    ("carrier", "dashboard", "/home"),
+    ("carrier", "dashboard", "/home"), ("carrier", "run", "/find?areaCode=212&consecutive=10"),
+    ("carrier", "columns", "/numbers?block=212-555-0&column=state&column=cnam&column=tags"), ("carrier", "menu", "/import"),
     ("carrier", "ports", "/ports"), ("carrier", "ended-ports", "/ports?ended=1"), ("carrier", "port-request", "/ports/request"),
     ("carrier", "port-results", "/ports/request"), ("carrier", "pin", "/numbers/+12125550108"),
     ("carrier", "order-results", "/orders"), ("carrier", "import-results", "/import"),
@@ -39,6 +40,8 @@ PAGES = [
 ]
 # What is done on a page before it is looked at.
 STEPS = {
+    "columns": lambda page: page.tick("+12125550101").find(".column-menu summary").click(),
+    "menu": lambda page: page.driver.execute_script("document.getElementById('sidebar').classList.add('open')"),
     "experiment": lambda page: page.press("Start race").shows("Won the number."),
     "subscribe": lambda page: page.fill(mail="ann@home.example").press("Get this number"),
     "code": lambda page: page.fill(name="+12125550199").press("Send code").shows("a code is on its way"),

@@ -32,6 +32,7 @@ struct InventoryTests {
     func find() async throws {
         let found = try await page("/find?areaCode=212&startsWith=2200&consecutive=200")
         #expect(found.contains(#"name="runStart" value="+12122200"#) && !found.contains("+12122200122"))
+        #expect(found.contains("200 numbers in a row"))
         let fields = ["runStart": "+12122201000", "consecutive": "10"]
         #expect(try await web.post("/find", as: .carrier, fields).text.contains("10 numbers are yours."))
     }

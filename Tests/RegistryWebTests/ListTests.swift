@@ -21,6 +21,13 @@ struct ListTests {
         try await web.ask(.get, path, as: visitor).text
     }
 
+    /// What a page has above its table.
+    private func top(_ path: String, as visitor: WebFixture.Visitor) async throws -> Substring {
+        let page = try await page(path, as: visitor)
+        let table = try #require(page.firstRange(of: "<table"))
+        return page[..<table.lowerBound]
+    }
+
     private func numbers(_ page: String) -> [String] {
         page.split(separator: "<small>+1").dropFirst().map { String($0.prefix(10)) }
     }
@@ -57,6 +64,30 @@ struct ListTests {
         #expect(refused.contains("too long for that sort order") && numbers(refused).first == "2122200123")
     }
 
+    @Test("The actions come before the rows")
+    func actions() async throws {
+        let (staff, own) = (try await top("/numbers", as: .carrier), try await top("/my-numbers", as: .customer))
+        #expect(staff.contains("Preview changes") && staff.contains("Show columns"))
+        #expect(own.contains("list-total") && own.contains("Generate PIN for all") && own.contains("Preview changes"))
+    }
+
+    @Test("A carrier's list that is too long to count for each page view is counted once a minute")
+    func veryLong() async throws {
+        for start in 0..<13 {
+            let first = RegistryFixture.number("+1212\(320 + start)0000")
+            let order = Order(operation: .allocate, selection: .range(first: first, count: 1_000))
+            let request = RegistryFixture.request("part-\(start)", web.core.verizonCaller)
+            _ = try await web.core.registry.orders.place(order, request)
+        }
+        let total = /list-total">([^<]*)</
+        let before = try #require(try await page("/numbers").firstMatch(of: total)?.1)
+        #expect(before == "13,001 numbers")
+        try await allocate(2)
+        #expect(try await page("/numbers").contains(before + "</strong> <span class=\"muted\">counted"))
+        web.core.clock.advance(seconds: 61)
+        #expect(try await page("/numbers").firstMatch(of: total)?.1 == "13,003 numbers")
+    }
+
     @Test("The total leaves out numbers whose aging period has ended")
     func aged() async throws {
         try await allocate(60)
@@ -86,7 +117,8 @@ struct ListTests {
         arguments: ["/numbers", "/customers", "/ocns", "/area-codes", "/people"]
     )
     func downloads(path: String) async throws {
-        #expect(try await page(path, as: .ocnManager).contains("list-total"))
+        let top = try await top(path, as: .ocnManager)
+        #expect(top.contains("list-total") && top.contains("format=csv"))
         #expect(try await page(path + "?format=csv", as: .ocnManager).split(whereSeparator: \.isNewline).count > 1)
         let workbook = try await web.ask(.get, path + "?format=xlsx", as: .ocnManager)
         #expect(workbook.text.hasPrefix("PK") && workbook.headers[.contentDisposition]?.contains(".xlsx") == true)

@@ -16,7 +16,32 @@ extension Numbers {
         let search = HoldingsSearch(query: query, source: HoldingsSource(query, digits: digits))
         let most = query.examinedRecords(records.limits)
         let total = await records.registers.reading { [now = records.now] view in
-            search.total(in: view, at: now, reading: most)
+            search.total(of: search.firstBatch(in: view, reading: most), in: view, at: now, reading: most)
+        }
+        return .done(total, isReplay: false)
+    }
+
+    /// Counts up to about 250,000 numbers of one carrier, for a list that is too long for `count`. It is too slow to
+    /// do for every page view. The result is `nil` for a search by words or tags, and for the numbers of all carriers.
+    public func countLongList(_ query: HoldingsQuery, caller: Caller) async -> Answer<ListTotal?> {
+        var query = query
+        if let refusal = await refusalOfSearch(&query, caller: caller) { return .rejected(refusal) }
+        guard let digits = query.digits, query.ocn != nil, query.text == nil, query.tag == nil else {
+            return .done(nil, isReplay: false)
+        }
+        query.isDescending = false
+        let search = HoldingsSearch(query: query, source: HoldingsSource(query, digits: digits))
+        var total = ListTotal(count: 0, isExact: false)
+        var cursor: HoldingsCursor?
+        // Short batches let other requests use the store in between.
+        let rows = 5_000
+        for _ in 0...50 where !total.isExact {
+            let (count, end) = await records.registers.reading { [cursor, now = records.now] view in
+                let batch = search.indexed(view, after: cursor, limit: rows, rows: rows)
+                return (search.total(of: batch, in: view, at: now, reading: rows).count, batch.end)
+            }
+            total = ListTotal(count: total.count + count, isExact: end == nil)
+            cursor = end
         }
         return .done(total, isReplay: false)
     }
@@ -26,16 +51,17 @@ extension HoldingsSearch {
     /// Rows of aging and reserved numbers may go uncounted, so a few more rows than `ListTotal.limit` are examined.
     private static let countedRows = ListTotal.limit * 5 / 4
 
-    /// Counts the matching numbers, reading at most `most` records.
-    fileprivate func total(in view: any LocalView, at now: Timestamp, reading most: Int) -> ListTotal {
-        let batch: Batch
-        if case .registers(let digits) = source {
-            batch =
-                digits.isEmpty && query.text == nil
-                ? everyCarrier(view) : next(in: view, after: nil, limit: most, rows: most)
-        } else {
-            batch = indexed(view, after: nil, limit: Self.countedRows, rows: Self.countedRows)
+    /// As many candidates as one page view may count, reading at most `most` records.
+    fileprivate func firstBatch(in view: any LocalView, reading most: Int) -> Batch {
+        guard case .registers(let digits) = source else {
+            return indexed(view, after: nil, limit: Self.countedRows, rows: Self.countedRows)
         }
+        return digits.isEmpty && query.text == nil
+            ? everyCarrier(view) : next(in: view, after: nil, limit: most, rows: most)
+    }
+
+    /// Counts a batch's matching numbers, reading at most `most` records.
+    fileprivate func total(of batch: Batch, in view: any LocalView, at now: Timestamp, reading most: Int) -> ListTotal {
         var seen = Set<TelephoneNumber>(minimumCapacity: batch.candidates.count)
         var doubtful: [Candidate] = []
         var total = ListTotal(count: 0, isExact: batch.end == nil)

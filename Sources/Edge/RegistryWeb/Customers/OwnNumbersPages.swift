@@ -10,6 +10,8 @@ struct OwnNumbersPages: Sendable {
     let ports: Ports
     let orderPages: OrderPages
 
+    private let totals = NumberTotals()
+
     private static let operations: [Order.Operation] = [.lock, .unlock]
 
     var routes: [PageRoute] {
@@ -100,7 +102,7 @@ struct OwnNumbersPages: Sendable {
             request,
             isReversible: query.text == nil,
             read: HoldingsPages(numbers: numbers).reader(query, caller, request.site),
-            count: { try await numbers.count(query, caller: caller).value(request.site) }
+            count: { try await totals.total(query, request) }
         )
     }
 

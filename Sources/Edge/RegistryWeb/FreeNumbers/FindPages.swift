@@ -43,7 +43,12 @@ struct FindPages: Sendable {
             search.cursor = query["cursor"].flatMap { AvailableCursor($0) }
             if let count = try Self.runLength(query) { (search.limit, search.isConsecutive) = (count, true) }
             let page = try await freeNumbers.find(search, caller: request.caller).value(request.site)
-            if search.isConsecutive, let first = page.items.first { model["runStart"] = first.description }
+            if search.isConsecutive, let first = page.items.first, let last = page.items.last {
+                model["runStart"] = first.description
+                model["runLength"] = CountWords.counted(page.items.count, "number")
+                model["runRange"] = [first, last].map { request.site.configuration.national($0) }
+                    .joined(separator: " to ")
+            }
             let pressed = search.pattern.contains.map(\.description).joined()
             model["hint"] =
                 query["contains"].map { text in

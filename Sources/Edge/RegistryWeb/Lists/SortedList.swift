@@ -3,8 +3,8 @@ import Hummingbird
 import Registry
 import RegistryHTTP
 
-/// A list with a total, sorting across all of its pages, and downloads. The `list-head` and `list-foot` partials
-/// show its model.
+/// A list with a total, sorting across all of its pages, and downloads. The `list-top`, `list-head` and
+/// `list-foot` partials show its model.
 ///
 /// Any column can sort a list that is in memory as a whole. A longer list is paged by cursor, in its index's order.
 struct SortedList<Item: Sendable>: Sendable {
@@ -96,6 +96,7 @@ struct SortedList<Item: Sendable>: Sendable {
             let back = trail.map { "&back=" + $0.text.percentEncoded } ?? ""
             return address(request, adding: "cursor=" + cursor.percentEncoded + back)
         }
+        if next != nil || cursor != nil { model["isPartial"] = true }
         if let next { model["more"] = link(next, trail?.extended(by: cursor)) }
         if cursor != nil {
             model["first"] = address(request)
@@ -146,7 +147,8 @@ struct SortedList<Item: Sendable>: Sendable {
         }
         return [
             "heads": heads, "total": total.words(noun), "shown": "\(shown)", "position": "",
-            "isPartial": !total.isExact || shown < total.count, "hasEntries": shown > 0,
+            "isPartial": shown < total.count, "hasEntries": shown > 0,
+            "counted": total.asOf.map { request.site.timeModel($0) as Any } ?? "",
             "sortLimit": isRefused ? CountWords.grouped(Self.sortLimit) : "", "first": "", "previous": "", "more": "",
             "csv": address(request, adding: "format=csv"), "xlsx": address(request, adding: "format=xlsx"),
         ]
@@ -167,7 +169,7 @@ extension ListTotal {
     /// Such as `115 numbers`, `At least 500 numbers` or `More than 10,000 numbers`.
     func words(_ noun: String) -> String {
         if isExact { return CountWords.counted(count, noun) }
-        if count > Self.limit { return "More than " + CountWords.counted(Self.limit, noun) }
+        if count > Self.limit { return "More than " + CountWords.counted((count - 1) / Self.limit * Self.limit, noun) }
         return count == 0 ? "Not counted" : "At least " + CountWords.counted(count, noun)
     }
 }

@@ -7,6 +7,8 @@ import Registry
 struct HoldingsPages: Sendable {
     let numbers: Numbers
 
+    private let totals = NumberTotals()
+
     var routes: [PageRoute] {
         [
             PageRoute(.get, "/numbers", .operation(.listHoldings)) { request in
@@ -29,6 +31,7 @@ struct HoldingsPages: Sendable {
             },
             "types": Choices.model(LineType.self, chosen: query["type"]),
             "isFiltered": !query.keeping(Self.filterNames).query().isEmpty,
+            "hasRareFilters": !query.keeping(["areaCode", "type", "block", "reference"]).query().isEmpty,
             "canChange": PageRoute.admits(request.caller, .operation(.importNumbers)),
         ]
         func hidden(_ names: Set<String>) -> [Model] {
@@ -58,7 +61,7 @@ struct HoldingsPages: Sendable {
                 request,
                 isReversible: filters.text == nil,
                 read: reader(filters, caller, request.site),
-                count: { try await numbers.count(filters, caller: caller).value(request.site) }
+                count: { try await totals.total(filters, request) }
             )
             model["list"] = list
             model["rows"] = entries.map { entry -> Model in
@@ -125,7 +128,7 @@ struct HoldingsPages: Sendable {
         var holdings = HoldingsQuery(limit: limit)
         if let text = values["ocn"] { holdings.ocn = try request.carrier(named: text, field: "ocn") }
         holdings.areaCode = try values.read("areaCode", "must be three digits, such as 212") { AreaCode($0) }
-        holdings.block = try values.read("block", "must be a block, such as 1212555-1") { BlockPrefix($0) }
+        holdings.block = try values.read("block", BlockPages.rule) { BlockPrefix(written: $0) }
         holdings.state = try values.read("state", "must be selected from the list") { NumberState(rawValue: $0) }
         holdings.type = try values.read("type", "must be selected from the list") { LineType(rawValue: $0) }
         holdings.text = try values.read("q", "must be at most 100 characters, with a letter or digit") {

@@ -8,7 +8,18 @@ import RegistryHTTP
 struct ReportPages: Sendable {
     let reports: Reports
 
-    private let cache = ReportCache()
+    /// What a cached report covers.
+    private struct Scope: Hashable {
+        let grouping: ReportGrouping
+        let ocn: OCN?
+        let areaCode: UInt16?
+        let after: String?
+    }
+
+    /// A report's rows and the cursor of the next page.
+    private typealias Report = Page<UtilizationRow, String>
+
+    private let cache = CountCache<Scope, Report>()
 
     var routes: [PageRoute] {
         [PageRoute(.get, "/reports", .operation(.listHoldings), handle: show)]
@@ -30,7 +41,7 @@ struct ReportPages: Sendable {
         writer.beginArray()
         for row in rows.prefix(40) {
             writer.beginObject()
-            writer.member("key", row.key)
+            writer.member("key", Self.label(row, grouping))
             writer.member("assigned", row.utilization.assigned)
             writer.member("reserved", row.utilization.reserved)
             writer.member("aging", row.utilization.aging)
@@ -44,7 +55,7 @@ struct ReportPages: Sendable {
         counts.beginObject()
         if grouping == .areaCode { for row in rows { counts.name(row.key); counts.number(row.utilization.assigned) } }
         counts.endObject()
-        let exhaust = Self.exhaust(rows)
+        let exhaust = Self.exhaust(rows, grouping)
         var model: Model = [
             "hasExhaust": exhaust != nil, "exhaustChart": exhaust ?? "",
             "chart": String(buffer: writer.buffer), "counts": String(buffer: counts.buffer),
@@ -93,8 +104,8 @@ struct ReportPages: Sendable {
 
     /// Returns the data for the exhaust chart: the rows that will run out of numbers within ten years, soonest first.
     /// Returns `nil` if no row will run out within ten years.
-    private static func exhaust(_ rows: [UtilizationRow]) -> String? {
-        let ends = rows.compactMap { row in row.monthsToExhaust.map { (row.key, $0) } }
+    private static func exhaust(_ rows: [UtilizationRow], _ grouping: ReportGrouping) -> String? {
+        let ends = rows.compactMap { row in row.monthsToExhaust.map { (label(row, grouping), $0) } }
             .filter { $0.1 < 120 }
             .sorted { $0.1 < $1.1 }
         guard !ends.isEmpty else { return nil }
@@ -108,10 +119,10 @@ struct ReportPages: Sendable {
     }
 
     /// The nonempty rows, from the cache if possible.
-    private func utilization(_ query: ReportQuery, _ request: PageRequest) async throws -> ReportCache.Report {
+    private func utilization(_ query: ReportQuery, _ request: PageRequest) async throws -> Report {
         let caller = try request.person()
         // Serve a cached report only to callers who are authorized to see it.
-        let key = ReportCache.Key(
+        let key = Scope(
             grouping: query.grouping,
             ocn: query.ocn ?? caller.ocn,
             areaCode: query.areaCode,
@@ -120,7 +131,7 @@ struct ReportPages: Sendable {
         guard request.may(.listHoldings, .init(ocn: key.ocn)) else {
             return try await reports.utilization(query, caller: caller).value(request.site)
         }
-        return try await cache.report(key, now: request.now) {
+        return try await cache.value(key, now: request.now) {
             var query = query
             var page = try await reports.utilization(query, caller: caller).value(request.site)
             page.items = page.items.filter(Self.isUsed)
@@ -155,7 +166,7 @@ struct ReportPages: Sendable {
             case .block: "/blocks/\(row.key)"
             }
         return [
-            "key": row.key, "link": link, "name": name(row, grouping, site),
+            "key": label(row, grouping), "link": link, "name": name(row, grouping, site),
             "assigned": CountWords.grouped(use.assigned), "intermediate": CountWords.grouped(use.intermediate),
             "reserved": CountWords.grouped(use.reserved), "aging": CountWords.grouped(use.aging),
             "administrative": CountWords.grouped(use.administrative), "available": CountWords.grouped(use.available),
@@ -172,6 +183,11 @@ struct ReportPages: Sendable {
         case ...600: "\(Int(months.rounded())) months"
         default: "over 50 years"
         }
+    }
+
+    /// A row's key as pages show it.
+    private static func label(_ row: UtilizationRow, _ grouping: ReportGrouping) -> String {
+        grouping == .block ? BlockPrefix(row.key)?.written ?? row.key : row.key
     }
 
     /// The place of a row's area code, or the name of its carrier.
