@@ -15,6 +15,7 @@ from company import company_tests
 from contacts import contact_tests
 from customers import customer_tests
 from desk import desk_tests
+from drafts import draft_tests
 from forms import form_tests
 from harness import check_page, failures, links, some_of_each_kind, test
 from mergers import merger_tests
@@ -212,6 +213,7 @@ def tests(demo, person):
     passkey_recovery_tests(demo, person)
     company_tests(demo, person, pages)
     form_tests(demo, person)
+    draft_tests(demo, person)
 
     @test("A subscriber locks the number and changes the caller name")
     def _():
@@ -252,6 +254,17 @@ def tests(demo, person):
         page.open("/experiment").shows("disconnected")
         page.find("button[name=cut][value='0']").click()
         page.shows("Node n3 is reconnected")
+
+    @test("Sidebar: it fits the first screen, and a rare page is two clicks away without JavaScript")
+    def _():
+        page = person("systemAdministrator", script=False, height=700).open("/numbers")
+        entries = page.all("#sidebar .entry > a")
+        assert len(entries) == 8 and entries[-1].location["y"] < 520, [entry.text for entry in entries]
+        assert page.find("#sidebar [href='/experiment']").is_displayed()
+        assert not page.find("#sidebar [href='/port-reversals']").is_displayed()
+        page.find("[aria-label='Pages under Ports']").click()
+        page.find("#sidebar [href='/port-reversals']").click()
+        page.shows("Port reversals")
 
     @test("Escape, slash and tab do what keyboards do")
     def _():

@@ -52,6 +52,15 @@ struct KeptFormTests {
         #expect(!(try await logIn("ocnManager", after: reply)).text.contains("NEW NAME"))
     }
 
+    @Test("Each user has a key of their own for drafts, and a visitor has none")
+    func draftKey() async throws {
+        var keys: [String] = []
+        for visitor in [WebFixture.Visitor.carrier, .carrier, .ocnManager, .subscriber, .nobody] {
+            keys.append(try await web.ask(.get, "/draft-key", as: visitor).text)
+        }
+        #expect(keys[0] == keys[1] && Set(keys).count == 4 && keys.last == "{}")
+    }
+
     @Test("A long list is kept too, with its radio buttons and checkboxes")
     func large() async throws {
         let list = (1_000..<2_000).map { "212220\($0)" }.joined(separator: "%0A")

@@ -26,6 +26,14 @@ extension Sessions {
         await SecretSeal(records: records).open(sealed, of: Self.owner(holder))
     }
 
+    /// The key with which the user's browser encrypts a draft that it takes to another node. Every node derives the same
+    /// key. Returns `nil` if the cluster's encryption key is unavailable.
+    public func draftKey(for holder: SessionHolder) async -> [UInt8]? {
+        let answer = await SecretSeal(records: records).bytes(for: "browser's key for the " + Self.owner(holder))
+        guard case .done(let key, _) = answer else { return nil }
+        return key
+    }
+
     private static func owner(_ holder: SessionHolder) -> String {
         switch holder {
         case .account(let mail): "unfinished work of \(mail.text)"

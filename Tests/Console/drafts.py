@@ -1,0 +1,63 @@
+"""A form's draft follows its user from a node that died to another one."""
+
+from collections.abc import Callable
+
+from browser import Demo, Page
+from forms import look
+from harness import test
+
+PIN = "4711-0815-2718-3"
+
+
+def ready(page: Page) -> Page:
+    """Waits until the page has its key and has dealt with any draft."""
+    page.wait(lambda: page.all("body[data-drafts=on]"), "the page gets no key for drafts")
+    return page
+
+
+def value(page: Page, name: str) -> str:
+    return str(page.find(f"main form[method=post] [name='{name}']").get_attribute("value"))
+
+
+def follow(page: Page, address: str) -> None:
+    """Follows the banner's link to a node."""
+    page.click(page.find(f"#node-down a[href^='{address}']"))
+    page.base = address
+
+
+def draft_tests(demo: Demo, person: Callable[..., Page]) -> None:
+    @test("Drafts: a form comes along to another node without its PIN, across a login, and only for its user")
+    def _() -> None:
+        order = ready(person("carrier", node=3).open("/port-orders/new"))
+        order.fill(csv="646-555-0123", reference="PON-7", pin=PIN)
+        port = ready(person("carrier", node=3).open("/ports/request")).fill(number="+16465550124", pin=PIN)
+        long = ready(person("carrier", node=3).open("/orders")).fill(cnam="LONG")
+        long.paste("csv", [f"+1212562{n:04}" for n in range(5_000)])
+        demo.kill(3)
+        try:
+            for page in order, port, long:
+                page.shows("Node n3 is not responding")
+            follow(order, demo.address(1))
+            # Nodes on different hosts don't share the session's cookie.
+            port.driver.delete_all_cookies()
+            follow(port, demo.address(2))
+            follow(long, demo.address(1))
+        finally:
+            demo.revive(3)
+
+        ready(order).shows("fill in “Porting PIN” again")
+        look(order, "draft")
+        assert [value(order, name) for name in ("csv", "reference", "pin")] == ["646-555-0123", "PON-7", ""]
+        assert order.find("[name=usesPIN]").is_selected() and order.path == "/port-orders/new"
+
+        ready(long).shows("fill in “Numbers, one per line” again")
+        assert [value(long, name) for name in ("cnam", "csv")] == ["LONG", ""]
+
+        draft = port.driver.execute_script("return sessionStorage.getItem('draft')")
+        account = demo.account("carrier")
+        ready(port.fill(name=account["mail"], password=account["password"]).press("Log in")).shows("back in this form")
+        assert value(port, "number") == "+16465550124"
+        port.press("Submit request").shows("must be entered again")
+
+        other = ready(person("ocnManager").open("/ports/request#draft=" + draft))
+        assert not value(other, "number") and not other.all("#draft-note")
