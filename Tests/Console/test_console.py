@@ -260,8 +260,9 @@ def tests(demo, person):
         page = person("systemAdministrator", script=False, height=700).open("/numbers")
         entries = page.all("#sidebar .entry > a")
         assert len(entries) == 8 and entries[-1].location["y"] < 520, [entry.text for entry in entries]
-        assert page.find("#sidebar [href='/experiment']").is_displayed()
-        assert not page.find("#sidebar [href='/port-reversals']").is_displayed()
+        shown = page.driver.execute_script(
+            "return [...document.querySelectorAll('#sidebar a')].filter(a => a.checkVisibility()).map(a => a.pathname)")
+        assert "/experiment" in shown and "/port-reversals" not in shown, shown
         page.find("[aria-label='Pages under Ports']").click()
         page.find("#sidebar [href='/port-reversals']").click()
         page.shows("Port reversals")
