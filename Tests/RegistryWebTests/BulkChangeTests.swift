@@ -33,7 +33,7 @@ struct BulkChangeTests {
         #expect(page.contains(#"id="actions""#) && page.contains(#"id="bulk-actions""#))
         let path = try #require(page.firstMatch(of: /href="([^"]*console\.css)"/)).1
         let styles = try await web.ask(.get, String(path)).text
-        #expect(styles.contains("#actions:has(input:checked) #bulk-actions { position: sticky; bottom: 0;"))
+        #expect(styles.contains("form:has(input:checked) > .bulk-bar { position: sticky; top:"))
     }
 
     @Test("A release names the customer that loses its number")

@@ -11,15 +11,15 @@ struct MergerAndReversalPageTests {
     @Test("A merger is reviewed with its counts and conflicts before it starts")
     func merger() async throws {
         let web = try await WebFixture()
-        var fields = ["from": "Verizon New York", "to": "073H", "blocks": "212-220"]
+        var fields = ["from": "Verizon New York", "to": "073H", "blocks": "212-22"]
         let typo = try await web.post("/mergers/review", as: .systemAdministrator, fields)
-        #expect(typo.status == 422 && typo.text.contains("212-220") && typo.text.contains("Verizon New York"))
+        #expect(typo.status == 422 && typo.text.contains("“212-22”") && typo.text.contains("Verizon New York"))
 
         fields["blocks"] = "1212220-0, 1212221"
         let review = try await web.post("/mergers/review", as: .systemAdministrator, fields)
         #expect(review.text.contains("Neither carrier holds a chosen block"), "\(review.text)")
         let form = try #require(PageForm.all(in: review.text, at: "").first { $0.action == "/mergers" })
-        #expect(form.values["from"] == "9104" && form.values["blocks"] == "1212220-0 1212221")
+        #expect(form.values["from"] == "9104" && form.values["blocks"] == "212-220-0 212-221")
         #expect(try await !web.ask(.get, Self.page, as: .systemAdministrator).text.contains("carrier merger"))
 
         let started = try await web.post("/mergers", as: .systemAdministrator, form.values)

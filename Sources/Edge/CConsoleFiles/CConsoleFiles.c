@@ -192,6 +192,9 @@ static const cconsole_file files[] = {
     {"templates/list-head.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/list-head.mustache"
     , 0}},
+    {"templates/list-top.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/list-top.mustache"
+    , 0}},
     {"templates/login-company.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/login-company.mustache"
     , 0}},
@@ -359,6 +362,9 @@ static const cconsole_file files[] = {
     , 0}},
     {"templates/secret.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/secret.mustache"
+    , 0}},
+    {"templates/sidebar.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/sidebar.mustache"
     , 0}},
     {"templates/single-port.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/single-port.mustache"

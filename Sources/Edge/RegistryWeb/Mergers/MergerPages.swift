@@ -80,8 +80,8 @@ struct MergerPages: Sendable {
         guard let target = try request.ocn("to") else { throw Explanation.field("to", "is required") }
         let texts = (request.form["blocks"] ?? "").split { $0.isWhitespace || $0 == "," || $0 == ";" }
         let blocks = try texts.map { text in
-            guard let block = BlockPrefix(text) else {
-                throw Explanation.field("blocks", "must be written like 1212736 or 1212736-1, not “\(text.prefix(20))”")
+            guard let block = BlockPrefix(written: text) else {
+                throw Explanation.field("blocks", "must be written like 212-736 or 212-736-1, not “\(text.prefix(20))”")
             }
             return block
         }
@@ -97,17 +97,20 @@ struct MergerPages: Sendable {
             ["name": kind.words, "count": CountWords.grouped(isPlanned ? merger.planned[kind] : merger.moved[kind])]
         }
         let conflicts = merger.conflicts.map { conflict -> Model in
-            [
+            let examples: [String] =
+                conflict.kind == .blockNotHeld
+                ? conflict.examples.compactMap { BlockPrefix($0)?.written } : conflict.examples
+            return [
                 "text": conflict.kind.explanation, "isBlocking": conflict.kind.isBlocking,
                 "count": CountWords.grouped(conflict.count),
-                "examples": conflict.examples.joined(separator: ", ")
+                "examples": examples.joined(separator: ", ")
                     + (conflict.count > conflict.examples.count ? ", …" : ""),
             ]
         }
         let remaining = kinds.filter { merger.remaining[$0] > 0 }.map {
             "\($0.words.lowercased()): \(CountWords.grouped(merger.remaining[$0]))"
         }
-        let blocks = scope.blocks.map(\.description).joined(separator: " ")
+        let blocks = scope.blocks.map(\.written).joined(separator: " ")
         return [
             "path": "/mergers/\(merger.id.uuid)", "from": site.carrierModel(scope.source) ?? [:],
             "to": site.carrierModel(scope.target) ?? [:], "blocks": blocks,

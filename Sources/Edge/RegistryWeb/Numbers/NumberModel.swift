@@ -28,7 +28,7 @@ struct NumberModel {
         if let heldSince { model["since"] = site.timeModel(heldSince) }
         if let from = site.carrierModel(record.portedFrom) { model["portedFrom"] = from }
         if let block = BlockPrefix.thousandsBlock(of: record.number), request.may(.listHoldings, record.resource) {
-            model["block"] = block.description
+            model["block"] = BlockPages.link(block)
         }
         let actions = actions
         model["actions"] = actions

@@ -125,7 +125,7 @@ struct OCNPages: Sendable {
             "types": Choices.model(CompanyType.self, chosen: edit["companyType"]),
             "formCompany": edit["company"], "formState": edit["state"], "edit": edit.model,
             "blocks": blocks.items.map { block -> Model in
-                ["block": block.record.prefix.description, "text": BlockPages.text(block.record.prefix)]
+                BlockPages.link(block.record.prefix)
             },
             "routingNumber": routing["routingNumber"], "routing": routing["routing"], "routingEdit": routing.model,
             "canRoute": request.may(.setRouting, .init(ocn: ocn)),

@@ -45,7 +45,7 @@ struct OrderPages: Sendable {
         if let problem { model["problem"] = AlertModel.make(problem) }
         if let results { model["results"] = results }
         model["back"] = "/orders"
-        return request.page("orders", title: "Orders", model, status: problem?.status ?? .ok)
+        return request.page("orders", title: "Number orders", model, status: problem?.status ?? .ok)
     }
 
     private func place(_ request: PageRequest) async throws -> Response {

@@ -48,6 +48,7 @@ public enum RegistryWeb {
             FindPages(freeNumbers: registry.freeNumbers, orderPages: orders).routes,
             HelpPages().routes,
             PickerPages().routes,
+            DraftPages().routes,
             CheckPages(places: registry.places).routes,
             SubscriptionPages(sessions: registry.sessions, accounts: registry.accounts, page: number).routes,
         ]
