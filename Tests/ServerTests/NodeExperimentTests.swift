@@ -17,6 +17,19 @@ struct NodeExperimentTests {
         #expect(elapsed < NodeExperiment.timeout / 2)
     }
 
+    @Test("A disconnected node records what it drops on arrival, and a refusal keeps both ballots")
+    func dropped() throws {
+        let gate = ExperimentGate(node: NodeID(2))
+        let number = try #require(TelephoneNumber(e164: "+12125550123"))
+        let (low, high) = (Ballot(epoch: 1, round: 1, node: NodeID(2)), Ballot(epoch: 1, round: 2, node: NodeID(1)))
+        let refusal = PeerMessage.refused(RegisterKeys.key(number), low, seen: high)
+        #expect(gate.admits([refusal], from: NodeID(3)) && gate.trace(of: number).isEmpty)
+        gate.setCut(true)
+        #expect(!gate.admits([refusal], from: NodeID(3)))
+        let message = try #require(gate.trace(of: number).first)
+        #expect(message.isLost && message.from == 3 && message.label == "refused 1.1.2 for 1.2.1")
+    }
+
     @Test("If there are more messages than can be kept, as during an import, the newest are shown")
     func manyMessages() throws {
         let gate = ExperimentGate(node: NodeID(1))

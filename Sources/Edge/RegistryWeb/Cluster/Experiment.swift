@@ -9,7 +9,7 @@ public protocol Experiment: Sendable {
     /// Whether this node is disconnected from its peers.
     var isCut: Bool { get }
 
-    /// The recorded messages that this node sent about a number, oldest first.
+    /// The recorded messages about a number that this node sent, or dropped on arrival, oldest first.
     func trace(of number: TelephoneNumber) -> [TracedMessage]
 
     /// Sends an HTTP request to another node and returns the response's status and body.
@@ -32,9 +32,9 @@ public struct NodeRequest: Hashable, Sendable {
     }
 }
 
-/// One message of a consensus round, recorded by its sender.
+/// One message of a consensus round, as a node recorded it.
 public struct TracedMessage: Hashable, Sendable {
-    /// Microseconds since 1970 on the sender's wall clock.
+    /// Microseconds since 1970 on that node's wall clock.
     public var microseconds: UInt64
     public var from: UInt16
     public var to: UInt16
@@ -42,25 +42,38 @@ public struct TracedMessage: Hashable, Sendable {
     public var kind: String
     /// The ballot's epoch, round and node, such as `1.3.2`. The text is empty if the message has no ballot.
     public var ballot: String
+    /// In a refusal, the ballot that was refused in favor of `ballot`. Otherwise the text is empty.
+    public var refused: String
     /// Whether the message was dropped because the node was disconnected.
     public var isLost: Bool
 
-    public init(microseconds: UInt64, from: UInt16, to: UInt16, kind: String, ballot: String, isLost: Bool) {
+    public init(
+        microseconds: UInt64,
+        from: UInt16,
+        to: UInt16,
+        kind: String,
+        ballot: String,
+        refused: String = "",
+        isLost: Bool
+    ) {
         self.microseconds = microseconds
         self.from = from
         self.to = to
         self.kind = kind
         self.ballot = ballot
+        self.refused = refused
         self.isLost = isLost
     }
 
     /// The one-line text encoding that is sent to other nodes.
-    var line: String { "\(microseconds) \(from) \(to) \(kind) \(ballot.isEmpty ? "-" : ballot) \(isLost ? 1 : 0)" }
+    var line: String {
+        "\(microseconds) \(from) \(to) \(kind) \(ballot.isEmpty ? "-" : ballot) \(isLost ? 1 : 0) \(refused)"
+    }
 
     /// Parses the format of `line`.
     init?(line: Substring) {
         let words = line.split(separator: " " as Character).map(String.init)
-        guard words.count == 6, let time = UInt64(words[0]), let from = UInt16(words[1]), let to = UInt16(words[2])
+        guard words.count >= 6, let time = UInt64(words[0]), let from = UInt16(words[1]), let to = UInt16(words[2])
         else {
             return nil
         }
@@ -70,6 +83,7 @@ public struct TracedMessage: Hashable, Sendable {
             to: to,
             kind: words[3],
             ballot: words[4] == "-" ? "" : words[4],
+            refused: words.count > 6 ? words[6] : "",
             isLost: words[5] == "1"
         )
     }

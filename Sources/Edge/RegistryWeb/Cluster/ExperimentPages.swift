@@ -47,11 +47,10 @@ struct ExperimentPages: Sendable {
     private static func words(_ answer: Answer<NumberStatus>, _ site: Site) -> String {
         switch answer {
         case .done(.held(let entry), _):
-            "version \(entry.version): " + (entry.record.ocn.map { site.carrier($0) } ?? "the registry") + ", "
+            "Its replica says: " + (entry.record.ocn.map { site.carrier($0) } ?? "the registry") + ", "
                 + entry.record.effectiveState(at: site.records.now).rawValue
-        case .done(.available(let available), _):
-            available.version == 0 ? "none (never allocated)" : "version \(available.version): available"
-        default: "unknown"
+        case .done(.available, _): "Its replica says: available"
+        default: "Its replica can't be read"
         }
     }
 
@@ -59,10 +58,12 @@ struct ExperimentPages: Sendable {
 
     private struct NodeView: Sendable {
         var id: UInt16
-        var isSelf: Bool
         var isCut: Bool
         var answers: Bool
         var copy: String
+        var messages: [TracedMessage]
+
+        var isAbsent: Bool { isCut || !answers }
     }
 
     private func members(_ request: PageRequest) -> [UInt16] {
@@ -70,14 +71,11 @@ struct ExperimentPages: Sendable {
     }
 
     /// Queries every node on the visitor's behalf.
-    private func look(_ request: PageRequest, at number: TelephoneNumber?) async throws -> ([NodeView], [TracedMessage])
-    {
+    private func look(_ request: PageRequest, at number: TelephoneNumber?) async throws -> [NodeView] {
         let experiment = try experiment(request)
-        let own = request.records.status.node.rawValue
         let path = "/experiment/state" + (number.map { "?number=" + $0.description.percentEncoded } ?? "")
         let message = NodeRequest("GET", path, headers: headers(request))
         var views: [NodeView] = []
-        var messages: [TracedMessage] = []
         await withTaskGroup(of: (UInt16, String?).self) { group in
             for id in members(request) {
                 group.addTask { (id, try? await experiment.ask(id, message).body) }
@@ -85,15 +83,13 @@ struct ExperimentPages: Sendable {
             for await (id, body) in group {
                 let lines = body?.split(separator: "\n") ?? []
                 let copy = lines.last.flatMap { $0.hasPrefix("copy ") ? String($0.dropFirst(5)) : nil } ?? ""
-                messages += lines.compactMap { TracedMessage(line: $0) }
+                let messages = lines.compactMap { TracedMessage(line: $0) }
                 views.append(
-                    NodeView(id: id, isSelf: id == own, isCut: lines.first == "cut", answers: body != nil, copy: copy)
+                    NodeView(id: id, isCut: lines.first == "cut", answers: body != nil, copy: copy, messages: messages)
                 )
             }
         }
-        return (
-            views.sorted { $0.id < $1.id }, messages.sorted { ($0.microseconds, $0.from) < ($1.microseconds, $1.from) }
-        )
+        return views.sorted { $0.id < $1.id }
     }
 
     /// The visitor's session cookie, which is valid on every node.
@@ -102,69 +98,80 @@ struct ExperimentPages: Sendable {
         return ["Cookie": name + "=" + (request.sessionToken ?? "")]
     }
 
-    private struct Runner: Sendable {
+    /// One carrier's request and its answer.
+    private struct Attempt: Sendable {
         var ocn: OCN
         var node: UInt16
-        var isWinner = false
+        var outcome = RaceTrace.Runner.Outcome.failed
         var text = ""
         var milliseconds = 0.0
     }
 
+    /// The carriers that the demo has logins for, which race by default.
+    private static let favorites = ["9104", "073H"].compactMap { OCN($0) }
+
+    /// `before` is how the nodes looked when a race started.
     private func show(
         _ request: PageRequest,
         number: TelephoneNumber? = nil,
-        runners: [Runner] = [],
+        attempts: [Attempt] = [],
+        before: [NodeView] = [],
         problem: Explanation? = nil
     ) async throws -> Response {
         let number = number ?? request.query["number"].flatMap { TelephoneNumber(e164: $0) }
-        let (nodes, messages) = try await look(request, at: number)
-        let carriers = request.records.tables.ocns.filter(\.record.isActive).prefix(60).map(\.record)
-        let chosen = [
-            request.form["one"] ?? carriers.first?.ocn.description,
-            request.form["two"] ?? carriers.dropFirst().first?.ocn.description,
-        ]
-        let ids = members(request)
-        var model: Model = [
-            "nodes": nodes.map { node -> Model in
-                [
-                    "id": "\(node.id)", "isSelf": node.isSelf, "isCut": node.isCut, "answers": node.answers,
-                    "copy": node.copy, "class": !node.answers ? "bad" : node.isCut ? "warn" : "ok",
-                    "text": !node.answers ? "unreachable" : node.isCut ? "disconnected" : "connected",
-                    "token": request.formToken,
-                ]
-            },
-            "hasCopies": number != nil,
-            "ones": Choices.model(carriers.map { ("\($0.ocn)", "\($0.company) (\($0.ocn))") }, chosen: chosen[0]),
-            "twos": Choices.model(carriers.map { ("\($0.ocn)", "\($0.company) (\($0.ocn))") }, chosen: chosen[1]),
-            "nodesOne": Choices.model(
-                ids.map { ("\($0)", "n\($0)") },
-                chosen: request.form["nodeOne"] ?? ids.first.map { "\($0)" }
-            ),
-            "nodesTwo": Choices.model(
-                ids.map { ("\($0)", "n\($0)") },
-                chosen: request.form["nodeTwo"] ?? ids.dropFirst().first.map { "\($0)" }
-            ),
-            "runners": runners.map { runner -> Model in
-                [
-                    "company": request.site.carrier(runner.ocn), "node": "n\(runner.node)", "isWinner": runner.isWinner,
-                    "text": runner.text, "time": "\((runner.milliseconds * 10).rounded() / 10)",
-                ]
-            },
-            "hasRunners": !runners.isEmpty,
-        ]
-        if let number { model["number"] = request.site.numberModel(number) }
-        if let first = messages.first {
-            model["trace"] = messages.prefix(400).map { message -> Model in
-                let offset = Double(message.microseconds - first.microseconds) / 1_000
-                return [
-                    "from": "\(message.from)", "to": "\(message.to)", "kind": message.kind, "ballot": message.ballot,
-                    "time": "\((offset * 100).rounded() / 100)", "isLost": message.isLost,
-                ]
-            }
-            model["lanes"] = ids.map { "\($0)" }.joined(separator: " ")
+        let nodes = try await look(request, at: number)
+        let earlier = Set(before.flatMap(\.messages))
+        let trace = RaceTrace(
+            Dictionary(uniqueKeysWithValues: nodes.map { ($0.id, $0.messages.filter { !earlier.contains($0) }) }),
+            absent: Set(before.filter(\.isAbsent).map(\.id)).intersection(nodes.filter(\.isAbsent).map(\.id))
+        )
+        let runners = attempts.map { attempt in
+            let company = request.records.tables.company(of: attempt.ocn) ?? "OCN \(attempt.ocn)"
+            return RaceTrace.Runner(company: company, node: attempt.node, outcome: attempt.outcome)
         }
+        let verdict = trace.verdict(on: runners, size: nodes.count)
+        var model = formModel(request, nodes: nodes)
+        model["nodes"] = nodes.map { node -> Model in
+            [
+                "id": "\(node.id)", "isCut": node.isCut, "answers": node.answers, "copy": node.copy,
+                "class": !node.answers ? "bad" : node.isCut ? "warn" : "ok",
+                "text": !node.answers ? "unreachable" : node.isCut ? "disconnected" : "connected",
+            ]
+        }
+        model["runners"] = attempts.map { attempt -> Model in
+            [
+                "company": request.site.carrier(attempt.ocn), "node": "n\(attempt.node)", "text": attempt.text,
+                "isWinner": attempt.outcome == .won, "time": "\((attempt.milliseconds * 10).rounded() / 10)",
+            ]
+        }
+        model["hasRunners"] = !attempts.isEmpty
+        model["verdict"] = verdict[0]
+        model["reasons"] = verdict.dropFirst().joined(separator: " ")
+        let lanes = nodes.map { node -> (node: UInt16, caption: String) in
+            let names = runners.filter { $0.node == node.id }.map {
+                String($0.company.prefix { $0 != " " && $0 != "," })
+            }
+            return (node.id, names.isEmpty ? "" : "for " + names.joined(separator: ", "))
+        }
+        if let diagram = RaceDiagram.model(trace, lanes: lanes) { model["diagram"] = diagram }
+        if let number { model["number"] = request.site.numberModel(number) }
         if let problem { model["problem"] = AlertModel.make(problem) }
         return request.page("experiment", title: "Experiment", model, status: problem?.status ?? .ok)
+    }
+
+    /// The form's menus. By default, the first two carriers ask the first two nodes that are running.
+    private func formModel(_ request: PageRequest, nodes: [NodeView]) -> Model {
+        let active = request.records.tables.ocns.map(\.record).filter(\.isActive).map(\.ocn)
+        let ocns = Self.favorites.filter { active.contains($0) } + active.filter { !Self.favorites.contains($0) }
+        let carriers = ocns.prefix(60).map { (value: "\($0)", text: request.site.carrier($0)) }
+        let all = nodes.map { (value: "\($0.id)", text: "n\($0.id)") }
+        let running = nodes.filter(\.answers).map { "\($0.id)" }
+        return [
+            "ones": Choices.model(carriers, chosen: request.form["one"] ?? carriers.first?.value),
+            "twos": Choices.model(carriers, chosen: request.form["two"] ?? carriers.dropFirst().first?.value),
+            "nodesOne": Choices.model(all, chosen: request.form["nodeOne"] ?? running.first),
+            "nodesTwo": Choices.model(all, chosen: request.form["nodeTwo"] ?? running.dropFirst().first),
+        ]
     }
 
     // MARK: - Actions
@@ -178,18 +185,19 @@ struct ExperimentPages: Sendable {
             else { throw Explanation.field("ocn", "is required for both carriers") }
             let number = try await number(request)
             let token = request.sessionToken ?? ""
-            var runners = [Runner(ocn: one, node: nodeOne), Runner(ocn: two, node: nodeTwo)]
+            let before = try await look(request, at: number)
+            var attempts = [Attempt(ocn: one, node: nodeOne), Attempt(ocn: two, node: nodeTwo)]
             let answers = await withTaskGroup(of: (Int, Int, String, Double).self) { group in
-                for (index, runner) in runners.enumerated() {
+                for (index, attempt) in attempts.enumerated() {
                     group.addTask {
                         let start = ContinuousClock.now
                         let message = NodeRequest(
                             "POST",
                             "/v1/numbers/\(number)/allocate",
                             headers: ["Authorization": "Bearer " + token, "Content-Type": "application/json"],
-                            body: "{\"ocn\": \"\(runner.ocn)\"}"
+                            body: "{\"ocn\": \"\(attempt.ocn)\"}"
                         )
-                        let answer = try? await experiment.ask(runner.node, message)
+                        let answer = try? await experiment.ask(attempt.node, message)
                         let elapsed = (ContinuousClock.now - start).components
                         let milliseconds = Double(elapsed.seconds) * 1_000 + Double(elapsed.attoseconds) / 1e15
                         return (index, answer?.status ?? 0, answer?.body ?? "", milliseconds)
@@ -198,26 +206,33 @@ struct ExperimentPages: Sendable {
                 return await group.reduce(into: [(Int, Int, String, Double)]()) { $0.append($1) }
             }
             for (index, status, body, milliseconds) in answers {
-                runners[index].milliseconds = milliseconds
-                runners[index].isWinner = status == 201
-                runners[index].text = Self.outcome(status, body, request.site)
+                let isCut = before.contains { $0.id == attempts[index].node && $0.isCut }
+                let (outcome, text) = Self.outcome(status, body, isCut: isCut, request.site)
+                attempts[index].milliseconds = milliseconds
+                attempts[index].outcome = outcome
+                attempts[index].text = text
             }
-            return try await show(request, number: number, runners: runners)
+            return try await show(request, number: number, attempts: attempts, before: before)
         } catch let explanation as Explanation {
             return try await show(request, problem: explanation)
         }
     }
 
-    private static func outcome(_ status: Int, _ body: String, _ site: Site) -> String {
-        guard status != 201 else { return "Won the number." }
-        guard status != 0, let json = try? JSONParser.parse(body) else { return "The node is not responding." }
-        if let holder = json["holder"]?["ocn"]?.string, let ocn = OCN(holder) {
-            return "Taken by \(site.carrier(ocn))."
+    private static func outcome(_ status: Int, _ body: String, isCut: Bool, _ site: Site) -> (
+        RaceTrace.Runner.Outcome, String
+    ) {
+        guard status != 201 else { return (.won, "Won the number.") }
+        guard status != 0, let json = try? JSONParser.parse(body) else {
+            return (.unreachable, "The node is not responding.")
         }
-        return (json["title"]?.string ?? "Refused") + "."
+        if let holder = json["holder"]?["ocn"]?.string, let ocn = OCN(holder) {
+            return (.taken, "Taken by \(site.carrier(ocn)).")
+        }
+        if isCut, status >= 500 { return (.disconnected, "No majority answered.") }
+        return (.failed, (json["title"]?.string ?? "Refused") + ".")
     }
 
-    /// Returns the phone number entered in the form, or any available number if the field is empty.
+    /// Returns the number in the form. If the field is empty, returns an available number, a fictional one if possible.
     private func number(_ request: PageRequest) async throws -> TelephoneNumber {
         if let text = request.form["number"] {
             do {
@@ -226,14 +241,12 @@ struct ExperimentPages: Sendable {
                 throw Explanation(error)
             }
         }
-        let page = try await freeNumbers.find(
-            AvailableQuery(place: .everywhere, limit: 200),
-            caller: request.caller
-        ).value(request.site)
-        guard let number = page.items.randomElement() else {
-            throw Explanation.field("number", "is required because no available number was found")
+        for pattern in [try NumberPattern(startsWith: "55501"), .any] {
+            let query = AvailableQuery(place: .everywhere, pattern: pattern, limit: 100)
+            let page = try await freeNumbers.find(query, caller: request.caller).value(request.site)
+            if let number = page.items.randomElement() { return number }
         }
-        return number
+        throw Explanation.field("number", "is required because no available number was found")
     }
 
     private func cut(_ request: PageRequest) async throws -> Response {
