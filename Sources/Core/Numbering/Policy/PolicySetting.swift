@@ -1,12 +1,30 @@
 /// One value of the cluster's policy, with the text form in which it is entered, stored and shown.
 public struct PolicySetting: Sendable {
+    /// The kinds of values. A form needs one control for each.
+    public enum Kind: Sendable {
+        case flag
+        /// A whole number of a unit, which is named in the plural.
+        case number(ClosedRange<Int>, unit: String)
+        /// A number that can also be absent.
+        case limit(ClosedRange<Int>, unit: String)
+        /// One of the options.
+        case choice([Option])
+        /// Any of the options.
+        case set([Option])
+        case dates
+    }
+
+    /// A possible value, as it is stored and as people call it.
+    public typealias Option = (value: String, label: String)
+
     public let name: String
-    /// What the value means, as a label without a period.
+    /// What people call the setting.
+    public let label: String
+    /// What the value means, without a period.
     public let summary: String
     /// What a value must be, phrased so that it can follow the name.
     public let rule: String
-    /// The possible values, or an empty list if there are too many to choose from.
-    public let choices: [String]
+    public let kind: Kind
     private let read: @Sendable (ClusterPolicy) -> String
     /// Stores a value, or returns `false` if the text is invalid.
     private let write: @Sendable (String, inout ClusterPolicy) -> Bool
@@ -21,6 +39,15 @@ public struct PolicySetting: Sendable {
         guard found.count != 1 else { return found[0] }
         let hint = NearestName.of(name, among: all.map(\.name)).map { "; did you mean \($0)?" } ?? ""
         throw FieldError(field: name, value: "", rule: "is not a policy setting" + hint)
+    }
+
+    /// The possible values, or an empty list if there are too many to choose from.
+    public var choices: [String] {
+        switch kind {
+        case .flag: ["true", "false"]
+        case .choice(let options): options.map(\.value)
+        case .number, .limit, .set, .dates: []
+        }
     }
 
     public var defaultValue: String { read(ClusterPolicy()) }
@@ -43,22 +70,24 @@ public struct PolicySetting: Sendable {
 
 extension PolicySetting {
     typealias Place<Value> = WritableKeyPath<ClusterPolicy, Value> & Sendable
+    typealias Wording = (label: String, summary: String)
 
     /// `parse` receives the text's words, which are separated by commas or spaces.
     private init<Value>(
         _ name: String,
         _ place: any Place<Value>,
-        _ summary: String,
+        _ wording: Wording,
         rule: String,
-        choices: [String] = [],
+        kind: Kind,
         print: @escaping @Sendable (Value) -> String,
         parse: @escaping @Sendable ([String]) -> Value?
     ) {
         self.init(
             name: name,
-            summary: summary,
+            label: wording.label,
+            summary: wording.summary,
             rule: rule,
-            choices: choices,
+            kind: kind,
             read: { print($0[keyPath: place]) },
             write: { text, policy in
                 let words = text.split { $0 == "," || $0.isWhitespace }.map(String.init)
@@ -69,25 +98,36 @@ extension PolicySetting {
         )
     }
 
-    static func flag(_ name: String, _ place: any Place<Bool>, _ summary: String) -> Self {
-        Self(name, place, summary, rule: "must be true or false", choices: ["true", "false"]) {
+    static func flag(_ name: String, _ place: any Place<Bool>, _ wording: Wording) -> Self {
+        Self(name, place, wording, rule: "must be true or false", kind: .flag) {
             "\($0)"
         } parse: {
             $0.count == 1 ? Bool($0[0].lowercased()) : nil
         }
     }
 
-    static func number(_ name: String, _ place: any Place<Int>, _ range: ClosedRange<Int>, _ summary: String) -> Self {
-        Self(name, place, summary, rule: rule(range)) {
+    static func number(
+        _ name: String,
+        _ place: any Place<Int>,
+        _ range: ClosedRange<Int>,
+        _ unit: String,
+        _ wording: Wording
+    ) -> Self {
+        Self(name, place, wording, rule: rule(range), kind: .number(range, unit: unit)) {
             "\($0)"
         } parse: {
             integer($0, in: range)
         }
     }
 
-    /// A number that can also be absent.
-    static func limit(_ name: String, _ place: any Place<Int?>, _ range: ClosedRange<Int>, _ summary: String) -> Self {
-        Self(name, place, summary, rule: rule(range) + ", or \(unset)") {
+    static func limit(
+        _ name: String,
+        _ place: any Place<Int?>,
+        _ range: ClosedRange<Int>,
+        _ unit: String,
+        _ wording: Wording
+    ) -> Self {
+        Self(name, place, wording, rule: rule(range) + ", or \(unset)", kind: .limit(range, unit: unit)) {
             $0.map(String.init) ?? unset
         } parse: {
             isUnset($0) ? .some(nil) : integer($0, in: range).map { $0 }
@@ -99,33 +139,34 @@ extension PolicySetting {
         _ name: String,
         _ place: any Place<Int64>,
         _ range: ClosedRange<Int>,
-        unit: Int64 = 3_600_000,
-        _ summary: String
+        unit: (name: String, milliseconds: Int64) = ("hours", 3_600_000),
+        _ wording: Wording
     ) -> Self {
-        Self(name, place, summary, rule: rule(range)) {
-            "\($0 / unit)"
+        Self(name, place, wording, rule: rule(range), kind: .number(range, unit: unit.name)) {
+            "\($0 / unit.milliseconds)"
         } parse: {
-            integer($0, in: range).map { Int64($0) * unit }
+            integer($0, in: range).map { Int64($0) * unit.milliseconds }
         }
     }
 
     static func choice<Value: RawRepresentable<String> & Sendable>(
         _ name: String,
         _ place: any Place<Value>,
-        _ values: [Value],
-        _ summary: String
+        _ options: [(value: Value, label: String)],
+        _ wording: Wording
     ) -> Self {
-        let choices = values.map(\.rawValue)
-        let rule = "must be either " + choices.map { "'\($0)'" }.joined(separator: " or ")
-        return Self(name, place, summary, rule: rule, choices: choices) {
+        let values = options.map(\.value)
+        let rule = "must be either " + values.map { "'\($0.rawValue)'" }.joined(separator: " or ")
+        return Self(name, place, wording, rule: rule, kind: .choice(options.map { ($0.value.rawValue, $0.label) })) {
             $0.rawValue
         } parse: { words in
             values.first { words.map { $0.lowercased() } == [$0.rawValue.lowercased()] }
         }
     }
 
-    static func dates(_ name: String, _ place: any Place<[String]>, _ summary: String) -> Self {
-        Self(name, place, summary, rule: "must be up to 1000 valid dates of the form 2026-12-24, or \(unset)") {
+    static func dates(_ name: String, _ place: any Place<[String]>, _ wording: Wording) -> Self {
+        let rule = "must be up to 1000 valid dates of the form 2026-12-24, or \(unset)"
+        return Self(name, place, wording, rule: rule, kind: .dates) {
             list($0)
         } parse: { words in
             guard !isUnset(words) else { return [] }
@@ -135,9 +176,10 @@ extension PolicySetting {
     }
 
     /// A set of the roles that accounts can have.
-    static func roles(_ name: String, _ place: any Place<Set<Role>>, _ summary: String) -> Self {
+    static func roles(_ name: String, _ place: any Place<Set<Role>>, _ wording: Wording) -> Self {
         let known = Role.allCases.filter { $0 != .subscriber }
-        return Self(name, place, summary, rule: "must be any of \(list(known.map(\.rawValue))), or \(unset)") {
+        let rule = "must be any of \(list(known.map(\.rawValue))), or \(unset)"
+        return Self(name, place, wording, rule: rule, kind: .set(known.map { ($0.rawValue, $0.words) })) {
             list(known.filter($0.contains).map(\.rawValue))
         } parse: { words in
             guard !isUnset(words) else { return [] }

@@ -22,7 +22,9 @@ struct PolicyPages: Sendable {
         var model: Model = [
             "version": "\(report.version)", "isDecided": report.record != nil,
             "canManage": request.may(.managePolicy, .common),
-            "settings": PolicySetting.all.map { row($0, report, request, problem) },
+            "sections": PolicySetting.sections.map { section -> Model in
+                ["heading": section.title, "settings": section.settings.map { row($0, report, request) }]
+            },
         ]
         if report.record != nil, case .done(let history, _) = await policies.history(caller: caller) {
             model["history"] = HistoryModel.make(history, request.site, limit: 12)
@@ -32,31 +34,22 @@ struct PolicyPages: Sendable {
         return request.page("policy", title: "Policy", model, status: problem?.status ?? .ok)
     }
 
-    private func row(_ setting: PolicySetting, _ report: PolicyReport, _ request: PageRequest, _ problem: Explanation?)
-        -> Model
-    {
+    private func row(_ setting: PolicySetting, _ report: PolicyReport, _ request: PageRequest) -> Model {
         let difference = report.differences.first { $0.setting == setting.name }
         // Don't preselect one node's value if the nodes disagree.
         let isOpen = difference != nil && report.record == nil
-        let value = isOpen ? "" : setting.value(in: report.policy)
-        let entered = request.form.raw(setting.name) ?? value
-        return [
-            "name": setting.name, "label": setting.summary, "value": value, "entered": entered, "isOpen": isOpen,
-            "hint": "It \(setting.rule). The default is \(setting.defaultValue).",
-            "isInvalid": problem?.field == setting.name, "hasChoices": !setting.choices.isEmpty,
-            "choices": setting.choices.map { ["choice": $0, "isChosen": $0 == entered] as Model },
-            "files": difference?.valuesByNode ?? "",
-        ]
+        var model = PolicyField(setting: setting, form: request.form).model(
+            value: isOpen ? nil : setting.value(in: report.policy)
+        )
+        model["files"] = difference?.valuesByNode ?? ""
+        return model
     }
 
-    /// Returns the settings that the user changed, by comparing each field with the value that the form started with.
+    /// Returns the settings that the user changed.
     private func changes(_ request: PageRequest) -> [String: String] {
         var changes: [String: String] = [:]
         for setting in PolicySetting.all {
-            guard let text = request.form.raw(setting.name), text != request.form.raw("was." + setting.name) else {
-                continue
-            }
-            changes[setting.name] = text
+            changes[setting.name] = PolicyField(setting: setting, form: request.form).change
         }
         return changes
     }
@@ -68,9 +61,10 @@ struct PolicyPages: Sendable {
             let after = try await dryRun.set(changes, request.command()).value(request.site)
             let rows = PolicySetting.all.filter { changes[$0.name] != nil }.map { setting -> Model in
                 let open = before.differences.first { $0.setting == setting.name && $0.decided == nil }
+                let (old, new) = (setting.value(in: before.policy), setting.value(in: after.policy))
                 return [
-                    "name": setting.name, "label": setting.summary, "new": setting.value(in: after.policy),
-                    "old": open?.valuesByNode ?? setting.value(in: before.policy),
+                    "name": setting.name, "label": setting.label, "value": new, "was": open == nil ? old : "",
+                    "old": open?.valuesByNode ?? setting.words(old), "new": setting.words(new),
                 ]
             }
             guard !rows.isEmpty || before.record == nil else {

@@ -1,0 +1,90 @@
+import Numbering
+
+/// A policy setting as a field of a form. Only the kind of its value matters here, so a new setting needs no code.
+///
+/// The form carries each setting's original value as `was.NAME`. That tells a cleared checkbox from a field that the form
+/// doesn't have, and keeps one administrator from undoing another's change to a setting that they left alone.
+struct PolicyField {
+    let setting: PolicySetting
+    let form: FormValues
+
+    /// The value that the setting had when the form was opened.
+    private var original: String? { form.raw("was." + setting.name) }
+
+    /// The value that the user entered, or `nil` if the user left the setting alone.
+    var change: String? {
+        let values = form.all(setting.name)
+        var text = values.joined(separator: ", ")
+        if values.isEmpty {
+            // Browsers send nothing for a checkbox that is off.
+            guard original != nil else { return nil }
+            switch setting.kind {
+            case .flag: text = "false"
+            case .set: text = PolicySetting.unset
+            case .number, .limit, .choice, .dates: return nil
+            }
+        }
+        let value = (try? setting.normalized(text)) ?? text
+        return value == original ? nil : value
+    }
+
+    /// The field's model. `value` is the setting's current value, or `nil` if the nodes disagree on it.
+    func model(value: String?) -> Model {
+        let entered = change ?? value ?? ""
+        var model: Model = [
+            "name": setting.name, "label": setting.label, "summary": setting.summary, "was": value ?? "",
+            "entered": entered == PolicySetting.unset ? "" : entered, "isOpen": value == nil,
+            "shown": value.map(setting.words) ?? "", "default": setting.words(setting.defaultValue),
+        ]
+        if let original, let value, !original.isEmpty, original != value {
+            model["conflict"] = ["old": setting.words(original), "isEdited": change != nil] as Model
+        }
+        func options(_ options: [PolicySetting.Option]) -> Model {
+            let chosen = entered.items
+            let models = options.map { option -> Model in
+                [
+                    "value": option.value, "text": option.label.capitalizedFirst,
+                    "isChosen": chosen.contains(option.value),
+                ]
+            }
+            return ["options": models]
+        }
+        func bounds(_ range: ClosedRange<Int>, _ unit: String, isOptional: Bool) -> Model {
+            [
+                "min": "\(range.lowerBound)", "max": "\(range.upperBound)", "unit": unit,
+                "isOptional": isOptional,
+            ]
+        }
+        switch setting.kind {
+        // A switch can't show that no value is chosen yet.
+        case .flag where value == nil: model["asMenu"] = options([("true", "On"), ("false", "Off")])
+        case .flag: model["asSwitch"] = ["isOn": entered == "true"] as Model
+        case .number(let range, let unit): model["asNumber"] = bounds(range, unit, isOptional: false)
+        case .limit(let range, let unit): model["asNumber"] = bounds(range, unit, isOptional: true)
+        case .choice(let all): model["asMenu"] = options(all)
+        case .set(let all): model["asCheckboxes"] = options(all)
+        case .dates: model["asDates"] = true
+        }
+        return model
+    }
+}
+
+extension PolicySetting {
+    /// A stored value in plain words, such as `On`, `7 days` or `No limit`.
+    func words(_ value: String) -> String {
+        switch kind {
+        case .flag: return value == "true" ? "On" : "Off"
+        case .number(_, let unit), .limit(_, let unit):
+            return Int(value).map { CountWords.counted($0, String(unit.dropLast())) } ?? "No limit"
+        case .choice(let options), .set(let options):
+            let labels = options.filter { value.items.contains($0.value) }.map(\.label)
+            return labels.isEmpty ? "None" : labels.joined(separator: ", ").capitalizedFirst
+        case .dates: return value.capitalizedFirst
+        }
+    }
+}
+
+extension String {
+    /// The items of a stored list.
+    fileprivate var items: [String] { split { $0 == "," || $0 == " " }.map(String.init) }
+}
