@@ -53,6 +53,7 @@ enum Sample {
             .wrongPINs(number: number, until: noon), .portLockChanged(number: number, isLocked: true),
             .portLockChanged(number: number, isLocked: false), .released(number: number, until: noon), .test,
             .certificateEnding(ocn: ocn("9104"), ends: noon), .subscriberPasswordReset(number: number),
+            .mergerCompleted(source: text, target: text, moved: text), .mergerStopped(source: text, target: text),
         ]
     }
 }

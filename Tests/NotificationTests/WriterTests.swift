@@ -15,7 +15,7 @@ struct WriterTests {
                 #expect(!text.contains("{") && !html.contains("{"), "\(event.name)")
                 let isAboutAccountOrNode =
                     event.name != "subscriber-password-reset"
-                    && ["password", "certificate", "address-in-use"].contains { event.name.contains($0) }
+                    && ["password", "certificate", "address-in-use", "merger"].contains { event.name.contains($0) }
                 let isAboutNumber = event.code == nil && event != .test && !isAboutAccountOrNode
                 #expect(text.contains("+12125550123") == isAboutNumber, "\(event.name)")
                 #expect(event.code.map { text.contains($0) && html.contains($0) } ?? true, "\(event.name)")

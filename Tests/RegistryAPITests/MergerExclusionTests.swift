@@ -130,6 +130,13 @@ struct MergerExclusionTests: MergerFixture {
         let stopped = try await api.must(.get, path, as: root)
         #expect(stopped["state"]?.string == "stopped" && stopped["moved"]?["numbers"] == 1, "\(stopped.text)")
         #expect(try await api.must(.get, "/v1/blocks/1212736-0", as: root)["ocn"]?.string == "9104")
+        let manager = #"{"mail": "desk@telnyx.example", "name": "Desk", "role": "ocnManager", "ocn": "073H"}"#
+        try await api.must(.post, "/v1/accounts", as: root, manager)
+        let registry = api.core.registry
+        let summaries = await registry.records.mergers(of: RegistryFixture.telnyx, caller: api.core.telnyxCaller)
+        #expect(summaries.map(\.state) == [.stopped])
+        let notices = await registry.messages.notices(since: .epoch, seen: []).flatMap(\.notices)
+        #expect(Set(notices.map(\.event.name).filter { $0.hasPrefix("merger") }) == ["merger-stopped"])
 
         let rest = try await merge()
         #expect(rest["moved"]?["blocks"] == 1 && rest["moved"]?["users"] == 1, "\(rest.text)")

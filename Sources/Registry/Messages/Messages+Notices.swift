@@ -20,7 +20,7 @@ public struct NoticeBatch: Sendable {
 
 extension Messages {
     /// Returns the notices caused by record versions written since the given time, skipping the rows in `seen`. Notices
-    /// for numbers come first, followed by those for port orders and reversals, each in time order.
+    /// for numbers come first, followed by those for port orders and reversals, each in time order, and for mergers.
     ///
     /// If `isPatient` is true, versions that this node lacks are fetched from peers.
     public func notices(since time: Timestamp, seen: Set<[UInt8]>, isPatient: Bool = true) async -> [NoticeBatch] {
@@ -33,7 +33,8 @@ extension Messages {
             let notices = await notices(cause)
             batches.append(NoticeBatch(row: cause.row, provenance: cause.order.provenance, notices: notices))
         }
-        return await batches + reversalNotices(since: time, seen: seen, isPatient: isPatient)
+        batches += await reversalNotices(since: time, seen: seen, isPatient: isPatient)
+        return await batches + mergerNotices(since: time, seen: seen, isPatient: isPatient)
     }
 
     /// Returns the addresses that receive a carrier's notices.

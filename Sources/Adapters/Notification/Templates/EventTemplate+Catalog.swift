@@ -31,6 +31,8 @@ extension EventTemplate {
         case .portLockChanged(_, let isLocked): isLocked ? portLocked : portUnlocked
         case .released: released
         case .certificateEnding: certificateEnding
+        case .mergerCompleted: mergerCompleted
+        case .mergerStopped: mergerStopped
         case .test: test
         }
     }

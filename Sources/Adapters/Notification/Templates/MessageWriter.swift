@@ -115,6 +115,10 @@ public struct MessageWriter: Sendable {
             values.merge(["number": number.description, "gaining": gaining]) { $1 }
         case .certificateEnding(let ocn, let ends):
             values.merge(["ocn": ocn.description, "ends": Self.text(ends)]) { $1 }
+        case .mergerCompleted(let source, let target, let moved):
+            values.merge(["source": source, "target": target, "moved": moved]) { $1 }
+        case .mergerStopped(let source, let target):
+            values.merge(["source": source, "target": target]) { $1 }
         case .wrongPINs(let number, let until), .released(let number, let until):
             values.merge(["number": number.description, "until": Self.text(until)]) { $1 }
         }

@@ -51,6 +51,10 @@ public enum NotificationEvent: Hashable, Sendable {
     case released(number: TelephoneNumber, until: Timestamp)
     /// A carrier's last call-signing certificate is about to expire.
     case certificateEnding(ocn: OCN, ends: Timestamp)
+    /// A carrier merger ended. `moved` lists how many records of each kind it moved.
+    case mergerCompleted(source: String, target: String, moved: String)
+    /// A carrier merger was stopped after it had moved something.
+    case mergerStopped(source: String, target: String)
     /// A test message that an administrator sends to check delivery.
     case test
 
@@ -84,6 +88,8 @@ public enum NotificationEvent: Hashable, Sendable {
         case .portLockChanged: "port-lock-changed"
         case .released: "released"
         case .certificateEnding: "certificate-ending"
+        case .mergerCompleted: "merger-completed"
+        case .mergerStopped: "merger-stopped"
         case .test: "test"
         }
     }

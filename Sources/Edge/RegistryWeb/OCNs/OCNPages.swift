@@ -131,6 +131,7 @@ struct OCNPages: Sendable {
             "canRoute": request.may(.setRouting, .init(ocn: ocn)),
             "hasBlocks": !blocks.items.isEmpty, "hasMoreBlocks": blocks.next != nil,
         ]
+        model["mergerNews"] = await MergerNews.all(of: ocn, request)
         let signing = certificates.list(of: ocn)
         model["hasCertificates"] = !signing.isEmpty
         model["certificates"] = signing.map { CertificateModel.make($0.record, request.site) }

@@ -1,0 +1,71 @@
+import Numbering
+import Replication
+import Wire
+
+/// What a merger's two carriers are told about it. The merger's own record is only for system administrators, because its
+/// conflicts name customers and orders.
+public struct MergerSummary: Sendable {
+    public let state: MergerRecord.State
+    /// The carrier that gives up records, such as `Embarq (0341)` or `part of Embarq (0341)`.
+    public let source: String
+    public let target: String
+    /// What has moved, such as `1 block, 20 numbers and 3 customers`.
+    public let moved: String
+    /// When the merger ended or, if it is running, when it started.
+    public let time: Timestamp
+
+    /// Returns `nil` for a merger that ended without moving anything.
+    init?(_ merger: MergerRecord, _ records: Records) {
+        guard merger.state == .running || !merger.moved.isZero else { return nil }
+        func name(_ ocn: OCN) -> String { records.tables.company(of: ocn).map { "\($0) (\(ocn))" } ?? "OCN \(ocn)" }
+        let counts = MergerCounts.Kind.allCases.filter { merger.moved[$0] > 0 }.map { kind in
+            "\(merger.moved[kind]) \(kind.noun)\(merger.moved[kind] == 1 ? "" : "s")"
+        }
+        state = merger.state
+        source = (merger.scope.isWhole ? "" : "part of ") + name(merger.scope.source)
+        target = name(merger.scope.target)
+        moved = [counts.dropLast().joined(separator: ", "), counts.last ?? ""].filter { !$0.isEmpty }.joined(
+            separator: " and "
+        )
+        time = merger.state == .running ? merger.startedAt : merger.end
+    }
+
+    /// The notice that both carriers get, or `nil` while the merger runs.
+    var event: NotificationEvent? {
+        switch state {
+        case .completed: .mergerCompleted(source: source, target: target, moved: moved)
+        // The last batch is counted only after the stop, so this notice has no counts.
+        case .stopped: .mergerStopped(source: source, target: target)
+        case .planned, .running: nil
+        }
+    }
+}
+
+extension Records {
+    /// Returns a carrier's mergers from the local replica, newest first. Only those who can list the carrier's numbers
+    /// get any.
+    public func mergers(of ocn: OCN, caller: Caller) async -> [MergerSummary] {
+        guard denial(of: .listHoldings, caller: caller, resource: .init(ocn: ocn)) == nil else { return [] }
+        return await latestMergers(limit: limits.pageSize).filter { $0.scope.source == ocn || $0.scope.target == ocn }
+            .compactMap { MergerSummary($0, self) }
+    }
+
+    func latestMergers(limit: Int) async -> [MergerRecord] {
+        await registers.scanIndex(prefix: RegistryIndex.mergers, after: nil, limit: limit)
+            .compactMap(RegistryIndex.trailingID)
+            .compactMap { local(RegisterKeys.key(merger: $0), as: MergerRecord.self)?.record }
+    }
+}
+
+extension MergerCounts.Kind {
+    fileprivate var noun: String {
+        switch self {
+        case .blocks: "block"
+        case .numbers: "number"
+        case .customers: "customer"
+        case .users: "customer login"
+        case .ports: "port"
+        case .portOrders: "port order"
+        }
+    }
+}

@@ -1,0 +1,28 @@
+import Numbering
+import Wire
+
+extension Messages {
+    /// How many mergers a quick pass reads. A merger that many others have overtaken is found by the next patient pass.
+    private static let recentMergers = 4
+
+    /// Returns the notices for the mergers that ended since the given time, skipping the rows in `seen`.
+    func mergerNotices(since time: Timestamp, seen: Set<[UInt8]>, isPatient: Bool) async -> [NoticeBatch] {
+        var batches: [NoticeBatch] = []
+        for merger in await records.latestMergers(limit: isPatient ? records.limits.pageSize : Self.recentMergers) {
+            let row = RegistryIndex.mergerRows(of: merger)[0]
+            guard merger.end >= time, !seen.contains(row), let event = MergerSummary(merger, records)?.event,
+                let first: MergerRecord = await version(1, RegisterKeys.key(merger: merger.id), isPatient: isPatient)
+            else { continue }
+            // Several nodes write to a merger after its end. All must agree on the sender, so that is the node that
+            // started it.
+            var provenance = first.provenance
+            provenance.time = merger.end
+            var known: Set<ContactAddress> = []
+            let notices = (addresses(of: merger.scope.source) + addresses(of: merger.scope.target))
+                .filter { known.insert($0).inserted }
+                .map { AddressedNotice(event: event, cause: "merger \(merger.id.uuid)", address: $0) }
+            batches.append(NoticeBatch(row: row, provenance: provenance, notices: notices))
+        }
+        return batches
+    }
+}
