@@ -13,12 +13,10 @@ import Wire
 extension NodeService {
     /// Creates the message dispatcher, or returns `nil` if messaging is not configured.
     func openPost(_ replica: ReplicaDriver) throws -> MessageDispatcher? {
-        var outbox: DevelopmentOutbox?
         if configuration.development?.outbox ?? false {
             logger.warning("messages are kept in memory and not sent: do not use this in production")
-            outbox = DevelopmentOutbox { WallClock.now }
         }
-        return try MessageDispatcher(configuration, outbox: outbox, logger: logger) { number in
+        return try MessageDispatcher(configuration, logger: logger) { number in
             let content = replica.local(RegisterKeys.key(number))?.version.content
             return content.flatMap { try? RecordCodec.decodeNumber($0) }?.type == .landline
         }

@@ -11,6 +11,7 @@ public final class DevelopmentOutbox: Messenger {
         public let time: Timestamp
         public let content: Content
         public let recipient: MessageRecipient
+        public let rendering: Rendering?
 
         /// The event that the registry sent directly, or `nil` for a notice about a number.
         public var event: NotificationEvent? {
@@ -22,19 +23,39 @@ public final class DevelopmentOutbox: Messenger {
     public enum Content: Sendable {
         /// An event that the registry sends directly.
         case event(NotificationEvent)
-        /// A rendered notice about a number, with a name such as `port-completed`.
-        case notice(name: String, text: String)
+        /// A notice about a change, with a name such as `port-completed`.
+        case notice(name: String)
+    }
+
+    /// A message as its recipient gets it.
+    public enum Rendering: Hashable, Sendable {
+        case mail(subject: String, text: String)
+        case sms(String)
+        /// What a call says.
+        case voice(String)
+
+        public var text: String {
+            switch self {
+            case .mail(_, let text), .sms(let text), .voice(let text): text
+            }
+        }
     }
 
     /// The number of recent messages to keep.
     public static let capacity = 1_000
 
     private let clock: @Sendable () -> Timestamp
+    private let render: @Sendable (NotificationEvent, MessageRecipient) -> Rendering?
     private let messages = Mutex<[Entry]>([])
 
-    /// Creates an outbox that timestamps messages with `clock`, the node's wall clock.
-    public init(clock: @escaping @Sendable () -> Timestamp) {
+    /// Creates an outbox that timestamps messages with `clock`, the node's wall clock. `render` words the events that the
+    /// registry sends directly.
+    public init(
+        clock: @escaping @Sendable () -> Timestamp,
+        render: @escaping @Sendable (NotificationEvent, MessageRecipient) -> Rendering? = { _, _ in nil }
+    ) {
         self.clock = clock
+        self.render = render
     }
 
     public var deliversCodes: Bool { false }
@@ -42,12 +63,12 @@ public final class DevelopmentOutbox: Messenger {
     public func reaches(_ recipient: MessageRecipient) -> Bool { true }
 
     public func send(_ event: NotificationEvent, to recipient: MessageRecipient) {
-        keep(.event(event), for: recipient)
+        keep(.event(event), as: render(event, recipient), for: recipient)
     }
 
     /// Keeps a message that would have been sent.
-    public func keep(_ content: Content, for recipient: MessageRecipient) {
-        let entry = Entry(time: clock(), content: content, recipient: recipient)
+    public func keep(_ content: Content, as rendering: Rendering?, for recipient: MessageRecipient) {
+        let entry = Entry(time: clock(), content: content, recipient: recipient, rendering: rendering)
         messages.withLock { messages in
             if messages.count == Self.capacity { messages.removeFirst() }
             messages.append(entry)

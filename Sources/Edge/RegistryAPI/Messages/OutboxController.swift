@@ -96,9 +96,9 @@ struct OutboxController: Controller {
             }
             switch entry.content {
             case .event(let event): describe(event, in: &$0)
-            case .notice(let name, let text):
+            case .notice(let name):
                 $0.event = name
-                $0.text = text
+                $0.text = entry.rendering?.text
             }
         }
     }

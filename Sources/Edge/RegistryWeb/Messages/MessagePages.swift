@@ -56,7 +56,7 @@ struct MessagePages: Sendable {
 
     private static func model(_ message: MessageState, _ site: Site) -> Model {
         [
-            "what": OutboxPages.words(message.event), "channel": channel(message.channel), "node": "n\(message.owner)",
+            "what": Self.eventWords(message.event), "channel": channel(message.channel), "node": "n\(message.owner)",
             "state": message.state, "isFailed": message.state == "failed", "attempts": "\(message.attempts)",
             "time": site.timeModel(message.queuedAt), "cause": message.problem ?? "",
         ]
@@ -68,5 +68,11 @@ struct MessagePages: Sendable {
         case "voice": "calls"
         default: name
         }
+    }
+
+    /// An event's display name, such as `PIN changed` for `pin-changed`.
+    private static func eventWords(_ event: String) -> String {
+        event.split(separator: "-").map { $0.hasPrefix("pin") ? "PIN" + $0.dropFirst(3) : String($0) }
+            .joined(separator: " ")
     }
 }

@@ -22,12 +22,6 @@ struct OutboxPages: Sendable {
         )
     }
 
-    /// An event's display name, such as `PIN changed` for `pin-changed`.
-    static func words(_ event: String) -> String {
-        event.split(separator: "-").map { $0.hasPrefix("pin") ? "PIN" + $0.dropFirst(3) : String($0) }
-            .joined(separator: " ")
-    }
-
     private static func model(_ entry: DevelopmentOutbox.Entry, _ site: Site) -> Model {
         var model: Model = ["time": site.timeModel(entry.time)]
         switch entry.recipient {
@@ -37,25 +31,19 @@ struct OutboxPages: Sendable {
         case .telephone(let number), .sms(let number), .voice(let number):
             model["to"] = site.configuration.national(number)
         }
-        switch entry.content {
-        case .event(let event):
-            model["what"] = Self.words(event)
-            model["code"] = event.code ?? ""
-        case .notice(let name, _):
-            model["what"] = "Notice: " + words(name)
-            model["code"] = ""
-        }
+        let (channel, icon) =
+            switch entry.rendering {
+            case .mail, nil: ("Email", "envelope")
+            case .sms: ("SMS", "phone")
+            case .voice: ("Phone call", "telephone")
+            }
+        let (text, code) = (entry.rendering?.text ?? "", entry.event?.code ?? "")
+        model["channel"] = channel
+        model["icon"] = icon
+        if case .mail(let subject, _) = entry.rendering { model["subject"] = subject }
+        model["paragraphs"] = text.split(separator: "\n").map { ["text": String($0), "isCode": $0 == code] as Model }
+        // A call spells its code out, which can't be copied.
+        model["spelled"] = text.contains(code) ? "" : code
         return model
-    }
-
-    private static func words(_ event: NotificationEvent) -> String {
-        switch event {
-        case .invitation(_, let inviter, _, _): "Invitation from \(inviter)"
-        case .passwordReset: "Password reset code"
-        case .accessCode: "Contact verification code"
-        case .passwordChanged: "Password changed"
-        case .wrongPasswords(let until): "Locked out until \(TimeWords.exact(until))"
-        default: words(event.name)
-        }
     }
 }

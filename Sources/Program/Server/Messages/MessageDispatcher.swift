@@ -18,19 +18,17 @@ struct MessageDispatcher: Service, MessageDeliveries {
     static let testTimeout: Duration = .seconds(4)
 
     /// Returns `nil` if there is no way to send messages.
-    ///
-    /// `outbox` keeps messages for an administrator to read instead of sending them.
     init?(
         _ configuration: NodeConfiguration,
-        outbox: DevelopmentOutbox?,
         logger: Logger,
         isLandline: @escaping @Sendable (TelephoneNumber) -> Bool
     ) throws {
         let providers = try MessageProviders(configuration)
-        guard providers.isAny || outbox != nil else { return nil }
-        let kept = providers.isAny ? nil : outbox.map { OutboxProvider(outbox: $0) }
+        guard providers.isAny || configuration.development?.outbox == true else { return nil }
         store = MarkStore()
         writer = MessageWriter(service: configuration.messages?.service ?? "e164.space")
+        let kept =
+            providers.isAny ? nil : OutboxProvider(writer: writer, clock: { WallClock.now }, isLandline: isLandline)
         sender = MessageSender(
             queue: MessageQueue(node: UInt16(configuration.node)),
             members: configuration.members.map { UInt16($0.node) }.sorted(),
@@ -40,8 +38,8 @@ struct MessageDispatcher: Service, MessageDeliveries {
             clock: WallMessageClock(),
             onTrouble: { Self.log($0, logger) }
         )
-        if !providers.isAny, let outbox {
-            messenger = outbox
+        if let kept {
+            messenger = kept.outbox
         } else {
             messenger = NodeMessenger(
                 sender: sender,

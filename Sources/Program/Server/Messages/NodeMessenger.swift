@@ -34,19 +34,12 @@ final class NodeMessenger: Messenger {
         self.isLandline = isLandline
     }
 
-    func reaches(_ recipient: MessageRecipient) -> Bool { channels.contains(address(of: recipient).channel) }
-
-    private func address(of recipient: MessageRecipient) -> Recipient {
-        switch recipient {
-        case .mail(let mail, _): .mail(mail.text)
-        case .telephone(let number): isLandline(number) ? .voice(number) : .sms(number)
-        case .sms(let number): .sms(number)
-        case .voice(let number): .voice(number)
-        }
+    func reaches(_ recipient: MessageRecipient) -> Bool {
+        channels.contains(Recipient(recipient, isLandline: isLandline).channel)
     }
 
     func send(_ event: NotificationEvent, to recipient: MessageRecipient) {
-        let address = address(of: recipient)
+        let address = Recipient(recipient, isLandline: isLandline)
         // Use a random cause ID, so that each call to this method counts as a separate event.
         let message = writer.message(event, cause: identifiers.gusi().base32, to: address)
         let sender = sender
@@ -54,32 +47,14 @@ final class NodeMessenger: Messenger {
     }
 }
 
-/// Hands messages to the development outbox, where an administrator reads them.
-struct OutboxProvider: MessageProvider {
-    let outbox: DevelopmentOutbox
-
-    static let names: [Channel: String] = Dictionary(
-        uniqueKeysWithValues: Channel.ofPeople.map { ($0, "development outbox") }
-    )
-
-    func send(_ message: Message) async -> Delivery {
-        let text: String
-        switch message.content {
-        case .mail(_, let body, _): text = body
-        case .sms(let body): text = body
-        case .voice(let sentences): text = sentences.joined(separator: " ")
-        case .event, .removed: return .refused("this content can only be sent to a webhook")
+extension Recipient {
+    /// Chooses the channel for a recipient. A landline gets a call instead of an SMS.
+    init(_ recipient: MessageRecipient, isLandline: (TelephoneNumber) -> Bool) {
+        switch recipient {
+        case .mail(let mail, _): self = .mail(mail.text)
+        case .telephone(let number): self = isLandline(number) ? .voice(number) : .sms(number)
+        case .sms(let number): self = .sms(number)
+        case .voice(let number): self = .voice(number)
         }
-        switch message.recipient {
-        case .mail(let address):
-            guard let mail = MailAddress(address) else { return .refused("the address is not well-formed") }
-            outbox.keep(.notice(name: message.event, text: text), for: .mail(mail, name: ""))
-        case .sms(let number):
-            outbox.keep(.notice(name: message.event, text: text), for: .sms(number))
-        case .voice(let number):
-            outbox.keep(.notice(name: message.event, text: text), for: .voice(number))
-        case .webhook: return .refused("the recipient is a webhook, not a person")
-        }
-        return .accepted(reference: nil)
     }
 }
