@@ -61,8 +61,7 @@ extension Erasures {
         return .done(total, isReplay: false)
     }
 
-    private func scope(of account: AccountRecord, _ version: UInt64, _ caller: Caller) -> Result<ErasureScope, Refusal>
-    {
+    func scope(of account: AccountRecord, _ version: UInt64, _ caller: Caller) -> Result<ErasureScope, Refusal> {
         guard denial(of: caller, for: account.ocn) == nil, caller.role.mayAdminister(account.role) else {
             return .failure(.notFound)
         }

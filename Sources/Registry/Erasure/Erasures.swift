@@ -141,14 +141,11 @@ public final class Erasures: Sendable {
         }
     }
 
-    /// Finds a customer by ID or by the caller's reference. Removed customers are not indexed, so the carrier's
-    /// customer records are scanned first to find a removed customer.
+    /// Finds a customer by ID or by the caller's reference. A removed customer comes before one that reuses its reference.
     private func find(_ name: CustomerName, caller: Caller) async -> CustomerID? {
-        if case .reference(let reference) = name, let ocn = caller.carrier {
-            for await page in records.registers.pages(prefix: RegisterKeys.prefix(.customer) + "\(ocn)-") {
-                let customers = page.compactMap { CustomerRecord(content: $0.accepted.version.content) }
-                if let found = customers.first(where: { $0.isRemoved && $0.reference == reference }) { return found.id }
-            }
+        if case .reference(let reference) = name, caller.carrier != nil {
+            let removed = await removedCustomers(for: caller) { $0.reference == reference }
+            if let found = removed.customers.first { return found.id }
         }
         return await customers.find(name, caller: caller)
     }

@@ -64,6 +64,11 @@ struct CustomerPages: Sendable {
         model["isFiltered"] = query["q"] != nil
         model["isEmpty"] = records.isEmpty
         model["list"] = list
+        if let id = query["removed"].flatMap({ CustomerID($0) }), request.may(.eraseData, .init(ocn: id.ocn)),
+            let removed = customers.known(id, caller: caller), removed.isRemoved, !removed.isErased
+        {
+            model["removed"] = ["id": id.description, "name": removed.name] as Model
+        }
         model["rows"] = zip(records, counts).map { record, count -> Model in
             [
                 "path": "/customers/\(record.id)", "name": record.name, "reference": record.reference ?? "",
@@ -188,7 +193,7 @@ struct CustomerPages: Sendable {
         let id = try await Self.id(request, customers)
         return try await request.failing({ try await show(request, problem: $0) }) {
             let entry = try await customers.remove(id, request.command()).value(request.site)
-            return request.redirect("/customers", notice: "\(entry.record.name) was removed.")
+            return request.redirect("/customers?removed=\(id)", notice: "\(entry.record.name) was removed.")
         }
     }
 

@@ -20,7 +20,7 @@ struct ErasurePages: Sendable {
         var label: String {
             switch self {
             case .number: "Telephone number"
-            case .customer: "Removed customer (ID or your reference)"
+            case .customer: "Removed customer (name, reference or ID)"
             case .portOrder: "Finished port order (ID)"
             case .account: "Disabled account (email address)"
             }
@@ -39,28 +39,31 @@ struct ErasurePages: Sendable {
 
     var routes: [PageRoute] {
         [
-            PageRoute(.get, "/erase", .operation(.eraseData)) { request in page(request) },
+            PageRoute(.get, "/erase", .operation(.eraseData)) { request in try await page(request) },
             PageRoute(.post, "/erase/review", .operation(.eraseData), handle: review),
             PageRoute(.post, "/erase", .operation(.eraseData), handle: confirm),
         ]
     }
 
     private func review(_ request: PageRequest) async throws -> Response {
-        try await request.failing({ page(request, problem: $0) }) {
-            let (kind, report) = try await Self.erase(request, with: dryRun)
+        try await request.failing({ try await page(request, problem: $0) }) {
+            let (kind, record, report) = try await Self.erase(request, with: dryRun)
+            let customer = kind == .customer ? CustomerID(record) : nil
+            let known = try customer.flatMap { request.site.customers.known($0, caller: try request.person()) }
+            let heading = known.flatMap { $0.isErased ? nil : $0.choice } ?? record
             let subjects = ErasureRule.Subject.allCases.filter(report.subjects.contains)
             let review: Model = [
-                "kind": kind.rawValue, "record": request.form["record"] ?? "", "kept": kind.kept,
+                "kind": kind.rawValue, "record": record, "heading": heading, "kept": kind.kept,
                 "version": "\(report.baseVersion)", "hasData": !subjects.isEmpty, "counts": Self.counts(report),
                 "items": subjects.map { ["text": $0.details] as Model }, "hasRemaining": report.remainingVersions > 0,
             ]
-            return page(request, review: review)
+            return try await page(request, review: review)
         }
     }
 
     private func confirm(_ request: PageRequest) async throws -> Response {
-        try await request.failing({ page(request, problem: $0) }) {
-            let (_, report) = try await Self.erase(request, with: erasures)
+        try await request.failing({ try await page(request, problem: $0) }) {
+            let (_, _, report) = try await Self.erase(request, with: erasures)
             let notice =
                 report.subjects.isEmpty
                 ? "There was nothing left to erase." : "Erased data from \(Self.counts(report))."
@@ -68,20 +71,29 @@ struct ErasurePages: Sendable {
         }
     }
 
-    private func page(_ request: PageRequest, review: Model? = nil, problem: Explanation? = nil) -> Response {
+    private func page(_ request: PageRequest, review: Model? = nil, problem: Explanation? = nil) async throws
+        -> Response
+    {
         var model: Model = [
             "record": request.form["record"] ?? "",
             "kinds": Kind.allCases.map { kind -> Model in
                 ["value": kind.rawValue, "label": kind.label, "isChosen": kind.rawValue == request.form["kind"]]
             },
         ]
-        if let review { model["review"] = review }
+        if let review {
+            model["review"] = review
+        } else {
+            model["erasable"] = try await ErasableRecords(erasures: erasures, request: request).model()
+        }
         if let problem { model["problem"] = AlertModel.make(problem) }
         return request.page("erase", title: "Erase personal data", model, status: problem?.status ?? .ok)
     }
 
-    private static func erase(_ request: PageRequest, with erasures: Erasures) async throws -> (Kind, ErasureReport) {
-        guard let kind = request.form["kind"].flatMap(Kind.init(rawValue:)), let text = request.form["record"] else {
+    /// `record` names what was erased. For a customer it is the ID, so that a confirmation erases what was reviewed.
+    private static func erase(_ request: PageRequest, with erasures: Erasures) async throws -> (
+        Kind, record: String, ErasureReport
+    ) {
+        guard let kind = request.form["kind"].flatMap(Kind.init(rawValue:)), var text = request.form["record"] else {
             throw Explanation.field("record", "is required")
         }
         let command = try request.command()
@@ -93,7 +105,9 @@ struct ErasurePages: Sendable {
             }
             answer = await erasures.erase(number, command)
         case .customer:
-            answer = await erasures.erase(CustomerName(text), command)
+            let name = try await ErasableRecords(erasures: erasures, request: request).customer(named: text)
+            text = name.text
+            answer = await erasures.erase(name, command)
         case .portOrder:
             guard let id = Identifier(uuid: text) else {
                 throw Explanation.field("record", "must be a port order's ID")
@@ -103,7 +117,7 @@ struct ErasurePages: Sendable {
             guard let mail = MailAddress(text) else { throw Explanation.field("record", "must be an email address") }
             answer = await erasures.erase(account: mail, command)
         }
-        return (kind, try answer.value(request.site))
+        return (kind, text, try answer.value(request.site))
     }
 
     /// Summarizes what an erasure affects, such as "3 versions, 1 account, 12 other records".
