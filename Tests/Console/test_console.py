@@ -252,6 +252,8 @@ def tests(demo, person):
         page.all("button[name=cut][value='1']")[2].click()
         page.shows("Node n3 is disconnected")
         page.open("/experiment").shows("disconnected")
+        page.press("Start race").shows("won because a majority of the nodes (n1 and n2)").shows("555-01")
+        assert page.all("#sequence .message.lost")
         page.find("button[name=cut][value='0']").click()
         page.shows("Node n3 is reconnected")
 

@@ -18,6 +18,9 @@ static const cconsole_file files[] = {
     {"assets/console.js", (const unsigned char[]){
 #embed "../RegistryWeb/Files/assets/console.js"
     , 0}},
+    {"assets/experiment.css", (const unsigned char[]){
+#embed "../RegistryWeb/Files/assets/experiment.css"
+    , 0}},
     {"assets/experiment.js", (const unsigned char[]){
 #embed "../RegistryWeb/Files/assets/experiment.js"
     , 0}},
@@ -210,6 +213,9 @@ static const cconsole_file files[] = {
     {"templates/me.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/me.mustache"
     , 0}},
+    {"templates/merger-news.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/merger-news.mustache"
+    , 0}},
     {"templates/merger.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/merger.mustache"
     , 0}},
@@ -276,8 +282,8 @@ static const cconsole_file files[] = {
     {"templates/port-buttons.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/port-buttons.mustache"
     , 0}},
-    {"templates/policy-files.mustache", (const unsigned char[]){
-#embed "../RegistryWeb/Files/templates/policy-files.mustache"
+    {"templates/policy-control.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/policy-control.mustache"
     , 0}},
     {"templates/policy-review.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/policy-review.mustache"

@@ -22,7 +22,7 @@ struct ActivityPages: Sendable {
         .value(site)
         let model: Model = [
             "isAdministrator": caller.role.isForAllCarriers, "ocn": request.query["ocn"] ?? "",
-            "isEmpty": page.items.isEmpty, "isFirst": end == nil,
+            "isEmpty": page.items.isEmpty, "isFirst": end == nil, "mergerNews": await MergerNews.recent(request),
             "more": page.next.map { "/activity?cursor=\($0)&" + request.query.query(without: ["cursor"]) } ?? "",
             "rows": page.items.map { change -> Model in
                 let record = change.record

@@ -20,7 +20,7 @@ enum FieldWords {
     static func label(_ name: String) -> String {
         if let entry = byName[name] { return entry.label }
         if let edit = TagEdit(rawValue: name) { return edit == .add ? "Tags to add" : "Tags to remove" }
-        if PolicySetting.all.contains(where: { $0.name == name }) { return name }
+        if let setting = PolicySetting.all.first(where: { $0.name == name }) { return setting.label }
         // The rows of a carrier's contacts have fields such as `contactMail0`.
         if let row = name.wholeMatch(of: /contact(Name|Mail|Phone)(\d)/), let index = Int(row.2) {
             return "\(row.1 == "Mail" ? "Email" : row.1) of contact \(index + 1)"

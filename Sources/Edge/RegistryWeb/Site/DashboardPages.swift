@@ -51,6 +51,7 @@ struct DashboardPages: Sendable {
         ]
         if let carrier = request.site.carrierModel(caller.ocn) { model["carrier"] = carrier }
         if let requests = await openBlockRequests(caller, request) { model["blockRequests"] = requests }
+        model["mergerNews"] = await MergerNews.recent(request)
         return request.page("dashboard", title: "Home", model)
     }
 
