@@ -24,9 +24,12 @@ struct ListColumnTests {
         #expect(throws: NumberTexts.Problem.self) { try read(text) }?.description ?? ""
     }
 
-    @Test("A PBX's export is refused until its column is chosen")
+    @Test("A PBX's export is read from the column of its own numbers, which can also be chosen")
     func export() throws {
-        #expect(Self.problem(Self.routes).contains("cidnum (such as 2385550777) or extension (such as 2385550100)"))
+        let guessed = try Self.read(Self.routes)
+        #expect(guessed.lines == ["0100", "0101"] + (110...119).map { "0\($0)" } && guessed.doubt == nil)
+        let unnamed = Self.routes.replacing("cidnum,extension", with: "left,right")
+        #expect(Self.problem(unnamed).contains("left (such as 2385550777) or right (such as 2385550100)"))
         for choice in ["Extension=number", "2=number", "cidnum=ignore"] {
             #expect(try Self.read(Self.routes, choice).lines == ["0100", "0101"] + (110...119).map { "0\($0)" })
         }

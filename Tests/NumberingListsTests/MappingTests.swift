@@ -167,7 +167,7 @@ struct MappingTests {
         #expect(try Self.numbers(text).list.survey?.warnings.isEmpty == true)
         #expect(Self.states(try Self.table(text, states: ["Unassigned=available"])) == ["-"])
         let sketch = TableSketch(Array(text.utf8), as: InventoryList.self, mapping: ColumnMapping())
-        #expect(sketch?.statuses.map(\.recognized) == ["assigned"])
+        #expect(sketch?.statuses?.map(\.recognized) == ["assigned"])
     }
 
     @Test("A list of numbers refuses a mapping to a state that it can't import")

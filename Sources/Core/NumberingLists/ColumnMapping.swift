@@ -1,7 +1,7 @@
 import Formats
 import Numbering
 
-/// What the user says about another system's column names and status values. It overrides the names that are recognized.
+/// What the user says about another system's columns, status values and line types. It overrides what is recognized.
 public struct ColumnMapping: Hashable, Sendable {
     /// The target for a column that is not to be imported.
     public static let ignore = "ignore"
@@ -10,17 +10,23 @@ public struct ColumnMapping: Hashable, Sendable {
     /// The states that a status value can be mapped to. Numbers that are mapped to `available` are not imported.
     public static let states = NumberState.allCases.map(\.rawValue)
 
-    /// The field for each column, and the state for each status value, by normalized text.
+    /// The targets for a line type. `none` stands for a blank cell.
+    public static let lineTypes = LineType.allCases.map(\.rawValue) + ["none"]
+
+    /// The field for each column, and the target for each status value and line type, by normalized text.
     private(set) var columns: [String: String] = [:]
     private(set) var states: [String: String] = [:]
+    private(set) var lineTypes: [String: String] = [:]
+    /// Whether the column of the numbers was guessed, and not chosen by the user.
+    private(set) var isNumberGuessed = false
 
     public init() {}
 
     /// Reads the numbers from the column at a position, starting at 1.
     init(numbersAt position: Int) { columns = ["\(position)": NumberField.number.name] }
 
-    /// Parses pairs such as `Line Usage=state` and `Spare=available`.
-    public init(columns: [String], states: [String]) throws(FieldError) {
+    /// Parses pairs such as `Line Usage=state`, `Spare=available` and `Centrex=landline`.
+    public init(columns: [String], states: [String], lineTypes: [String] = []) throws(FieldError) {
         for pair in columns {
             guard let (name, field) = Self.sides(pair), !name.isEmpty, !field.isEmpty else {
                 throw FieldError(
@@ -38,6 +44,20 @@ public struct ColumnMapping: Hashable, Sendable {
             }
             self.states[value] = state == Self.skip ? NumberState.available.rawValue : state
         }
+        for pair in lineTypes {
+            guard let (value, type) = Self.sides(pair), Self.lineTypes.contains(type) else {
+                let rule = "must be a value and a line type, such as Centrex=landline; the types are "
+                throw FieldError(field: "line-type", value: pair, rule: rule + Self.lineTypes.joined(separator: ", "))
+            }
+            self.lineTypes[value] = LineType(rawValue: type)?.rawValue ?? ""
+        }
+    }
+
+    func adding(guesses: [(name: String, field: String)]) -> ColumnMapping {
+        var mapping = self
+        for (name, field) in guesses { mapping.columns[name] = field }
+        mapping.isNumberGuessed = guesses.contains { $0.field == NumberField.number.name }
+        return mapping
     }
 
     /// The state that the user chose for a status value.
@@ -51,7 +71,7 @@ public struct ColumnMapping: Hashable, Sendable {
 
     /// A text that is equal for equal mappings, and empty if nothing is mapped.
     public var fingerprint: String {
-        [columns, states].flatMap { $0.map { " \($0.key)=\($0.value)" }.sorted() }.joined()
+        [columns, states, lineTypes].flatMap { $0.map { " \($0.key)=\($0.value)" }.sorted() }.joined()
     }
 
     private static func sides(_ pair: String) -> (String, String)? {
@@ -74,5 +94,12 @@ public protocol MappableList: NumberingList {
 }
 
 extension MappableList {
+    public static var isAboutNumbers: Bool { true }
+
+    /// The field that a heading names, regardless of the other columns.
+    static func field(of heading: String) -> String? {
+        (try? Self(CSVHeader([heading])))?.targets[0] ?? (try? Self(CSVHeader([heading, "number"])))?.targets[0]
+    }
+
     public init(_ header: CSVHeader) throws(FieldError) { try self.init(header, mapping: ColumnMapping()) }
 }

@@ -7,6 +7,7 @@ public struct ColumnPlaces: Hashable, Sendable {
     /// The column names, normalized by `plainName`. A mapped column has the name of its field.
     private let names: [String]
     private let mapped: Set<Int>
+    private var lineTypes: [String: String] = [:]
     private var used: Set<Int> = []
     /// The index of the last used column, or -1 if none is used.
     private var last = -1
@@ -32,6 +33,7 @@ public struct ColumnPlaces: Hashable, Sendable {
         self.header = header
         names = written.map { mapping.columns[$0] ?? $0 }
         mapped = Set(written.indices.filter { mapping.columns[written[$0]] != nil })
+        lineTypes = mapping.lineTypes
     }
 
     /// The columns that are neither used nor mapped.
@@ -158,7 +160,11 @@ public struct ColumnPlaces: Hashable, Sendable {
             return word(place, record).uppercased()
         case .reference where SpreadsheetDigits.isScientific(record.fields[place]):
             throw problem(place, record, "was rounded by a spreadsheet: format the column as text and enter it again")
-        case .type, .businessClass, .collect, .state:
+        case .type:
+            let word = word(place, record)
+            let mapped = lineTypes.isEmpty ? nil : lineTypes[Self.plainName(word)]
+            return mapped ?? LineType(listed: word)?.rawValue ?? word.lowercased()
+        case .businessClass, .collect, .state:
             return word(place, record).lowercased()
         default:
             return record.fields[place]

@@ -44,9 +44,7 @@ public struct ListTable<List: NumberingList>: Sendable {
         }
         guard !isTooLong else { throw .tooManyRows(limit: limit) }
         do throws(FieldError) {
-            var list = try List(reader.header ?? CSVHeader([]), mapping: mapping)
-            try list.learn(from: records)
-            self.list = list
+            list = try List(reader.header ?? CSVHeader([]), mapping: mapping, firstRecords: records)
         } catch {
             throw .heading(error, line: reader.headingLine ?? firstLine)
         }

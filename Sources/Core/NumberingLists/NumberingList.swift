@@ -11,6 +11,8 @@ public protocol NumberingList: Sendable {
 
     /// All recognized column names, normalized to lowercase letters and digits.
     static var columnNames: Set<String> { get }
+    /// Whether each row is about a telephone number or a range.
+    static var isAboutNumbers: Bool { get }
     /// The columns to assume if there is no header row, or `nil` if a header is required.
     static var columnsWithoutHeading: [String]? { get }
     /// How many trailing columns of `columnsWithoutHeading` may be omitted.
@@ -56,6 +58,7 @@ public enum ListRow<Entry: Sendable>: Sendable {
 
 extension NumberingList {
     public static var columnsWithoutHeading: [String]? { nil }
+    public static var isAboutNumbers: Bool { false }
     public static var optionalColumnCount: Int { 0 }
     public static func isRowWithoutHeading(_ fields: [String]) -> Bool { true }
     public var unusedColumns: [String] { places.unused }
@@ -64,6 +67,12 @@ extension NumberingList {
     public init(_ header: CSVHeader, mapping: ColumnMapping) throws(FieldError) { try self.init(header) }
 
     public mutating func learn(from records: [CSVRecord]) {}
+
+    /// Locates the columns by their headings and the first records, and learns from those records.
+    public init(_ header: CSVHeader, mapping: ColumnMapping, firstRecords records: [CSVRecord]) throws(FieldError) {
+        try self.init(header, mapping: ColumnGuess(header, records, mapping, for: Self.self).mapping)
+        try learn(from: records)
+    }
 
     /// The columns that a `TableReader` should expect for this list.
     public static var vocabulary: TableVocabulary { vocabulary(ColumnMapping()) }
@@ -75,6 +84,7 @@ extension NumberingList {
         ) { heading in
             let name = ColumnPlaces.plainName(heading)
             return columnNames.contains(name) || mapping.columns[name] != nil
+                || (isAboutNumbers && (NumberHeading.isLikely(name) || NumberParts.columnNames.contains(name)))
         }
         vocabulary.isRow = { isRowWithoutHeading($0) }
         vocabulary.isUsable = { (try? Self(CSVHeader($0), mapping: mapping)) != nil }
@@ -84,10 +94,11 @@ extension NumberingList {
     /// Whether the start of a workbook's sheet holds this kind of list.
     public static func isList(_ beginning: [UInt8], mapping: ColumnMapping = ColumnMapping()) -> Bool {
         var reader = TableReader(vocabulary(mapping))
-        var hasRows = false
-        try? reader.read(beginning) { hasRows = hasRows || !$0.isEmpty }
-        try? reader.finish { hasRows = hasRows || !$0.isEmpty }
-        return hasRows && reader.header.flatMap { try? Self($0, mapping: mapping) } != nil
+        var records: [CSVRecord] = []
+        try? reader.read(beginning) { if !$0.isEmpty { records.append($0) } }
+        try? reader.finish { if !$0.isEmpty { records.append($0) } }
+        guard !records.isEmpty, let header = reader.header else { return false }
+        return (try? Self(header, mapping: ColumnGuess(header, records, mapping, for: Self.self).mapping)) != nil
     }
 
     // This method runs for every row of every list, so it is inlinable to let other modules specialize it.

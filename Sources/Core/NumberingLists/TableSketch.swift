@@ -1,50 +1,76 @@
 import Formats
+import Numbering
 
-/// A table's columns and status values, and how an import would read them. It is what the user needs to map them, so it
+/// A table's columns and coded values, and how an import would read them. It is what the user needs to map them, so it
 /// is available even if the table can't be imported as it is.
 public struct TableSketch: Sendable {
     public struct Column: Sendable {
         public let name: String
         /// The first few different values.
         public let examples: [String]
-        /// The field that the column is read as without a mapping, if any.
+        /// The field that the column is read as unless the user maps it, if any.
         public let recognized: String?
+        /// Whether the heading alone did not settle the field.
+        public let isGuess: Bool
     }
 
-    public struct Status: Sendable {
+    /// A status or a line type.
+    public struct Value: Sendable {
         public let value: String
-        /// The state that the value is read as without a mapping, if any.
+        /// What the value is read as without a mapping, if anything.
         public let recognized: String?
     }
 
-    /// The maximum number of columns, and of different status values, that are listed.
+    /// The maximum number of columns, and of a column's different values, that are listed.
     private static let limit = 100
 
     public let columns: [Column]
-    public let statuses: [Status]
+    /// The values of the status column and of the line type column, or `nil` if the table has no such column.
+    public let statuses: [Value]?
+    public let lineTypes: [Value]?
+    /// The guesses as pairs for a mapping, such as `svc zip=location_zip`.
+    public let guesses: [String]
 
-    /// Returns `nil` if the text is not a table with a header row.
-    public init?<List: MappableList>(_ bytes: [UInt8], as _: List.Type, mapping: ColumnMapping) {
+    /// Returns `nil` if the text is not a table with a header row. Set `suggests` if the user will review the guesses.
+    public init?<List: MappableList>(_ bytes: [UInt8], as _: List.Type, mapping: ColumnMapping, suggests: Bool = false)
+    {
         let anyNames = TableVocabulary { $0.contains(where: \.isLetter) }
         guard let (reader, records) = Self.read(bytes, List.vocabulary(mapping)) ?? Self.read(bytes, anyNames),
             reader.headingLine != nil, let header = reader.header
         else { return nil }
-        let recognized = (try? List(header))?.targets ?? [:]
+        var guess = ColumnGuess(header, records, mapping, for: List.self)
+        if suggests { guess.addSuggestions(for: List.self) }
+        let fields = guess.fields
+        guesses = fields.sorted { $0.key < $1.key }.map { "\(ColumnPlaces.plainName(header.columns[$0]))=\($1)" }
+        let targets = (try? List(header, mapping: guess.mapping))?.targets
         columns = header.columns.indices.prefix(Self.limit).compactMap { place in
-            guard !ColumnPlaces.plainName(header.columns[place]).isEmpty else { return nil }
-            let examples = Self.values(at: place, in: records.prefix(200)).filter { !$0.isEmpty }.prefix(3)
-            return Column(name: header.columns[place], examples: Array(examples), recognized: recognized[place])
+            let (heading, name) = (header.columns[place], ColumnPlaces.plainName(header.columns[place]))
+            guard !name.isEmpty else { return nil }
+            // While one column stops the import, the others are still known by their own headings.
+            let isSettled = targets != nil && mapping.columns[name] == nil
+            let field = isSettled ? targets?[place] : fields[place] ?? List.field(of: heading)
+            let isImported = field.map { List.targets.contains($0) || $0 == NumberParts.target } ?? false
+            return Column(
+                name: heading,
+                examples: Array(Self.values(at: place, in: records.prefix(200)).filter { !$0.isEmpty }.prefix(3)),
+                recognized: isImported ? field : nil,
+                isGuess: fields[place] != nil
+            )
         }
-        let place = (try? List(header, mapping: mapping))?.targets.first { $0.value == StatusColumn.ownName }?.key
-        statuses = place.map { Self.statuses(at: $0, in: records, header) } ?? []
+        let place = { (field: NumberField) in targets?.first { $0.value == field.name }?.key }
+        statuses = place(.state).map { Self.statuses(at: $0, in: records, header) }
+        lineTypes = place(.type).map { place in
+            Self.values(at: place, in: records[...]).filter { !$0.isEmpty }
+                .map { Value(value: $0, recognized: LineType(listed: $0)?.rawValue) }
+        }
     }
 
-    private static func statuses(at place: Int, in records: [CSVRecord], _ header: CSVHeader) -> [Status] {
+    private static func statuses(at place: Int, in records: [CSVRecord], _ header: CSVHeader) -> [Value] {
         var places = ColumnPlaces(header)
         let column = try? StatusColumn(&places, otherNames: [], mapping: ColumnMapping())
         return values(at: place, in: records[...]).map { value in
             let row = records.first { place < $0.fields.count && $0.fields[place] == value }
-            return Status(value: value, recognized: row.flatMap { column?.state(at: place, in: $0, places) }?.name)
+            return Value(value: value, recognized: row.flatMap { column?.state(at: place, in: $0, places) }?.name)
         }
     }
 

@@ -132,9 +132,7 @@ public struct InventoryList: MappableList {
 
     public init(_ header: CSVHeader, mapping: ColumnMapping) throws(FieldError) {
         var places = try ColumnPlaces(header, mapping: mapping, targets: Self.targets)
-        guard let numbers = try NumberColumns(&places) else {
-            throw FieldError(field: "number", value: "", rule: "is missing: the header row must include this column")
-        }
+        guard let numbers = try NumberColumns(&places) else { throw NumberColumnList.noColumn }
         self.numbers = numbers
         status = try StatusColumn(&places, otherNames: StatusColumn.otherNames, mapping: mapping)
         var ocn: Int?

@@ -4,7 +4,13 @@ import Numbering
 /// A table of which only the telephone numbers matter.
 public struct NumberColumnList: NumberingList {
     public static let columnNames = NumberColumns.columnNames
-    static let noColumn = FieldError(field: "number", value: "", rule: "must be one of the columns in the header row")
+    public static let isAboutNumbers = true
+    /// The error for any kind of list in which no column is known to have the numbers.
+    public static let noColumn = FieldError(
+        field: "number",
+        value: "",
+        rule: "must be one of the columns in the header row"
+    )
 
     public let places: ColumnPlaces
     public var numberColumns: NumberColumns? { numbers }
@@ -21,13 +27,15 @@ public struct NumberColumnList: NumberingList {
     public init(_ header: CSVHeader, mapping: ColumnMapping) throws(FieldError) {
         var places = try ColumnPlaces(header, mapping: mapping, targets: NumberColumns.targets)
         guard let numbers = try NumberColumns(&places) else { throw Self.noColumn }
-        let unused = places.isMapped(numbers.first) ? [] : places.unmapped
+        let unused = places.isMapped(numbers.first) && !mapping.isNumberGuessed ? [] : places.unmapped
         let names = header.columns.map(ColumnPlaces.plainName)
         // Next to the two ends of a range, a column such as `Range` usually repeats them.
-        let isRange = numbers.targets.count > 1
+        let isRange = numbers.isRange
         let named = unused.filter { NumberColumns.numberNames.contains(names[$0]) }
         rivals = isRange ? [] : named
-        others = unused.filter { !NumberList.columnNames.contains(names[$0]) } + (isRange ? named : [])
+        // A bare `Number` can be anything, so next to it, every column of telephone numbers raises a doubt.
+        let related = unused.filter { names[numbers.first] == "number" || !NumberHeading.isUnrelated(names[$0]) }
+        others = related.filter { !NumberList.columnNames.contains(names[$0]) } + (isRange ? named : [])
         (self.numbers, self.places) = (numbers, places)
     }
 
@@ -45,6 +53,8 @@ public struct NumberColumnList: NumberingList {
     public func entry(_ record: CSVRecord) throws(FieldError) -> String? {
         // A file is read in pieces, and `learn` sees only the first.
         try checkRivals(record)
+        let written = numbers.written(in: record, places)
+        guard case .plain = written else { return try written.entry(for: places.text(numbers.first, record)) }
         let text = try numbers.text(in: record, places)
         return text.isEmpty ? nil : text
     }
@@ -68,9 +78,10 @@ public struct NumberColumnList: NumberingList {
 
     /// Whether a cell has a telephone number that is not just the row's number in another format.
     private func hasOtherNumber(_ place: Int, _ record: CSVRecord) -> Bool {
-        let cell = places.wordIfPresent(place, record)
+        guard case .plain(let cell) = DialPlanText(places.wordIfPresent(place, record)) else { return false }
+        var own = ""
+        if case .plain(let text) = numbers.written(in: record, places) { own = WrittenCode.plain(text) }
         let digits = { (text: String) in text.filter(\.isNumber).suffix(10) }
-        return digits(cell).count == 10 && digits(cell) != digits(places.word(numbers.first, record))
-            && NumberTexts.isNumber(cell)
+        return digits(cell).count == 10 && digits(cell) != digits(own) && NumberTexts.isNumber(cell)
     }
 }

@@ -7,6 +7,9 @@ public struct NumberColumns: Hashable, Sendable {
     let first: Int
     private let last: Int?
     private let count: Int?
+    private var parts: NumberParts?
+    /// The column in which FusionPBX says whether a route is inbound or outbound.
+    private let direction: Int?
     /// Columns such as `To` and `Quantity` next to a plain number column. They may or may not describe a range.
     private let doubtfulLast: [Int]
     private let doubtfulCount: [Int]
@@ -17,7 +20,7 @@ public struct NumberColumns: Hashable, Sendable {
         "numbertoport", "numberstoport", "portingnumber", "range", "numberrange", "tnrange", "didrange", "phoneno",
         "telephoneno", "fullnumber", "numbervale164",
     ]
-    private static let firstNames = names(["from", "first", "start", "starting", "begin", "beginning", "low"])
+    static let firstNames = names(["from", "first", "start", "starting", "begin", "beginning", "low"])
     private static let lastNames = names(["to", "last", "end", "ending", "through", "thru", "high"])
     private static let countNames: Set<String> = [
         "count", "quantity", "qty", "size", "rangesize", "blocksize", "howmany", "numbercount", "tncount",
@@ -38,6 +41,7 @@ public struct NumberColumns: Hashable, Sendable {
     /// Finds the columns and marks them as used. Returns `nil` if the table has no number column.
     init?(_ places: inout ColumnPlaces) throws(FieldError) {
         let (lasts, counts) = (places.find(Self.lastNames), places.find(Self.countNames))
+        direction = places.find(["destinationtype"]).first
         let isFirstMapped = places.find(Self.firstNames).contains(where: places.isMapped)
         var number = isFirstMapped ? nil : try places.take(NumberList.names(.number))
         if number == nil, !(lasts + counts).isEmpty, let first = try places.take(Self.firstNames) {
@@ -48,8 +52,10 @@ public struct NumberColumns: Hashable, Sendable {
             return
         }
         if number == nil { number = try places.take(Self.listNames) }
+        if number == nil { number = try places.take(NumberParts.lastNames(places)) }
         guard let number else { return nil }
         first = number
+        parts = NumberParts(before: number, &places)
         last = lasts.contains(where: places.isMapped) ? try places.take(Self.lastNames) : nil
         count = counts.contains(where: places.isMapped) ? try places.take(Self.countNames) : nil
         (doubtfulLast, doubtfulCount) = (last == nil ? lasts : [], count == nil ? counts : [])
@@ -58,17 +64,29 @@ public struct NumberColumns: Hashable, Sendable {
     /// The names that columns can be mapped to.
     static let targets = ["number", "from", "to", "count"]
 
+    var isRange: Bool { last != nil || count != nil }
+
     /// The name of the field that each column is read as.
     var targets: [Int: String] {
-        var targets = [first: last == nil && count == nil ? "number" : "from"]
+        var targets = [first: isRange ? "from" : "number"]
+        for place in parts?.places ?? [] { targets[place] = NumberParts.target }
         if let last { targets[last] = "to" }
         if let count { targets[count] = "count" }
         return targets
     }
 
+    /// Returns a row's number with all its parts, and without the notation of a switch.
+    func written(in record: CSVRecord, _ places: ColumnPlaces) -> DialPlanText {
+        // The number of an outbound route is somebody else's.
+        if let direction, places.wordIfPresent(direction, record).lowercased() == "outbound" { return .catchAll }
+        let written = DialPlanText(places.text(first, record))
+        guard let parts, case .plain(let text) = written else { return written }
+        return .plain(parts.whole(text, in: record, places))
+    }
+
     /// Returns the range that a row describes, or `nil` if its number column holds a single number.
     func range(in record: CSVRecord, _ places: ColumnPlaces) throws(FieldError) -> NumberRange? {
-        let text = places.text(first, record)
+        guard case .plain(let text) = written(in: record, places) else { return nil }
         try checkDoubtfulCells(record, places)
         let (lastText, countText) = (places.word(last, record), places.word(count, record))
         let size = Int(countText.filter { $0 != "," })
@@ -103,7 +121,12 @@ public struct NumberColumns: Hashable, Sendable {
         guard try range(in: record, places) == nil else {
             throw places.problem(first, record, "must be a single number here, not a range")
         }
-        return places.text(first, record)
+        switch written(in: record, places) {
+        case .plain(let text): return text
+        case .pattern: throw places.problem(first, record, DialPlanText.rule)
+        case .catchAll:
+            throw places.problem(first, record, "must be your own number, not a catch-all or outbound route")
+        }
     }
 
     /// Returns a copy of a range's row that is about only one of its numbers.

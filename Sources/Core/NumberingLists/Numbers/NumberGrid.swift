@@ -70,13 +70,16 @@ public struct NumberGrid: Sendable {
 
     /// Returns the one column that has the numbers, leaving out those that `mapping` ignores.
     ///
-    /// A column that is mostly empty does not qualify. In a PBX's routes, it would be the blocked callers.
+    /// A column of caller IDs does not qualify. Nor does one that is mostly empty, which in a PBX's routes would be the
+    /// blocked callers.
     func onlyColumn(_ mapping: ColumnMapping) throws(NumberTexts.Problem) -> Column {
         let left = columns.filter { column in
             mapping.columns[ColumnPlaces.plainName(column.name)] == nil && mapping.columns["\(column.position)"] == nil
         }
         let rowCount = rows.count { row in row.fields.contains { $0.contains(where: \.isNumber) } }
-        guard left.count == 1, 2 * counts[left[0].position - 1, default: 0] > rowCount else {
+        guard left.count == 1, 2 * counts[left[0].position - 1, default: 0] > rowCount,
+            !NumberHeading.isOtherParty(ColumnPlaces.plainName(left[0].name))
+        else {
             throw .whichColumn(left)
         }
         return left[0]

@@ -34,7 +34,7 @@ public enum NumberTexts {
                 "line \(line) has numbers in several columns; add a header row with From and To if they are ranges, "
                     + "or with Number above the column to use"
             case .whichColumn(let columns):
-                (columns.count > 1 ? "it has numbers in several columns" : "no column has numbers in most rows")
+                (columns.count > 1 ? "it has numbers in several columns" : "no column clearly has your numbers")
                     + "; choose the column to use"
                     + (columns.isEmpty ? "" : ": " + columns.map(\.description).joined(separator: " or "))
             case .notText: TableProblem.notText.description
@@ -133,7 +133,17 @@ public enum NumberTexts {
     private static func cells(of text: String) throws(Problem) -> [(line: Int?, text: String)] {
         let rows = rows(of: text)
         if let line = unclearLine(rows) { throw .unclearColumns(line: line) }
-        return rows.flatMap { row in row.cells.filter { $0.contains(where: \.isNumber) }.map { (row.line, $0) } }
+        var cells: [(line: Int?, text: String)] = []
+        for row in rows {
+            for cell in row.cells where cell.contains(where: \.isNumber) {
+                do throws(FieldError) {
+                    if let text = try DialPlanText(cell).entry(for: cell) { cells.append((row.line, text)) }
+                } catch {
+                    throw .invalid(error, line: row.line)
+                }
+            }
+        }
+        return cells
     }
 
     private static func rows(of text: String) -> [Row] {
@@ -142,7 +152,8 @@ public enum NumberTexts {
             line in
             let pieces = line.split { $0 == "," || $0 == ";" || $0 == "|" || $0 == "\t" }
                 .map { String($0.filter { $0 != "\"" }.drop(while: \.isWhitespace)) }
-            let cells = joiningRanges(pieces.filter { !$0.isEmpty })
+            // The semicolon of `tel:+12125550123;ext=123` starts no entry.
+            let cells = joiningRanges(pieces.filter { !$0.isEmpty && !$0.hasPrefix("ext=") })
             return cells.isEmpty ? nil : (index + 1, cells, line.contains("\t"))
         }
     }
@@ -177,7 +188,8 @@ public enum NumberTexts {
     }
 
     static func isNumber(_ cell: String) -> Bool {
-        cell.count(where: \.isNumber) >= 8 && WrittenDay(cell) == nil
-            && ((try? NumberText(cell)) != nil || (try? NumberRange(cell)) != nil)
+        guard cell.count(where: \.isNumber) >= 8, case .plain(let text) = DialPlanText(cell) else { return false }
+        return text.count(where: \.isNumber) >= 8 && WrittenDay(text) == nil
+            && ((try? NumberText(text)) != nil || (try? NumberRange(text)) != nil)
     }
 }

@@ -83,7 +83,6 @@ struct StatusColumn: Sendable {
         ]
         // The state of an address, and the status of a feature, say nothing about the number itself.
         let others = ["emergency", "e911", "sms", "messaging", "call", "cnam", "port", "address", "rc", "ratecenter"]
-        return (words.contains(where: name.hasSuffix) || name.hasPrefix("status"))
-            && !others.contains { other in name.indices.contains { name[$0...].hasPrefix(other) } }
+        return (words.contains(where: name.hasSuffix) || name.hasPrefix("status")) && !name.hasAny(of: others)
     }
 }

@@ -91,7 +91,6 @@ struct SuspectColumn: Sendable {
     private func meansOutOfService(_ word: String) -> Bool {
         if case .flag = kind { return true }
         if kind == .availability, YesOrNo.read(word) == true { return true }
-        return Self.outOfServiceWords.contains(word)
-            || Self.outOfServiceParts.contains { part in word.indices.contains { word[$0...].hasPrefix(part) } }
+        return Self.outOfServiceWords.contains(word) || word.hasAny(of: Self.outOfServiceParts)
     }
 }

@@ -40,6 +40,7 @@ extension API {
         )
         public let columns = Member.columns
         public let statuses = Member.statuses
+        public let lineTypes = Member.lineTypes
         public let dryRun = DryRunQuery().dryRun
     }
 
@@ -54,6 +55,7 @@ extension API {
         )
         public let columns = Member.columns
         public let statuses = Member.statuses
+        public let lineTypes = Member.lineTypes
         public let dryRun = DryRunQuery().dryRun
     }
 
@@ -137,5 +139,9 @@ extension Member where Value == String? {
     fileprivate static let statuses = Member(
         "statuses", optional: .text,
         "Comma-separated pairs that map the file's status values to states, such as `Parked=reserved`."
+    )
+    fileprivate static let lineTypes = Member(
+        "lineTypes", optional: .text,
+        "Comma-separated pairs that map the file's line types to the registry's, such as `Centrex=landline,Other=none`."
     )
 }

@@ -62,7 +62,8 @@ struct ImportController: Controller {
             firstLine: query.firstLine,
             sheet: query.sheet,
             columns: query.columns,
-            statuses: query.statuses
+            statuses: query.statuses,
+            lineTypes: query.lineTypes
         )
         if query.unknownColumns == .reject {
             if let name = table.list.places.unknown.first {
@@ -97,7 +98,8 @@ struct ImportController: Controller {
             firstLine: query.firstLine,
             sheet: query.sheet,
             columns: query.columns,
-            statuses: query.statuses
+            statuses: query.statuses,
+            lineTypes: query.lineTypes
         )
         let parser = InventoryParser(table, ocn: query.ocn, configuration: configuration)
         let answer = await orders.migrate(parser.rows, from: query.source, isDryRun: query.dryRun, command)

@@ -14,12 +14,13 @@ enum ImportedTable {
         firstLine: Int,
         sheet: String?,
         columns: String? = nil,
-        statuses: String? = nil
+        statuses: String? = nil,
+        lineTypes: String? = nil
     ) async throws(Problem) -> ListTable<List> {
         let pairs = { (text: String?) in text?.split(separator: ",").map(String.init) ?? [] }
         let mapping: ColumnMapping
         do {
-            mapping = try ColumnMapping(columns: pairs(columns), states: pairs(statuses))
+            mapping = try ColumnMapping(columns: pairs(columns), states: pairs(statuses), lineTypes: pairs(lineTypes))
         } catch {
             throw Problem(error)
         }

@@ -49,9 +49,7 @@ package final class TableFile<List: NumberingList> {
                 }
                 waiting = records.reversed()
             }
-            var list = try List(reader.header ?? CSVHeader([]), mapping: mapping)
-            try list.learn(from: waiting)
-            self.list = list
+            list = try List(reader.header ?? CSVHeader([]), mapping: mapping, firstRecords: waiting.reversed())
         } catch let error as FieldError {
             let line = reader.headingLine.map { "line \($0): " } ?? ""
             throw FileProblem("\(path): \(line)\(error.field) \(error.rule)" + Self.mappingAdvice)

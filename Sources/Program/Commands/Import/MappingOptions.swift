@@ -2,7 +2,7 @@ import ArgumentParser
 import Numbering
 import NumberingLists
 
-/// Options that map another system's columns and status values.
+/// Options that map another system's columns, status values and line types.
 struct MappingOptions: ParsableArguments, Sendable {
     @Option(
         help: ArgumentHelp(
@@ -20,11 +20,19 @@ struct MappingOptions: ParsableArguments, Sendable {
     )
     var status: [String] = []
 
-    func mapping() throws -> ColumnMapping { try Self.mapping(columns: column, states: status) }
+    @Option(
+        help: ArgumentHelp(
+            "Read a value as a line type, such as 'Centrex=landline', or as blank with 'Other=none'. Can be repeated.",
+            valueName: "value=type"
+        )
+    )
+    var lineType: [String] = []
 
-    static func mapping(columns: [String], states: [String]) throws -> ColumnMapping {
+    func mapping() throws -> ColumnMapping { try Self.mapping(columns: column, states: status, lineTypes: lineType) }
+
+    static func mapping(columns: [String], states: [String], lineTypes: [String] = []) throws -> ColumnMapping {
         do {
-            return try ColumnMapping(columns: columns, states: states)
+            return try ColumnMapping(columns: columns, states: states, lineTypes: lineTypes)
         } catch {
             throw ValidationError("--\(error.sentence)")
         }
