@@ -18,8 +18,8 @@ extension Caller {
     }
 }
 
-/// Resolves customer names. Callers identify a customer by its ID or by the carrier's own reference, while records
-/// store only IDs.
+/// Resolves customer names. Callers identify a customer by its ID, by the carrier's own reference or by its name,
+/// while records store only IDs.
 extension Customers {
     /// Replaces the customer reference in `changes` with the customer's ID. `ocn` is the customer's carrier, if known.
     func naming(
@@ -30,7 +30,7 @@ extension Customers {
     ) async throws(FieldError) -> NumberChanges {
         guard let name = changes.customer else { return changes }
         do throws(FieldError) {
-            return changes.naming(try await id(of: name, at: ocn))
+            return changes.naming(try await id(of: name, at: ocn, matchesNames: true))
         } catch {
             guard numbers.contains(where: { isRetry(request, on: $0) }) else { throw error }
             return changes.naming(nil)
@@ -44,8 +44,10 @@ extension Customers {
         return known?.requests.entry(for: request.id, of: records.context(request).requester) != nil
     }
 
-    /// Returns the ID of an existing customer.
-    func id(of name: CustomerName, at ocn: OCN?) async throws(FieldError) -> CustomerID {
+    /// Returns the ID of an existing customer. A reference takes precedence over a name.
+    ///
+    /// Names are easy to guess, so set `matchesNames` only if the caller may list the customers of `ocn`.
+    func id(of name: CustomerName, at ocn: OCN?, matchesNames: Bool = false) async throws(FieldError) -> CustomerID {
         switch name {
         case .id(let id):
             // A lagging node can accept a customer that was just removed, which leaves its ID on a number or account
@@ -64,7 +66,13 @@ extension Customers {
             // client that moves references between customers should use IDs.
             let found = await ids(by: reference, ocn)
             guard let id = found.first else {
-                throw problem(name, "is not the ID or reference of a customer of \(ocn); add the customer first")
+                let named = matchesNames ? await ids(named: reference, ocn) : []
+                if named.count == 1 { return named[0] }
+                guard named.isEmpty else {
+                    throw problem(name, "is the name of several customers; use the customer's reference or ID")
+                }
+                let kinds = matchesNames ? "name, reference or ID" : "ID or reference"
+                throw problem(name, "is not the \(kinds) of a customer of \(ocn); add the customer first")
             }
             guard found.count == 1 else { throw problem(name, "matches several customers; use a customer ID") }
             return id
@@ -80,7 +88,7 @@ extension Customers {
             let customer = CarriersCustomer(name: name, ocn: ocn)
             guard ids[customer] == nil else { continue }
             do throws(FieldError) {
-                ids[customer] = .success(try await id(of: name, at: ocn))
+                ids[customer] = .success(try await id(of: name, at: ocn, matchesNames: true))
             } catch {
                 ids[customer] = .failure(error)
             }
@@ -98,6 +106,16 @@ extension Customers {
         )
         return rows.compactMap(RegistryIndex.customer).filter { id in
             local(id).map { !$0.record.isRemoved && $0.record.reference == reference } ?? false
+        }
+    }
+
+    /// Returns the IDs of a carrier's customers that have this name, ignoring case.
+    private func ids(named name: String, _ ocn: OCN) async -> [CustomerID] {
+        let prefix = RegistryIndex.customers(of: ocn) + (name.uppercased() + "\n").utf8
+        return await records.registers.scanIndex(prefix: prefix, after: nil, limit: 16).compactMap { row in
+            // A customer can have two index rows while a change is pending.
+            guard let id = RegistryIndex.customer(row), let record = local(id)?.record else { return nil }
+            return !record.isRemoved && RegistryIndex.customerByName(record) == row ? id : nil
         }
     }
 
