@@ -44,6 +44,7 @@ def carrier_tests(demo, person, pages):
         page.find("button[value=real]").click()
         page.shows("Results").shows("2,998").shows("nonsense,WRONG")
         assert page.driver.execute_script("return steps").count(ROWS + 1) and 2_000 in page.driver.execute_script("return steps")
+        page.find("#import-tables summary").click()
         cells = [[cell.text for cell in row.find_elements("css selector", "td")] for row in page.all("#rejects tbody tr")]
         assert [row[0] for row in cells] == ["2501", "2601"], cells
         page.find("[data-save]").click()

@@ -3,6 +3,7 @@
 import pathlib
 import zipfile
 
+from forms import HOLD_SECOND_BATCH, look
 from harness import WIDTHS, complaints, test
 from selenium.webdriver.support.ui import Select
 
@@ -47,3 +48,24 @@ def import_tests(demo, pages):
         page.open("/numbers/+12125568009").shows("ACME CORP")
         # The node answers 409 to ask which sheet is meant.
         assert not (found := complaints(page.driver, ["status of 409"])), found
+
+    @test("A billing file in batches: its columns are guessed once, rejections are grouped, and progress is truthful")
+    def _():
+        page = pages["carrier"].open("/import")
+        size = int(page.find("#import-form").get_attribute("data-part"))
+        kinds = ["Wireless"] * 20 + ["POTS"] * (size - 25) + ["Centrex"] * 10
+        rows = [f"212-562-{n:04},{kind},10025,Gold" for n, kind in enumerate(kinds)] + ["n/a,POTS,,Gold"]
+        page.paste("csv", ["Svc No,Product,Svc Zip,Plan", *rows]).find("button[value=dry]").click()
+        page.shows("Preview of changes")
+        assert [cell.text for cell in page.all("#reasons td[data-count]")] == ["10", "1"]
+        look(page, "import-mapping")
+        Select(page.find("#line-types [data-key*=Centrex] select")).select_by_visible_text("Landline")
+        page.find("#import-mapping button").click()
+        page.shows(f"{size + 5:,} new")
+        page.driver.execute_script(HOLD_SECOND_BATCH)
+        page.find("button[value=real]").click()
+        page.shows(f"The import has started, and {size - 1:,} of {size + 6:,} rows are done.")
+        assert "Nothing has changed" not in page.text
+        page.driver.execute_script("window.letGo()")
+        page.shows("Results").open(f"/numbers/+1212562{size + 4:04}").shows("10025")
+        page.open("/jobs").shows(f"{size + 5:,} of {size + 6:,} changed")

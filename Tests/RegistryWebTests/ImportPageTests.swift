@@ -45,7 +45,7 @@ struct ImportPageTests {
     func listColumn(path: String) async throws {
         let web = try await WebFixture()
         var form = ["how": "list", "operation": "release", "due": "2026-02-07T22:00", "ocn": "073H", "run": "dry"]
-        for header in ["cidnum,extension", "number,extension", "number,wtn"] {
+        for header in ["left,right", "number,extension", "number,wtn"] {
             (form["csv"], form["column"]) = (header + "\n2122200777,2122200123", nil)
             let choice = header.split(separator: ",")[1] + "=number"
             let asked = try await web.post(path, as: .systemAdministrator, form)

@@ -30,6 +30,8 @@ public struct JobSummary: Equatable, Sendable {
     /// The count of numbers or rows that were changed, or that a dry run would change.
     public internal(set) var done = 0
     public internal(set) var rejected = 0
+    /// How many rows of an import's file have not arrived, or `nil` if its client doesn't say.
+    public internal(set) var remaining: Int?
 
     /// A hash of the `Caller.principal` whose list has the job.
     let owner: String
@@ -69,6 +71,7 @@ public struct JobSummary: Equatable, Sendable {
         var lines = JobLines()
         lines.add("job", id.text, kind, actor, owner, step.rawValue, "\(createdAt)", "\(updatedAt)")
         lines.add("counts", "\(total)", "\(done)", "\(rejected)")
+        if let remaining { lines.add("remaining", "\(remaining)") }
         lines.add("fields", fields)
         lines.add("requests", requests)
         return Array((Self.tag + "\n" + lines.text).utf8)
@@ -88,6 +91,7 @@ public struct JobSummary: Equatable, Sendable {
         self.init(id: id, kind: job[1], actor: job[2], owner: job[3], createdAt: created)
         (self.step, updatedAt) = (step, updated)
         (total, position, done, rejected) = (counts[0], counts[0], counts[1], counts[2])
+        remaining = lines["remaining"]?.first.flatMap { Int($0) }
         fields = lines["fields"] ?? []
         requests = lines["requests"] ?? []
     }

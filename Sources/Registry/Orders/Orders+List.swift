@@ -52,7 +52,14 @@ extension Orders {
     }
 
     /// Adds one chunk of an import. Chunks whose request IDs differ only in a final `-NUMBER` are one import.
-    public func note(_ kind: JobSummary.Import, _ report: ImportReport, unread: Int, _ request: RegistryRequest) async {
+    /// `remaining` is the number of rows after this chunk, if the client knows it.
+    public func note(
+        _ kind: JobSummary.Import,
+        _ report: ImportReport,
+        unread: Int,
+        remaining: Int? = nil,
+        _ request: RegistryRequest
+    ) async {
         let index = request.id.text.split(separator: "-").last ?? ""
         let isChunk = index.count <= 7 && index.allSatisfy(\.isNumber)
         let id = (isChunk ? RequestID(request.id.text.dropLast(index.count + 1)) : nil) ?? request.id
@@ -66,7 +73,7 @@ extension Orders {
                 default: true
                 }
             }
-        chunk.done = report.changed
+        (chunk.done, chunk.remaining) = (report.changed, remaining)
         chunk.total = report.changed + report.unchanged + chunk.rejected
         chunk.requests = [JobSummary.hash("\(request.id) \(chunk.total)", bytes: 4)]
         await write(chunk) { [chunk] known in
@@ -74,6 +81,7 @@ extension Orders {
             var sum = known
             (sum.total, sum.done) = (known.total + chunk.total, known.done + chunk.done)
             sum.rejected += chunk.rejected
+            sum.remaining = [known.remaining, chunk.remaining].compactMap(\.self).min()
             sum.requests = known.requests.suffix(31) + chunk.requests
             sum.updatedAt = chunk.updatedAt
             return sum

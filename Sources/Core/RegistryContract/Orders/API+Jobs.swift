@@ -14,6 +14,9 @@ extension API {
         public let position = Member("position", .count, "How many numbers the job has processed in this state.")
         public let done = Member("done", .count, "How many numbers or rows were changed, or would be in a dry run.")
         public let rejected = Member("rejected", .count)
+        public let remaining = Member(
+            "remaining", optional: .count, "In an import from the console, how many rows of the file have not arrived."
+        )
         public let actor = Member("actor", .text, "The account or API key that started the job.")
         public let createdAt = Member("createdAt", .time)
         public let updatedAt = Member("updatedAt", .time)

@@ -79,6 +79,7 @@ extension Model<API.JobSummary> {
             $0.position = job.position
             $0.done = job.done
             $0.rejected = job.rejected
+            $0.remaining = job.remaining
             $0.actor = job.actor
             $0.createdAt = job.createdAt
             $0.updatedAt = job.updatedAt

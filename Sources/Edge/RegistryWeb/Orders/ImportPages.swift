@@ -12,7 +12,7 @@ struct ImportPages: Sendable {
 
     var routes: [PageRoute] {
         [
-            PageRoute(.get, "/import", .operation(.importNumbers)) { request in form(request) },
+            PageRoute(.get, "/import", .operation(.importNumbers)) { request in form(TableUpload(request)) },
             PageRoute(.post, "/import", .operation(.importNumbers), formLimit: TableForm.sizeLimit, handle: take),
             PageRoute(.post, "/import/file", .operation(.importNumbers), formLimit: TableForm.sizeLimit) { request in
                 TableForm.read(request)
@@ -20,15 +20,18 @@ struct ImportPages: Sendable {
         ]
     }
 
-    private func form(_ request: PageRequest, problem: Explanation? = nil, results: Model? = nil) -> Response {
-        var model = TableForm.model(request, as: NumberList.self, problem: problem, results: results)
+    private func form(_ upload: TableUpload<NumberList>, problem: Explanation? = nil, results: Model? = nil) -> Response
+    {
+        let request = upload.request
+        var model = upload.model(problem: problem, results: results)
         model["keepBlank"] = request.form.flag("keepBlank")
         return request.page("import", title: "Import", model, status: problem?.status ?? .ok)
     }
 
     private func take(_ request: PageRequest) async throws -> Response {
+        let upload = TableUpload<NumberList>(request)
         do {
-            let table: ListTable<NumberList> = try TableForm.table(request, example: "number,cnam,type")
+            let table = try upload.table()
             let parser = NumberImportParser(
                 table.indexed,
                 keepsBlank: request.form.flag("keepBlank"),
@@ -37,7 +40,15 @@ struct ImportPages: Sendable {
             let isDryRun = TableForm.isDryRun(request)
             let report = try await (isDryRun ? dryRun : orders)
                 .importNumbers(parser.rows, listsOverwrites: isDryRun, request.command()).value(request.site)
-            if !isDryRun { await orders.note(.numbers, report, unread: parser.problems.count, try request.command()) }
+            if !isDryRun {
+                await orders.note(
+                    .numbers,
+                    report,
+                    unread: parser.problems.count,
+                    remaining: upload.remainingRows,
+                    try request.command()
+                )
+            }
             let overwritten = report.overwrites.count
             let rows =
                 isDryRun
@@ -50,7 +61,7 @@ struct ImportPages: Sendable {
                 changed: changed,
                 nothing: skipped,
                 of: table,
-                request
+                upload
             )
             results["overwrites"] = report.overwrites.flatMap { Self.rows($0, request) }
             results["hasOverwrites"] = overwritten > 0
@@ -58,9 +69,9 @@ struct ImportPages: Sendable {
                 ["text": warning.text, "isUniform": warning.problemOfPart != nil]
             }
             results["button"] = "Import numbers"
-            return form(request, results: results)
+            return form(upload, results: results)
         } catch let explanation as Explanation where !explanation.isUnknown {
-            return form(request, problem: explanation)
+            return form(upload, problem: explanation)
         }
     }
 

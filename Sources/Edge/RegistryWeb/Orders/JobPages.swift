@@ -12,36 +12,44 @@ struct JobPages: Sendable {
         [PageRoute(.get, "/jobs", .operation(.importNumbers), handle: list)]
     }
 
-    private static let table = SortedList<JobSummary>(
-        path: "/jobs",
-        noun: "job",
-        columns: [
-            .init(key: "job", title: "Job") { title($0) }, .init(key: "status", title: "Status") { status($0) },
-            .init(title: "Result"), .init(key: "by", title: "Started by") { $0.actor },
-            .init(key: "started", title: "Started") { $0.createdAt.description },
-            .init(key: "total", title: "") { "\($0.total)" }, .init(key: "changed", title: "") { "\($0.done)" },
-            .init(key: "rejected", title: "") { "\($0.rejected)" }, .init(key: "id", title: "") { $0.id.text },
-        ]
-    )
+    /// How long after its last batch an unfinished import counts as interrupted. A batch takes a few seconds.
+    private static let batchMilliseconds: Int64 = 30_000
+
+    private static func table(now: Timestamp) -> SortedList<JobSummary> {
+        SortedList<JobSummary>(
+            path: "/jobs",
+            noun: "job",
+            columns: [
+                .init(key: "job", title: "Job") { title($0) },
+                .init(key: "status", title: "Status") { status($0, now: now) },
+                .init(title: "Result"), .init(key: "by", title: "Started by") { $0.actor },
+                .init(key: "started", title: "Started") { $0.createdAt.description },
+                .init(key: "total", title: "") { "\($0.total)" }, .init(key: "changed", title: "") { "\($0.done)" },
+                .init(key: "rejected", title: "") { "\($0.rejected)" }, .init(key: "id", title: "") { $0.id.text },
+            ]
+        )
+    }
 
     private func list(_ request: PageRequest) async throws -> Response {
         let (caller, site) = (try request.person(), request.site)
+        let table = Self.table(now: site.records.now)
         let read: SortedList<JobSummary>.Reader = { cursor, limit, _ in
             let page = try await orders.list(after: cursor, limit: limit, caller: caller).value(site)
             return (page.items, page.next)
         }
-        if Self.table.isDownload(request) { return Self.table.download(request, read: read) }
-        let (jobs, list) = try await Self.table.page(request, read: read) { await orders.count(caller: caller) }
+        if table.isDownload(request) { return table.download(request, read: read) }
+        let (jobs, list) = try await table.page(request, read: read) { await orders.count(caller: caller) }
         let model: Model = ["list": list, "jobs": jobs.map { Self.row($0, site) }, "isEmpty": jobs.isEmpty]
         return request.page("jobs", title: "Jobs", model)
     }
 
     private static func row(_ job: JobSummary, _ site: Site) -> Model {
-        let changed = "\(CountWords.grouped(job.done)) of \(CountWords.grouped(job.total))"
+        let isUnfinished = !job.step.isEnd || job.remaining ?? 0 > 0
+        let isDone = job.step == .done && (job.remaining != nil || JobSummary.Import(rawValue: job.kind) == nil)
         return [
             "name": title(job), "path": job.isBackground ? "/orders/" + job.id.text.percentEncoded : "",
-            "status": status(job), "class": !job.step.isEnd ? "tag-warn" : job.step == .done ? "tag-ok" : "",
-            "result": job.step == .listing ? "" : changed + (job.isDryRun ? " would change" : " changed"),
+            "status": status(job, now: site.records.now), "class": isUnfinished ? "tag-warn" : isDone ? "tag-ok" : "",
+            "result": result(job),
             "rejected": job.rejected == 0 ? "" : CountWords.grouped(job.rejected), "actor": job.actor,
             "started": site.timeModel(job.createdAt),
         ]
@@ -59,10 +67,23 @@ struct JobPages: Sendable {
         }
     }
 
-    private static func status(_ job: JobSummary) -> String {
+    private static func status(_ job: JobSummary, now: Timestamp) -> String {
+        guard JobSummary.Import(rawValue: job.kind) != nil else { return job.step.words(isDryRun: job.isDryRun) }
         // Only the client that sends an import knows whether more chunks follow.
-        guard JobSummary.Import(rawValue: job.kind) == nil else { return "rows received" }
-        return job.step.words(isDryRun: job.isDryRun)
+        guard let remaining = job.remaining else { return "rows received" }
+        if remaining == 0 { return "done" }
+        return now < job.updatedAt.adding(milliseconds: batchMilliseconds) ? "running" : "interrupted"
+    }
+
+    private static func result(_ job: JobSummary) -> String {
+        let (done, total) = (CountWords.grouped(job.done), CountWords.grouped(job.total))
+        if let remaining = job.remaining, remaining > 0 {
+            return "\(total) of \(CountWords.grouped(job.total + remaining)) rows processed, \(done) changed"
+        }
+        if job.remaining == nil, JobSummary.Import(rawValue: job.kind) != nil {
+            return "\(total) received, \(done) changed"
+        }
+        return job.step == .listing ? "" : "\(done) of \(total) " + (job.isDryRun ? "would change" : "changed")
     }
 }
 

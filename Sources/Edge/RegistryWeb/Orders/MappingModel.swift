@@ -1,61 +1,83 @@
 import NumberingLists
 
-/// The part of an import form in which the user maps a file's columns and status values.
+/// The part of an import page in which the user reviews how a file's columns, status values and line types are read.
 enum MappingModel {
-    /// Returns `nil` if the form has no table with a header row. The section starts open if it needs attention.
-    static func make<List: MappableList>(_ request: PageRequest, as list: List.Type, hasProblem: Bool) -> Model? {
-        let mapping = (try? TableForm.mapping(request)) ?? ColumnMapping()
-        guard let sketch = TableSketch(Array((request.form.raw("csv") ?? "").utf8), as: list, mapping: mapping) else {
-            return nil
-        }
+    /// If more columns than this are not imported, they are folded away. A PBX's export can have a hundred.
+    private static let shownIgnored = 6
+
+    static func make<List: MappableList>(_ sketch: TableSketch, as _: List.Type, _ form: FormValues) -> Model {
         let fields = List.targets.map { ($0, label($0)) } + [(ColumnMapping.ignore, "Ignore this column")]
-        let states =
-            List.importsAllStates
-            ? ColumnMapping.states.map { ($0, $0 == "available" ? "available (not imported)" : $0) }
-            : [("assigned", "assigned"), (ColumnMapping.skip, "Skip these rows")]
-        let isUsable = { (state: String?) in List.importsAllStates ? state != nil : state == "assigned" }
-        let columns = sketch.columns.map { column -> Model in
-            let automatic = column.recognized.map { "\(label($0)) (recognized)" } ?? "Not recognized"
-            return [
-                "name": column.name, "examples": column.examples.joined(separator: ", "),
-                "choices": choices(column.name, automatic, fields, chosen: request.form.all("column")),
-            ]
+        let menus = sketch.columns.map { column -> (model: Model, isUsed: Bool) in
+            let automatic = column.recognized.map { label($0) + (column.isGuess ? " (guessed)" : "") }
+            var (model, isChosen) = menu("column", column.name, automatic ?? "Not imported", fields, form)
+            model["examples"] = column.examples.joined(separator: ", ")
+            return (model, isChosen || automatic != nil)
         }
-        let statuses = sketch.statuses.map { status -> Model in
-            let automatic =
-                status.recognized.map { "\($0) (\(isUsable($0) ? "recognized" : "rejected"))" } ?? "Not recognized"
-            return [
-                "name": status.value.isEmpty ? "(empty)" : status.value,
-                "choices": choices(status.value, automatic, states, chosen: request.form.all("status")),
-            ]
-        }
-        let isRecognized =
-            sketch.columns.allSatisfy { $0.recognized != nil } && sketch.statuses.allSatisfy { isUsable($0.recognized) }
+        let ignored = menus.filter { !$0.isUsed }
+        let isFolded = ignored.count > shownIgnored && ignored.count < menus.count
+        var groups: [Model] = []
+        if let statuses = sketch.statuses { groups.append(statusGroup(statuses, List.importsAllStates, form)) }
+        if let types = sketch.lineTypes { groups.append(lineTypeGroup(types, form)) }
         return [
-            "columns": columns, "statuses": statuses, "hasStatuses": !statuses.isEmpty,
-            "isOpen": hasProblem || !isRecognized, "isAssignedOnly": !List.importsAllStates,
+            "columns": menus.filter { $0.isUsed || !isFolded }.map(\.model), "isFolded": isFolded,
+            "ignored": ignored.map(\.model), "ignoredCount": "\(ignored.count)", "groups": groups,
         ]
     }
 
-    /// The options of a menu. Each value is a pair such as `usage=state`, and the first option maps nothing.
-    private static func choices(
+    private static func statusGroup(_ statuses: [TableSketch.Value], _ hasAllStates: Bool, _ form: FormValues) -> Model
+    {
+        let states =
+            hasAllStates
+            ? ColumnMapping.states.map { ($0, $0 == "available" ? "available (not imported)" : $0) }
+            : [("assigned", "assigned"), (ColumnMapping.skip, "Skip these rows")]
+        let menus = statuses.map { status -> Model in
+            let automatic = status.recognized.map { hasAllStates || $0 == "assigned" ? $0 : $0 + " (rejected)" }
+            return menu("status", status.value, automatic ?? unknown, states, form).model
+        }
+        return ["id": "statuses", "title": "Status values", "menus": menus, "isAssignedOnly": !hasAllStates]
+    }
+
+    private static func lineTypeGroup(_ values: [TableSketch.Value], _ form: FormValues) -> Model {
+        let types = ColumnMapping.lineTypes.map { ($0, typeLabels[$0] ?? $0.capitalizedFirst) }
+        let menus = values.map { type -> Model in
+            let automatic = types.first { $0.0 == type.recognized }?.1
+            return menu("lineType", type.value, automatic ?? unknown, types, form).model
+        }
+        return ["id": "line-types", "title": "Line types", "menus": menus, "isAssignedOnly": false]
+    }
+
+    /// A menu whose values are pairs such as `usage=state`. The first option maps nothing.
+    private static func menu(
+        _ field: String,
         _ name: String,
         _ automatic: String,
         _ targets: [(name: String, label: String)],
-        chosen: [String]
-    ) -> [Model] {
+        _ form: FormValues
+    ) -> (model: Model, isChosen: Bool) {
         // Browsers change line breaks in form values, and a mapping ignores them anyway.
-        let name = name.filter { !$0.isNewline }
-        return ([("", automatic)] + targets.map { ("\(name)=\($0.name)", $0.label) }).map { value, text in
-            ["value": value, "text": text, "isChosen": !value.isEmpty && chosen.contains(value)]
+        let options = targets.map { (value: name.filter { !$0.isNewline } + "=" + $0.name, text: $0.label) }
+        let chosen = form.all(field).first { value in options.contains { $0.value == value } }
+        let choices = ([(value: "", text: automatic)] + options).map { option -> Model in
+            ["value": option.value, "text": option.text, "isChosen": option.value == chosen]
         }
+        let model: Model = [
+            "input": field, "name": name.isEmpty ? "(empty)" : name, "choices": choices, "examples": "",
+            "isUnknown": automatic == unknown && chosen == nil,
+        ]
+        return (model, chosen != nil)
     }
 
     private static func label(_ target: String) -> String { labels[target] ?? FieldWords.label(target) }
 
+    private static let unknown = "Not recognized"
+
     private static let labels = [
         "number": "Number or range", "from": "First number of a range", "to": "Last number of a range",
-        "count": "Size of a range", "state": "Status", "ported": "Ported (yes or no)", "lnp_type": "LNP type",
-        "download_reason": "NPAC download reason",
+        "count": "Size of a range", "number_part": "Part of the number", "state": "Status",
+        "ported": "Ported (yes or no)", "lnp_type": "LNP type", "download_reason": "NPAC download reason",
+    ]
+
+    private static let typeLabels = [
+        "voip": "VoIP", "tollfree": "Toll-free", "nongeographic": "Non-geographic", "none": "Leave blank",
     ]
 }

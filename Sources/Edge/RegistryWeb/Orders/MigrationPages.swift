@@ -10,20 +10,24 @@ struct MigrationPages: Sendable {
 
     var routes: [PageRoute] {
         [
-            PageRoute(.get, "/take-over", .operation(.takeOverNumber)) { request in form(request) },
+            PageRoute(.get, "/take-over", .operation(.takeOverNumber)) { request in form(TableUpload(request)) },
             PageRoute(.post, "/take-over", .operation(.takeOverNumber), formLimit: TableForm.sizeLimit, handle: take),
         ]
     }
 
-    private func form(_ request: PageRequest, problem: Explanation? = nil, results: Model? = nil) -> Response {
-        var model = TableForm.model(request, as: InventoryList.self, problem: problem, results: results)
+    private func form(_ upload: TableUpload<InventoryList>, problem: Explanation? = nil, results: Model? = nil)
+        -> Response
+    {
+        let request = upload.request
+        var model = upload.model(problem: problem, results: results)
         for name in ["ocn", "source"] { model[name] = request.form[name] ?? "" }
         return request.page("take-over", title: "Inventory migration", model, status: problem?.status ?? .ok)
     }
 
     private func take(_ request: PageRequest) async throws -> Response {
+        let upload = TableUpload<InventoryList>(request)
         do {
-            let table: ListTable<InventoryList> = try TableForm.table(request, example: "number,ocn,state")
+            let table = try upload.table()
             let parser = InventoryParser(
                 table.indexed,
                 ocn: try request.ocn("ocn"),
@@ -36,23 +40,29 @@ struct MigrationPages: Sendable {
                 request.command()
             ).value(request.site)
             if !TableForm.isDryRun(request) {
-                await orders.note(.migration, report.rows, unread: parser.problems.count, try request.command())
+                await orders.note(
+                    .migration,
+                    report.rows,
+                    unread: parser.problems.count,
+                    remaining: upload.remainingRows,
+                    try request.command()
+                )
             }
             var results = TableForm.results(
                 report.rows,
                 parser.problems,
                 nothing: ("available or ported out", parser.notHeld),
                 of: table,
-                request
+                upload
             )
             let balance = Self.balance(parser.rows, report.standing)
             results["balance"] = balance
             results["hasBalance"] = !balance.isEmpty
             results["lacksStatus"] = table.list.lacksStatus
             results["button"] = "Migrate inventory"
-            return form(request, results: results)
+            return form(upload, results: results)
         } catch let explanation as Explanation where !explanation.isUnknown {
-            return form(request, problem: explanation)
+            return form(upload, problem: explanation)
         }
     }
 

@@ -18,62 +18,34 @@ enum TableForm {
     /// is.
     private static let reason = "reason"
 
-    /// Parses the pasted data. `example` is the sample header that the error message shows if the header row is
-    /// missing.
-    static func table<List: NumberingList>(_ request: PageRequest, example: String) throws(Explanation) -> ListTable<
-        List
-    > {
-        let (text, mapping) = (Array((request.form.raw("csv") ?? "").utf8), try mapping(request))
-        // A batch starts in the middle of the file.
-        let firstLine = request.form["firstLine"].flatMap { Int32($0) }.map { max(Int($0), 1) } ?? 1
-        do throws(ListProblem) {
-            return try ListTable(text, firstLine: firstLine, limit: request.records.limits.importRows, mapping: mapping)
-        } catch {
-            if case .table(.noHeading) = error {
-                throw .field("csv", "must have a header row, such as \(example), or have its columns mapped")
-            }
-            throw .field("csv", "can't be read: \(error)")
-        }
-    }
-
-    static func mapping(_ request: PageRequest) throws(Explanation) -> ColumnMapping {
+    /// What the form's menus say, and the `guesses` about other columns.
+    static func mapping(_ request: PageRequest, guesses: [String] = []) throws(Explanation) -> ColumnMapping {
         let pairs = { (name: String) in request.form.all(name).filter { !$0.isEmpty } }
         do {
-            return try ColumnMapping(columns: pairs("column"), states: pairs("status"))
+            let columns = guesses + pairs("column")
+            return try ColumnMapping(columns: columns, states: pairs("status"), lineTypes: pairs("lineType"))
         } catch {
-            throw .field(error.field, "must be selected from the list")
+            let advice = "Nothing was changed. Choose from the menus."
+            throw Explanation(.unprocessableContent, "field", "A choice is not valid.", advice: advice)
         }
     }
 
     /// Whether this is a dry run. Only the button under a preview asks for a real one.
     static func isDryRun(_ request: PageRequest) -> Bool { request.form["run"] != "real" }
 
-    /// The values that the import and migration pages share.
-    static func model<List: MappableList>(
-        _ request: PageRequest,
-        as list: List.Type,
-        problem: Explanation?,
-        results: Model?
-    ) -> Model {
-        var model: Model = ["csv": request.form.raw("csv") ?? "", "part": "\(rowsOfPart)"]
-        model["problem"] = problem.map { AlertModel.make($0) }
-        model["results"] = results
-        model["mapping"] = MappingModel.make(request, as: list, hasProblem: problem != nil)
-        return model
-    }
-
     // MARK: - Results
 
     /// Builds the results. `report` and `problems` refer to the rows of `table.indexed`, and `changed` divides the
     /// changed rows into named counts.
-    static func results<List: NumberingList>(
+    static func results<List: MappableList>(
         _ report: ImportReport,
         _ problems: [ImportReport.RowFailure],
         changed: [(name: String, count: Int)]? = nil,
         nothing: (name: String, count: Int)? = nil,
         of table: ListTable<List>,
-        _ request: PageRequest
+        _ upload: TableUpload<List>
     ) -> Model {
+        let request = upload.request
         let isDryRun = isDryRun(request)
         let problems = (report.problems + problems).sorted { $0.line < $1.line }
         let changed = changed ?? [(isDryRun ? "would change" : "changed", report.changed)]
@@ -81,23 +53,21 @@ enum TableForm {
             changed + [("unchanged", report.unchanged), ("rejected", problems.count)] + (nothing.map { [$0] } ?? [])
         let header = table.list.places.header
         let reasonColumn = header.index(of: reason)
+        let rejections = problems.map { problem in
+            let row = text(without(reasonColumn, table.records[problem.line].fields))
+            return RejectionModel(problem, text: row, in: table.records, request.site)
+        }
+        // The button under a preview submits exactly what was previewed.
+        let own = [FormToken.field, "request", "run", "firstLine", "remaining"]
+        var previewed = request.form.pairs.filter { !own.contains($0.name) && !$0.value.isEmpty }
+        for guess in upload.guesses { previewed.append((name: "column", value: guess)) }
         var model: Model = [
             "isDryRun": isDryRun, "action": request.http.uri.path, "headingLine": "\(table.headingLine ?? 0)",
             "counts": figures(counts), "summary": figures(changed),
-            "problems": problems.map { problem -> Model in
-                let record = table.records[problem.line]
-                return [
-                    "line": "\(record.line)", "detail": detail(problem, table.records, request.site),
-                    "text": text(without(reasonColumn, record.fields)),
-                ]
-            },
+            "problems": rejections.map(\.row), "reasons": RejectionModel.groups(rejections),
             "hasProblems": !problems.isEmpty,
             "head": text(without(reasonColumn, header.columns) + [reason]),
-            // The button under a preview submits exactly what was previewed.
-            "previewed": request.form.pairs.filter {
-                ![FormToken.field, "request", "run", "firstLine"].contains($0.name)
-            }
-            .filter { !$0.value.isEmpty }.map { ["name": $0.name, "value": $0.value] as Model },
+            "previewed": previewed.map { ["name": $0.name, "value": $0.value] as Model },
         ]
         let unused = table.list.unusedColumns
         if !unused.isEmpty { model["unused"] = unused.joined(separator: ", ") }
@@ -110,20 +80,6 @@ enum TableForm {
                 "name": entry.name, "count": "\(entry.count)", "figure": CountWords.grouped(entry.count),
                 "mark": index == counts.count - 1 ? "." : ",",
             ]
-        }
-    }
-
-    private static func detail(_ problem: ImportReport.RowFailure, _ records: [CSVRecord], _ site: Site) -> String {
-        switch problem.reason {
-        case .malformed(let text): return "The row " + text + "."
-        case .duplicate(let index): return "Line \(records[index].line) has the same number."
-        case .rejected(.field(let error)) where error.field == NumberField.state.name && !error.value.isEmpty:
-            return "The status “\(error.value)” \(error.rule)."
-        case .rejected(let refusal):
-            let explanation = Explanation(refusal, site: site)
-            return explanation.title + (explanation.detail.isEmpty ? "" : " " + explanation.detail)
-        case .unknown: return "Outcome unknown. Import the row again."
-        case .unavailable: return "This node could not process the row. Import the row again."
         }
     }
 

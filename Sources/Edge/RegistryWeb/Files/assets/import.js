@@ -30,16 +30,17 @@ const addResults = (sum, part) => {
       if (!same) { known.append(row); continue; }
       const figures = same.querySelectorAll("[data-count]");
       add(figures, row.querySelectorAll("[data-count]"));
-      same.classList.toggle("uneven", figures[0].dataset.count !== figures[1].dataset.count);
+      if (figures.length > 1) same.classList.toggle("uneven", figures[0].dataset.count !== figures[1].dataset.count);
     }
   }
 };
 
-// Adds the status values that first appear in a later batch to the mapping.
-const addStatuses = (sum, part) => {
-  const known = sum?.querySelector("#statuses tbody");
-  for (const row of known ? part.querySelectorAll("#statuses tbody tr") : []) {
-    if (![...known.rows].some(other => other.dataset.key === row.dataset.key)) known.append(row);
+// Adds the status values and line types that first appear in a later batch to the mapping.
+const addValues = (sum, part) => {
+  for (const group of sum?.querySelectorAll("[data-values]") ?? []) {
+    for (const menu of part.querySelectorAll(`#${group.id} > *`)) {
+      if (![...group.children].some(other => other.dataset.key === menu.dataset.key)) group.append(menu);
+    }
   }
 };
 
@@ -53,14 +54,19 @@ const sendInBatches = async (form, run, records, size) => {
   Object.assign(bar, { hidden: false, max: records.length, value: 0 });
   bar.scrollIntoView({ block: "nearest" });
   let results, mapping, head = [], failure;
+  document.getElementById("import-problem").replaceChildren();
+  const count = number => Math.max(0, number).toLocaleString("en-US");
   for (let first = 0; first < records.length && !failure; first += size) {
     const body = new URLSearchParams(values);
     body.set("csv", [...head, ...records.slice(first, first + size)].map(record => record.text).join("\n"));
     body.set("firstLine", records[first].line - (first ? records[head.length].line - 1 : 0));
     body.set("request", values.get("request").slice(0, 50) + "-" + first);
     body.set("run", run);
-    const rows = `${Math.max(0, first - head.length).toLocaleString("en-US")} of ${(records.length - head.length).toLocaleString("en-US")} rows`;
+    body.set("remaining", Math.max(0, records.length - first - size));
+    const rows = `${count(first - head.length)} of ${count(records.length - head.length)} rows`;
     const done = run === "dry" ? `${rows} were checked, and nothing was changed.` : `${rows} are done. It is safe to import the whole file again on another node.`;
+    const state = document.getElementById("import-state");
+    if (state && run !== "dry") state.textContent = state.dataset.progress = first ? `The import has started, and ${rows} are done.` : "The import has started.";
     const { response, text } = await nodeWatch.post(form.getAttribute("action"), body, done);
     const page = new DOMParser().parseFromString(text, "text/html");
     const part = page.getElementById("import-results");
@@ -68,12 +74,20 @@ const sendInBatches = async (form, run, records, size) => {
       [results, mapping] = [part, page.getElementById("import-mapping")];
       // Later batches repeat the title and the header row.
       head = records.filter(record => record.line <= Number(part.dataset.headingLine));
-      if (!response.ok) break;
+      if (!response.ok) {
+        failure = page.querySelector("#import-problem .alert-box");
+        break;
+      }
+      // They also repeat the guesses, so that the whole file is read in one way.
+      const columns = values.getAll("column");
+      for (const { value } of part.querySelectorAll("#import-confirm [name=column]")) if (!columns.includes(value)) values.append("column", value);
     } else if (part && response.ok && uniformStatuses(part) === uniformStatuses(results)) {
       addResults(results, part);
-      addStatuses(mapping, page);
+      addValues(mapping, page);
     } else {
-      const reason = page.querySelector(".alert-box")?.textContent ?? (part && response.ok ? mixedStatuses : "The node refused this batch.");
+      // The node's own advice is about this batch alone.
+      const said = [...page.querySelectorAll("main .alert-box :is(strong, [data-detail])")].map(line => line.textContent).join(" ");
+      const reason = part && response.ok ? mixedStatuses : said || "The node refused this batch.";
       const advice = run === "dry" ? "Nothing was changed." : "The rows before it were imported. It is safe to import the whole file again.";
       failure = element("div", { class: "alert-box", role: "alert" }, `Stopped at line ${records[first].line}. ${advice} ${reason}`);
     }
@@ -86,9 +100,10 @@ const sendInBatches = async (form, run, records, size) => {
   results = document.getElementById("import-results");
   const confirm = results.querySelector("#import-confirm");
   if (confirm && failure) confirm.remove(); else if (confirm) confirm.elements.csv.value = values.get("csv");
-  if (failure) results.prepend(failure);
+  if (failure) document.getElementById("import-problem").append(failure);
+  bar.hidden = true;
   prepareSaving(results);
-  results.scrollIntoView();
+  window.scrollTo(0, 0);
 };
 
 document.addEventListener("submit", async event => {
@@ -103,7 +118,8 @@ document.addEventListener("submit", async event => {
 
 // A preview is only good for the data that was previewed.
 for (const type of ["input", "change"]) {
-  document.getElementById("import-form").addEventListener(type, event => {
+  document.addEventListener(type, event => {
+    if (event.target.form?.id !== "import-form") return;
     document.getElementById("import-confirm")?.remove();
     if (event.target.type === "file") document.getElementById("import-mapping").replaceChildren();
   });

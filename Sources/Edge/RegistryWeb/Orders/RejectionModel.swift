@@ -1,0 +1,60 @@
+import Formats
+import Numbering
+import Registry
+import RegistryHTTP
+
+/// Why a row of an import was rejected.
+struct RejectionModel {
+    /// How many rows are shown for each reason.
+    private static let exampleCount = 3
+
+    /// What the row has in common with all rows that were rejected for the same kind of reason.
+    private let reason: String
+    /// The reason with the row's own values.
+    let detail: String
+    private let line: Int
+    private let text: String
+
+    /// `text` is the row as it is written in the file.
+    init(_ problem: ImportReport.RowFailure, text: String, in records: [CSVRecord], _ site: Site) {
+        (line, self.text) = (records[problem.line].line, text)
+        var particulars: String?
+        switch problem.reason {
+        case .malformed(let text): reason = "The row " + text + "."
+        case .duplicate(let index):
+            reason = "An earlier row has the same number."
+            particulars = "Line \(records[index].line) has the same number."
+        case .rejected(.field(let error)):
+            let label = error.field == NumberField.state.name ? "The status" : FieldWords.label(error.field)
+            // What follows the rule for a number is about the particular number.
+            let rule = error.field == NumberField.number.name ? error.rule.prefix { $0 != ";" } : error.rule[...]
+            reason = "\(label) \(rule)."
+            particulars = label + (error.value.isEmpty ? "" : " “\(error.value)”") + " \(error.rule)."
+        case .rejected(let refusal):
+            let explanation = Explanation(refusal, site: site)
+            reason = Problem(refused: refusal).code.title + "."
+            particulars = explanation.title + (explanation.detail.isEmpty ? "" : " " + explanation.detail)
+        case .unknown: reason = "Outcome unknown. Import the row again."
+        case .unavailable: reason = "This node could not process the row. Import the row again."
+        }
+        detail = particulars ?? reason
+    }
+
+    var row: Model { ["line": "\(line)", "detail": detail, "text": text] }
+
+    /// Groups rows by reason, with the most frequent reason first.
+    static func groups(_ rejections: [RejectionModel]) -> [Model] {
+        Dictionary(grouping: rejections, by: \.reason).values
+            .sorted { ($1.count, $0[0].line) < ($0.count, $1[0].line) }
+            .map { group -> Model in
+                let examples = group.prefix(exampleCount).map { rejection -> Model in
+                    let own = rejection.detail == rejection.reason ? "" : rejection.detail
+                    return ["line": "\(rejection.line)", "text": rejection.text, "detail": own]
+                }
+                return [
+                    "reason": group[0].reason, "count": "\(group.count)", "figure": CountWords.grouped(group.count),
+                    "examples": examples,
+                ]
+            }
+    }
+}

@@ -1,0 +1,68 @@
+import Formats
+import HTTPTypes
+import Numbering
+import NumberingLists
+import Registry
+
+/// The table that was submitted to the import or migration page, with the guesses about its columns.
+struct TableUpload<List: MappableList> {
+    let request: PageRequest
+    let sketch: TableSketch?
+    private let bytes: [UInt8]
+    /// The line at which the table starts in its file. The browser's script sends a large file in batches.
+    private let firstLine: Int
+
+    init(_ request: PageRequest) {
+        self.request = request
+        bytes = Array((request.form.raw("csv") ?? "").utf8)
+        firstLine = request.form["firstLine"].flatMap { Int32($0) }.map { max(Int($0), 1) } ?? 1
+        // Later batches, and the import itself, get the guesses that the first batch of the preview made.
+        let suggests = TableForm.isDryRun(request) && firstLine == 1
+        let mapping = (try? TableForm.mapping(request)) ?? ColumnMapping()
+        sketch = TableSketch(bytes, as: List.self, mapping: mapping, suggests: suggests)
+    }
+
+    var guesses: [String] { sketch?.guesses ?? [] }
+
+    /// How many rows of the file follow this batch.
+    var remainingRows: Int { request.form["remaining"].flatMap { Int32($0) }.map { max(Int($0), 0) } ?? 0 }
+
+    func table() throws(Explanation) -> ListTable<List> {
+        let mapping = try TableForm.mapping(request, guesses: guesses)
+        do throws(ListProblem) {
+            let limit = request.records.limits.importRows
+            return try ListTable(bytes, firstLine: firstLine, limit: limit, mapping: mapping)
+        } catch {
+            throw explanation(of: error)
+        }
+    }
+
+    /// The values that the import and migration pages share.
+    func model(problem: Explanation?, results: Model?) -> Model {
+        var model: Model = ["csv": request.form.raw("csv") ?? "", "part": "\(TableForm.rowsOfPart)"]
+        model["problem"] = problem.map { AlertModel.make($0) }
+        model["results"] = results
+        model["mapping"] = sketch.map { MappingModel.make($0, as: List.self, request.form) }
+        model["isMappingOpen"] = problem != nil || TableForm.isDryRun(request)
+        return model
+    }
+
+    private func explanation(of problem: ListProblem) -> Explanation {
+        var (title, detail) = ("The table can't be read.", problem.description.capitalizedFirst + ".")
+        switch problem {
+        case .table(.noHeading), .heading(NumberColumnList.noColumn, _):
+            title = "Which column has the numbers?"
+            detail =
+                sketch == nil
+                ? "Start the table with a header row, such as number,cnam,type."
+                : "Choose “Number or range” for that column below, then update the preview."
+        case .heading(let error, _):
+            title = "Check the columns below."
+            // The menus call the `state` field Status.
+            detail =
+                "The column \(error.field) \(error.rule.replacing("to state, or to ignore", with: "to Status, or ignore it"))."
+        case .table, .tooManyRows: break
+        }
+        return Explanation(.unprocessableContent, "field", title, detail: detail, advice: "Nothing was changed.")
+    }
+}
