@@ -384,6 +384,9 @@ static const cconsole_file files[] = {
     {"templates/table-mapping.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/table-mapping.mustache"
     , 0}},
+    {"templates/table-menu.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/table-menu.mustache"
+    , 0}},
     {"templates/table-results.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/table-results.mustache"
     , 0}},
