@@ -72,7 +72,11 @@ extension PortQueue {
         var former = timeline.isCut ? own.first?.port : nil
         for record in own {
             guard let port = record.port else { continue }
-            timeline.events += attributed(port.events(after: former, record.provenance), record.provenance, caller)
+            var events = port.events(after: former, record.provenance)
+            if let last = events.indices.last, events[last].cause != nil, port.showsDetails(to: caller) {
+                events[last].remarks = port.details.answer
+            }
+            timeline.events += attributed(events, record.provenance, caller)
             former = port
         }
         // A deadline may have passed that no node has recorded yet.

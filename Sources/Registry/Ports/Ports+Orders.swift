@@ -60,6 +60,7 @@ extension Ports {
         of number: TelephoneNumber,
         _ step: MovePort.Step,
         in order: Identifier,
+        remarks: String? = nil,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<NumberRecord>> {
         let change: ChangePortOrder.Step
@@ -81,7 +82,7 @@ extension Ports {
         // expect version 0, which no order has. The request then fails on the order, but only after the authorization
         // and retry checks have run.
         request.expectedVersion = mismatch == nil ? nil : 0
-        let answer = await changeOrder(order, change, numbers: [number], request)
+        let answer = await changeOrder(order, change, numbers: [number], remarks: remarks, request)
         if let mismatch, case .rejected(.versionMismatch) = answer { return .rejected(mismatch) }
         guard case .done(let changed, _) = answer else { return answer.withoutValue() ?? .unavailable(.noQuorum) }
         // A dry run does not write the port order, so the number's stored record does not reflect this action.

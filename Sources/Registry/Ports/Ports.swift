@@ -186,8 +186,15 @@ public final class Ports: Sendable {
         of number: TelephoneNumber,
         _ step: MovePort.Step,
         details: PortDetails? = nil,
+        remarks typed: String? = nil,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<NumberRecord>> {
+        let remarks: String?
+        do throws(FieldError) {
+            remarks = try PortDetails.text(typed, "remarks", atMost: PortDetails.remarksLength)
+        } catch {
+            return .rejected(.field(error))
+        }
         // Reopening a port must not bypass an OCN's deactivation, so register this command as in progress, as port
         // requests do.
         let generation = records.inFlight.enter()
@@ -195,7 +202,7 @@ public final class Ports: Sendable {
         // The local record only chooses where to try first. An order refuses a number that has left it, and a number's
         // record refuses the step if the number is in an order.
         if let order = orderBook.localNumber(RegisterKeys.key(number), at: records.now)?.boundOrder {
-            return await move(of: number, step, in: order, request)
+            return await move(of: number, step, in: order, remarks: remarks, request)
         }
         var gaining: OCN?
         switch step {
@@ -209,10 +216,11 @@ public final class Ports: Sendable {
         let answer = await records.retryingOnStaleData(about: number) {
             var move = move(of: number, step, to: gaining, request)
             move.details = details
+            move.remarks = remarks
             return await records.run(RegisterKeys.key(number), move.decide)
         }
         guard case .rejected(.portOrdered(let order)) = answer else { return answer }
-        return await move(of: number, step, in: order, request)
+        return await move(of: number, step, in: order, remarks: remarks, request)
     }
 
     /// Returns the reason a port action would be refused according to the local record, if any. The check applies the

@@ -82,7 +82,7 @@ extension ProtobufReader {
 
     mutating func portDetails() throws(WireError) -> PortDetails {
         var reader = try message()
-        var texts = [String?](repeating: nil, count: 5)
+        var texts = [String?](repeating: nil, count: 6)
         while let tag = try reader.tag() {
             switch tag {
             case .bytes(1): texts[0] = try reader.string()
@@ -90,17 +90,20 @@ extension ProtobufReader {
             case .bytes(3): texts[2] = try reader.string()
             case .bytes(4): texts[3] = try reader.string()
             case .bytes(5): texts[4] = try reader.string()
+            case .bytes(6): texts[5] = try reader.string()
             default: try reader.skip(tag)
             }
         }
         do throws(FieldError) {
-            return try PortDetails(
+            var details = try PortDetails(
                 name: texts[0],
                 accountNumber: texts[1],
                 postalCode: texts[2],
                 authorizedOn: texts[3],
                 documentsURL: texts[4]
             )
+            details.answer = try PortDetails.text(texts[5], "answer", atMost: PortDetails.remarksLength)
+            return details
         } catch {
             throw .invalid("port_details." + error.field)
         }

@@ -45,6 +45,7 @@ extension ProtobufWriter {
         string(3, details.postalCode ?? "")
         string(4, details.authorizedOn ?? "")
         string(5, details.documentsURL ?? "")
+        string(6, details.answer ?? "")
     }
 
     mutating func write(_ attempts: PortAttempts) {

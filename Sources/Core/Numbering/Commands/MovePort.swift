@@ -46,6 +46,8 @@ public struct MovePort: Sendable {
     public var calendar: BusinessCalendar
     /// Corrected details for a resubmission. The details that are omitted keep their values.
     public var details: PortDetails?
+    /// The losing carrier's remarks on a rejection or a dispute.
+    public var remarks: String?
 
     public init(
         context: CommandContext,
@@ -71,6 +73,8 @@ public struct MovePort: Sendable {
         digest.combine(step.cause?.rawValue)
         if case .approve(let dueAt) = step { digest.combine(dueAt?.description) }
         details?.combine(into: &digest)
+        // A request without remarks has the same digest as in older releases.
+        if let remarks { digest.combine(remarks) }
         if let answer = context.replay(of: step.operation, digest: digest, in: current) {
             return answer
         }
@@ -240,6 +244,8 @@ public struct MovePort: Sendable {
             postpone(&port, at: time)
         }
         if case .resubmit = step, let details { port.details = details.completed(from: port.details) }
+        // Remarks explain a cause, and end with it.
+        port.details.answer = step.cause == nil ? nil : remarks
         record.port = port
         if let gainingRecord {
             record.gainingRoutingNumber = gainingRecord.routing.routingNumber(for: number)

@@ -12,6 +12,12 @@ public struct PortDetails: Hashable, Sendable {
     public private(set) var authorizedOn: String?
     /// An HTTPS link to the LOA and a recent bill. The registry stores no documents and never follows the link.
     public private(set) var documentsURL: String?
+    /// The losing carrier's remarks on rejecting or disputing a single port. They often quote the details, so they are
+    /// shown and erased with them. A port order has an `answer` of its own.
+    public package(set) var answer: String?
+
+    /// The maximum length of a carrier's remarks.
+    public static let remarksLength = 500
 
     /// An empty set of details.
     public static let none = PortDetails()

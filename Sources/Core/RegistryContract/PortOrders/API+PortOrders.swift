@@ -106,7 +106,7 @@ extension API {
             "The numbers to act on. Defaults to all."
         )
 
-        package static let remarksLength = 500
+        package static let remarksLength = PortDetails.remarksLength
     }
 
     public struct PortOrderRejection: RequestBody {

@@ -83,11 +83,13 @@ extension API {
     public struct PortRejection: RequestBody {
         public static let shape = Shape(Self())
         public let cause = Member.cause(where: \.permitsRejection)
+        public let remarks = Member("remarks", optional: .line(atMost: PortDetails.remarksLength))
     }
 
     public struct PortDispute: RequestBody {
         public static let shape = Shape(Self())
         public let cause = Member.cause(where: \.permitsConflict)
+        public let remarks = Member("remarks", optional: .line(atMost: PortDetails.remarksLength))
     }
 
     public struct PortResubmission: RequestBody {

@@ -25,6 +25,10 @@ extension API {
             "orderReference", optional: .text, "The order's reference. Only the two carriers and administrators see it."
         )
         public let formerCause = Member("formerCause", nullableChoice: PortCause.self)
+        public let answer = Member(
+            "answer", optional: .text,
+            "The losing carrier's remarks on a rejection or dispute. Only the two carriers and administrators see them."
+        )
         public let reversed = Member(
             "reversed", optional: .boolean,
             "True if the port took place and was then reversed. Its state is `cancelled`."

@@ -14,18 +14,22 @@ struct PortController: Controller {
         let api = API.v1.ports
         return [
             Route(api.check, check), Route(api.show, show), Route(api.create, create), Route(api.handOver, handOver),
-            route(api.approve) { .approve(dueAt: $0.dueAt) }, route(api.reject) { .reject($0.cause) },
-            route(api.dispute) { .dispute($0.cause) }, route(api.cancel) { _ in .cancel },
+            route(api.approve) { .approve(dueAt: $0.dueAt) },
+            route(api.reject, remarks: { $0.remarks }) { .reject($0.cause) },
+            route(api.dispute, remarks: { $0.remarks }) { .dispute($0.cause) },
+            route(api.cancel) { _ in .cancel },
             route(api.restore) { _ in .restore }, Route(api.resubmit, resubmit),
         ]
     }
 
     private func route<Input>(
         _ endpoint: PortEndpoints.Step<Input>,
+        remarks: @escaping @Sendable (Model<Input>) -> String? = { _ in nil },
         _ step: @escaping @Sendable (Model<Input>) -> MovePort.Step
     ) -> Route {
         Route(endpoint) { (call, body) throws(Problem) in
-            try reply(await ports.move(of: try call.number(), step(body), try call.command()), to: call)
+            let (number, command) = (try call.number(), try call.command())
+            return try reply(await ports.move(of: number, step(body), remarks: remarks(body), command), to: call)
         }
     }
 

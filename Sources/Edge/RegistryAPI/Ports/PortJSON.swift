@@ -29,6 +29,7 @@ extension JSONWriter {
         member("formerCause", port.formerCause?.rawValue)
         if port.isReversed { member("reversed", true) }
         if port.showsDetails(to: reader), port.details != .none {
+            if let answer = port.details.answer { member("answer", answer) }
             member("name", port.details.name)
             member("accountNumber", port.details.accountNumber)
             member("postalCode", port.details.postalCode)

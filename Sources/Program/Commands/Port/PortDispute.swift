@@ -16,10 +16,16 @@ struct PortDispute: AsyncParsableCommand {
     @Option(help: ArgumentHelp(PortDispute.causes, valueName: "cause"))
     var cause: String
 
+    @Option(help: ArgumentHelp("Remarks for the other carrier.", valueName: "text"))
+    var remarks: String?
+
     /// The allowed causes, which are case-insensitive.
     static let causes = PortCause.sentence(of: PortCause.allCases.filter(\.permitsConflict))
 
     func run() async throws {
-        try await port.run(\.dispute) { $0[text: \.cause] = PortCause.apiName(cause) }
+        try await port.run(\.dispute) {
+            $0[text: \.cause] = PortCause.apiName(cause)
+            $0.remarks = remarks
+        }
     }
 }

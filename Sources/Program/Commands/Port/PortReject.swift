@@ -16,11 +16,17 @@ struct PortReject: AsyncParsableCommand {
     @Option(help: ArgumentHelp(PortReject.causes, valueName: "cause"))
     var cause: String
 
+    @Option(help: ArgumentHelp("Remarks for the other carrier.", valueName: "text"))
+    var remarks: String?
+
     /// The allowed causes, which are case-insensitive.
     static let causes = PortCause.sentence(of: PortCause.allCases.filter(\.permitsRejection))
 
     func run() async throws {
-        try await port.run(\.reject) { $0[text: \.cause] = PortCause.apiName(cause) }
+        try await port.run(\.reject) {
+            $0[text: \.cause] = PortCause.apiName(cause)
+            $0.remarks = remarks
+        }
     }
 }
 
