@@ -8,6 +8,8 @@ public struct NumberActivity: Sendable {
     public let record: NumberRecord
     /// The change's author, as far as the reader may know it.
     public let provenance: Provenance
+    /// The user's action on a port order or a reversal that a node carried out with this change.
+    public let initiator: Provenance?
 }
 
 extension Changes {
@@ -36,7 +38,7 @@ extension Changes {
         let now = records.now
         var end = min(end ?? .max, await records.registers.changes(after: 0, limit: 1).head)
         let oldest = end - min(end, Self.examinedPositions)
-        var found: [NumberActivity] = []
+        var found: [NumberRecord] = []
         while end > oldest {
             let start = end - min(end, Self.positionsAtOnce)
             for entry in await entries(after: start, through: end).reversed() {
@@ -45,13 +47,25 @@ extension Changes {
                     ocn == nil || record.ocn == ocn || record.isLatestChangePortOut(of: ocn)
                 else { continue }
                 guard found.count < limit else {
-                    return .done(Page(items: found, next: entry.position, asOf: now), isReplay: false)
+                    return await page(of: found, next: entry.position, asOf: now, caller)
                 }
-                found.append(NumberActivity(record: record, provenance: records.visible(record.provenance, to: caller)))
+                found.append(record)
             }
             end = start
         }
-        return .done(Page(items: found, next: end > 0 ? end : nil, asOf: now), isReplay: false)
+        return await page(of: found, next: end > 0 ? end : nil, asOf: now, caller)
+    }
+
+    private func page(
+        of found: [NumberRecord],
+        next: UInt64?,
+        asOf now: Timestamp,
+        _ caller: Caller
+    ) async -> Answer<Page<NumberActivity, UInt64>> {
+        let items = zip(found, await records.initiators(of: found, for: caller)).map {
+            NumberActivity(record: $0, provenance: records.visible($0.provenance, to: caller), initiator: $1)
+        }
+        return .done(Page(items: items, next: next, asOf: now), isReplay: false)
     }
 
     /// Returns a short stretch of the replication log. Large records can make it take several pages.

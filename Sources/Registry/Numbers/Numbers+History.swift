@@ -25,12 +25,23 @@ extension Numbers {
             return .done(NumberHistory(entries: [], flaw: nil, next: nil, asOf: records.now), isReplay: false)
         }
         var entries: [HistoryEntry<FieldChange>] = []
+        var versions: [NumberRecord] = []
         let shown = await view(of: key, for: caller)
         var previous = part.base.flatMap { base in base.record.flatMap { shown($0, base.version.number) } }
         for case (let version, let stored?) in part.entries {
             let record = shown(stored, version.number)
-            if let record { entries.append(entry(version, record, after: previous, caller: caller)) }
+            if let record {
+                entries.append(entry(version, record, after: previous, caller: caller))
+                versions.append(record)
+            }
             previous = record
+        }
+        for (index, initiator) in await records.initiators(of: versions, for: caller).enumerated() {
+            entries[index].initiator = initiator
+            // An erasure removes a customer's users from a number's history, and the order must not bring them back.
+            if initiator?.role == .customer, !entries[index].erasure.removed.isEmpty {
+                entries[index].initiator?.actor = Role.customer.words
+            }
         }
         return .done(
             NumberHistory(entries: entries, flaw: part.flaw, next: part.next, asOf: records.now),
@@ -98,7 +109,8 @@ extension Numbers {
             changes: changes,
             hash: version.hash,
             base: version.base,
-            erasure: HistoryErasure(version)
+            erasure: HistoryErasure(version),
+            portOutcome: PortOutcome(of: record)
         )
     }
 }

@@ -11,6 +11,9 @@ public struct HistoryEntry<Change: Sendable>: Sendable {
     /// The hash of the previous version, or `.none` for the first version.
     public let base: ValueHash
     public let erasure: HistoryErasure
+    /// The user's action on a port order or a reversal that a node carried out with this version of a number.
+    public internal(set) var initiator: Provenance?
+    public internal(set) var portOutcome: PortOutcome?
 }
 
 /// A page of a record's versions, oldest first.

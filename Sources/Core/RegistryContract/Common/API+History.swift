@@ -43,6 +43,14 @@ extension API {
         public let role = Member("role", .openChoice(Role.self))
         public let node = Member("node", .count)
         public let operation = Member("operation", .openChoice(Numbering.Operation.self))
+        public let initiator = Member(
+            "initiator", optional: .text, "Who acted on the port order or reversal that a node carried out here."
+        )
+        public let initiatorRole = Member("initiatorRole", optional: .openChoice(Role.self))
+        public let portOutcome = Member(
+            "portOutcome", optional: .openChoice(PortOutcome.self),
+            "What became of the number's port, if the operation doesn't say."
+        )
         public let requestID = Member("requestId", .text)
         public let source = Member("source", optional: .text, "The source of an inventory migration.")
         public let attempt = Member(

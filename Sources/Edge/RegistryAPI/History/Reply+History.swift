@@ -51,6 +51,9 @@ extension Reply<API.History> {
             $0.role = provenance.role
             $0.node = Int(provenance.node)
             $0.operation = provenance.operation
+            $0.initiator = entry.initiator?.actor
+            if let role = entry.initiator?.role { $0.initiatorRole = role }
+            if let outcome = entry.portOutcome { $0.portOutcome = outcome }
             $0.requestID = provenance.requestID.text
             $0.source = provenance.source
             if provenance.trailingAttempts > 0 { $0.attempt = true }

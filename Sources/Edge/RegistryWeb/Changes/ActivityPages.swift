@@ -26,7 +26,8 @@ struct ActivityPages: Sendable {
             "more": page.next.map { "/activity?cursor=\($0)&" + request.query.query(without: ["cursor"]) } ?? "",
             "rows": page.items.map { change -> Model in
                 let record = change.record
-                var row = HistoryModel.event(change.provenance, site)
+                let outcome = PortOutcome(of: record)
+                var row = HistoryModel.event(change.provenance, initiator: change.initiator, outcome: outcome, site)
                 row["number"] = site.numberModel(record.number)
                 row["state"] = site.stateModel(record.effectiveState(at: page.asOf), until: record.stateUntil)
                 row["holder"] = record.ocn == caller.ocn ? "" : record.ocn.map(site.carrier) ?? ""

@@ -57,11 +57,19 @@ struct HistoryPrinter {
         }
         let rows = versions.map { version in
             columns.map { column in
-                guard column == "changes" else { return RecordPrinter.text(version.json[column] ?? .null) }
+                guard column == "changes" else { return RecordPrinter.text(value(column, of: version)) }
                 return changes(version).joined(separator: "; ")
             }
         }
         PrintedRows(columns: columns, rows: rows).write(as: output.format, json: history.json)
+    }
+
+    /// The members that tell a person more than the stored one: who really acted, and what became of a port.
+    private static let clearerMembers = ["actor": "initiator", "role": "initiatorRole", "operation": "portOutcome"]
+
+    private func value(_ column: String, of version: Model<API.HistoryVersion>) -> JSONValue {
+        let clearer = output.format == .table ? Self.clearerMembers[column].flatMap { version.json[$0] } : nil
+        return clearer ?? version.json[column] ?? .null
     }
 
     /// The fields that are set in the first version of every record. They are not listed, because they add nothing to

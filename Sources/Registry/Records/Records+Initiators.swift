@@ -1,0 +1,80 @@
+import Numbering
+import Paxos
+import Replication
+import Wire
+
+/// Finds out who is behind the versions that nodes write to carry out a port order or a reversal. Nothing is stored
+/// for this: the order or the reversal has its own history.
+extension Records {
+    /// How many versions of an order or a reversal are searched.
+    private static let initiatorDepth: UInt64 = 300
+
+    /// Returns, for each version of a number, the user's action that led to it, as far as the reader may know it. The
+    /// entry is `nil` if a user wrote the version directly, or if a deadline caused it.
+    func initiators(of versions: [NumberRecord], for reader: Caller) async -> [Provenance?] {
+        var found = [Provenance?](repeating: nil, count: versions.count)
+        var byOrder: [Identifier: [Int]] = [:]
+        for (index, version) in versions.enumerated() where version.provenance.isByNode {
+            switch version.provenance.operation {
+            case .reversePort: found[index] = await approval(ofReversing: version)
+            case .requestPort, .approvePort, .rejectPort, .cancelPort:
+                if let order = version.port?.order { byOrder[order, default: []].append(index) }
+            default: break
+            }
+        }
+        for (id, indices) in byOrder {
+            var former: PortOrderRecord?
+            await forEachEarlyVersion(of: RegisterKeys.key(portOrder: id)) { (order: PortOrderRecord) in
+                for index in indices where order.takesStep(of: versions[index], after: former) {
+                    // A user's action can also record an earlier deadline, such as an auto-approval.
+                    let isCause = order.provenance.operation == versions[index].provenance.operation
+                    found[index] = isCause ? order.provenance : nil
+                }
+                former = order
+            }
+        }
+        return found.map { $0.flatMap { $0.isByNode ? nil : visible($0, to: reader) } }
+    }
+
+    private func approval(ofReversing version: NumberRecord) async -> Provenance? {
+        guard let port = CompletedPort(version.port) else { return nil }
+        var approval: Provenance?
+        for case let subject? in [.number(version.number), port.order.map(ReversalSubject.order)] {
+            for reversal in await reversals(about: subject).map(\.record)
+            where approval == nil && reversal.port == port && reversal.numbers.contains(version.number) {
+                await forEachEarlyVersion(of: RegisterKeys.key(portReversal: reversal.id)) {
+                    (step: PortReversalRecord) in
+                    if approval == nil, step.state == .approved { approval = step.provenance }
+                }
+            }
+        }
+        return approval
+    }
+
+    private func forEachEarlyVersion<Record: StoredRecord>(of key: RegisterKey, _ body: (Record) -> Void) async {
+        guard let current = registers.local(key)?.version else { return }
+        await forEachVersion(of: key, current, through: Self.initiatorDepth) { (record: Record, _) in body(record) }
+    }
+}
+
+extension PortOrderRecord {
+    /// Whether this version of the order takes the step that a version of one of its numbers copies.
+    fileprivate func takesStep(of version: NumberRecord, after former: PortOrderRecord?) -> Bool {
+        guard let port = version.port else { return false }
+        func isTaken(in order: PortOrderRecord) -> Bool {
+            switch version.provenance.operation {
+            case .requestPort: return order.reschedulings >= port.orderReschedulings
+            case .approvePort: return order.agreed.isSortedAndContains(version.number)
+            default: return order.removals.contains { $0.numbers.isSortedAndContains(version.number) }
+            }
+        }
+        // An earlier due date withdraws an approval, and the next approval is another version of the number.
+        if version.provenance.operation == .approvePort, reschedulings > port.orderReschedulings { return false }
+        return isTaken(in: self) && !(former.map(isTaken) ?? false)
+    }
+}
+
+extension Provenance {
+    /// Whether a node wrote the version as part of its own work.
+    public var isByNode: Bool { actor.hasPrefix("node:") }
+}
