@@ -82,7 +82,7 @@ def desk_tests(demo, person, pages, look=lambda page, name: None):
         losing.open("/ports").fill(q="cobalt").wait(lambda: "q=cobalt" in losing.path, "the search does not run")
         follow(losing, "PO-58").shows("Your customer").shows("Open at files.example")
         losing.fill(cause="account-number-mismatch", remarks="The account ends in 2").tick(NUMBERS[3])
-        losing.press("Reject numbers").shows("1 number rejected")
+        losing.press("Reject numbers").shows("The port of 1 number was rejected")
         inspect(losing, "losing-order")
         losing.press("Approve all numbers")
         follow(gaining.open("/home").shows("1 number to correct"), "PO-58").shows("The account ends in 2")
@@ -90,7 +90,7 @@ def desk_tests(demo, person, pages, look=lambda page, name: None):
         correction = gaining.fill(accountNumber="4712").press("Resubmit numbers").shows("corrects an earlier order").path
         gaining.open(path).shows("Resubmitted in an order for 1 number")
         assert "1 number to correct" not in gaining.open("/home").text
-        losing.open(correction).shows("4712").press("Approve all numbers").shows("1 number approved")
+        losing.open(correction).shows("4712").press("Approve all numbers").shows("The order was approved")
 
     def order_with_pin(gaining, customer):
         pin = demo.call("POST", f"/v1/customers/{customer}/pin", key, {"numbers": NUMBERS[10:13]})["pin"]

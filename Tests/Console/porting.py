@@ -1,5 +1,7 @@
 """Porting in a browser: a subscriber, the carrier that has the number, and the one that gets it."""
 
+import re
+
 from harness import complaints, test
 
 
@@ -35,10 +37,11 @@ def porting_tests(demo, person, pages):
         return pin
 
     def ask(page, number, pin=None):
-        page.open("/ports/request").fill(number=number)
+        page.open("/ports/request?number=" + number)
         if pin:
+            page.wait(lambda: page.driver.switch_to.active_element.get_attribute("name") == "pin", "the PIN has no focus")
             page.fill(pin=pin)
-        page.press("Submit request").shows("Results")
+        page.press("Submit request")
         assert not pin or pin not in page.driver.page_source
         return page
 
@@ -46,10 +49,13 @@ def porting_tests(demo, person, pages):
     def _():
         number = "+12125550160"
         page = subscribe(number)
+        page.driver.execute_cdp_cmd("Emulation.setTimezoneOverride", {"timezoneId": "America/New_York"})
         pin = get_pin(page)
-        other = ask(gaining(), number, pin).shows("ported")
+        assert re.fullmatch(r"\w{3}, \w{3} \d+, \d+:\d\d\s[AP]M ET", page.find("time[data-exact]").text)
+        other = ask(gaining(), number, pin).shows("(212) 555-0160 is now with Telnyx LLC.")
+        assert "Telnyx" in other.find("#route").text and "GUSI" not in other.text
         page.open("/my-number").shows("Telnyx").shows("ported from").shows("Completed")
-        page.open(f"/numbers/{number}/history").shows("Port requested")
+        page.open(f"/numbers/{number}/history").shows("Ported\nby Telnyx")
         other.open("/numbers").shows("(212) 555-0160")
         assert not complaints(page.driver) and not complaints(other.driver)
 
@@ -74,11 +80,12 @@ def porting_tests(demo, person, pages):
         other = ask(gaining(), number).shows("awaiting response")
         page.open("/ports").shows("(212) 555-0162").shows("Response due")
         link = f".port-table a[href='/numbers/{number}/port']"
-        page.click(page.find(link)).fill(cause="not-authorised").press("Reject port").shows("rejected")
-        other.open("/ports").shows("The subscriber did not authorize the port")
-        other.click(other.find(link)).press("Resubmit port")
+        page.click(page.find(link)).fill(cause="not-authorised", remarks="Ann called us")
+        page.press("Reject port").shows("was rejected")
+        other.open("/ports").shows("The subscriber did not authorize the port").shows("Resubmit by")
+        other.click(other.find(link)).shows("Ann called us").press("Resubmit port")
         page.open("/numbers/" + number).shows("Awaiting response").press("Port out now")
-        page.shows("was ported to Telnyx")
+        page.shows("is now with Telnyx")
         other.open("/numbers/" + number).shows("Held by Telnyx")
 
     @test("Several numbers are asked for at once, each with its own answer")

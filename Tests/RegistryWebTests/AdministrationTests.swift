@@ -55,7 +55,9 @@ struct AdministrationTests {
     func invitation() async throws {
         let web = try await WebFixture()
         let page = try await web.post("/people", as: .ocnManager, ["mail": "new@test.example", "name": "New"]).text
-        #expect(page.contains("/register?name=new%40test.example</code>") && page.contains("until Feb 3, 2026"))
+        #expect(
+            page.contains("/register?name=new%40test.example</code>") && page.contains(">Tue, Feb 3, 12:00 PM UTC<")
+        )
     }
 
     @Test("Inviting another carrier's user says what to do, but not whose user it is")

@@ -208,7 +208,7 @@ struct PortDeskTests {
         #expect(try await web.ask(.get, "/home", as: .customer).location == "/my-numbers")
         #expect(
             try await web.post("/ports/request", as: .subscriber, ["number": "\(WebFixture.number)", "ocn": "Telnyx"])
-                .status == 200
+                .status == 303
         )
         let subscribers = try await page("/home", as: .subscriber)
         #expect(subscribers.contains("The subscriber asked to port this number") && subscribers.contains("Stop port"))

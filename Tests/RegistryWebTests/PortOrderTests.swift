@@ -21,7 +21,7 @@ struct PortOrderTests {
         let check = try await web.post("/port-orders/new", as: .systemAdministrator, fields)
         #expect(check.status == 200 && check.text.contains("2 numbers can be ported"), "\(check.text)")
         // By the clocks where the numbers are.
-        #expect(check.text.contains("Sat, Feb 7, 2026, 10:00 PM ET"))
+        #expect(check.text.contains("Sat, Feb 7, 10:00 PM ET"))
         fields["run"] = "real"
         let placed = try await web.post("/port-orders/new", as: .systemAdministrator, fields)
         let path = try #require(placed.location)

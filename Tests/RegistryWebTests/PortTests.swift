@@ -70,7 +70,8 @@ struct PortTests {
             as: .systemAdministrator,
             ["number": WebFixture.number.description, "pin": text, "ocn": "073H"]
         )
-        #expect(asked.status == 200 || asked.status == 422)
+        // An empty field is a request without a PIN.
+        #expect(asked.status == (text.isEmpty ? 303 : 422))
         if text.utf8.count > 4 {
             #expect(!set.text.contains(text) && !asked.text.contains(text))
         }

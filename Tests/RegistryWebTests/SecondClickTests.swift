@@ -26,7 +26,7 @@ struct SecondClickTests {
         }
         #expect(try await !port(web))
         let fresh = try await web.post(Self.path, as: .systemAdministrator, typed.filter { $0.key != "pin" })
-        #expect(fresh.text.contains("awaiting response"))
+        #expect(fresh.notice.contains("is awaiting a response"))
         #expect(try await port(web))
     }
 

@@ -21,6 +21,8 @@ public struct PendingPort: Sendable {
     /// An opaque ID for the pending port, which is the same on every node.
     public let id: String
     public let gaining: OCN
+    /// Whether the numbers are in a port order.
+    public let isOrder: Bool
     /// The numbers, in ascending order.
     public private(set) var numbers: [TelephoneNumber] = []
     /// How many of the numbers will be ported without any further approval.
@@ -35,6 +37,7 @@ public struct PendingPort: Sendable {
     init(_ port: NumberPort, of customer: CustomerID, canStop: Bool) {
         id = Self.id(of: port, customer)
         gaining = port.gaining
+        isOrder = port.order != nil
         dueAt = port.dueAt
         lastDueAt = port.dueAt
         self.canStop = canStop

@@ -79,13 +79,21 @@ extension NumberRecord {
             obstacles.append(state == .aging ? .aging(until: record.stateUntil ?? .latest) : .state(state))
         }
         if let gaining, gaining == record.ocn {
-            obstacles.append(
-                .field(FieldError(field: "ocn", value: gaining.description, rule: "must not be the current carrier"))
-            )
+            obstacles.append(.field(FieldError(portingTo: gaining)))
         }
         let locks = record.locks.intersection(Self.portLocks)
         if !locks.isEmpty { obstacles.append(.portLocked(locks)) }
         if let port = record.port, port.isOpen { obstacles.append(.portPending(since: port.requestedAt)) }
         return obstacles
     }
+}
+
+extension FieldError {
+    /// The error for a port to the carrier that already has the number.
+    fileprivate init(portingTo holder: OCN) {
+        self.init(field: "ocn", value: holder.description, rule: "must not be the current carrier")
+    }
+
+    /// The number's carrier, if the error is that a port was requested to that same carrier.
+    package var currentCarrier: OCN? { OCN(value).flatMap { self == FieldError(portingTo: $0) ? $0 : nil } }
 }

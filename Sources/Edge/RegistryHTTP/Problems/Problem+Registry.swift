@@ -176,6 +176,7 @@ extension Problem {
                 """
             )
         }
+        self.refusal = refusal
     }
 
     /// Creates the problem for an invalid value or an unknown field.

@@ -14,6 +14,8 @@ public struct Problem: Error, Sendable {
     public var members: [JSONValue.Member]
     /// The validation rule that was violated, so that the console can describe the error with its own field labels.
     package var fieldError: FieldError?
+    /// The registry's refusal, if any, which the console words for its own users.
+    package var refusal: Numbering.Refusal?
     /// The earliest time that a retry can succeed, if known.
     package var retryAt: Timestamp?
     /// Additional response headers.

@@ -67,10 +67,10 @@ struct AreaCodePages: Sendable {
             var command = try request.command()
             command.expectedVersion = command.expectedVersion ?? 0
             let start = ContinuousClock.now
-            let entry = try await areaCodes.put(code, draft, command).value(request.site)
+            let entry = try await areaCodes.put(code, draft, command).value(request.site, adding: "This area code")
             return request.redirect(
                 "/area-codes/\(code)",
-                notice: "Added.|" + DecisionWords.make(entry.version, start, request.site)
+                notice: "Area code \(code.digits) was added.|" + DecisionWords.make(entry.version, start, request.site)
             )
         } catch let explanation as Explanation where !explanation.isUnknown {
             return try list(request, problem: explanation)
@@ -138,7 +138,8 @@ struct AreaCodePages: Sendable {
                 request.site
             )
             let text =
-                entry.record.deactivation == nil ? "Saved." : "Deactivation is waiting for every node to confirm."
+                entry.record.deactivation == nil
+                ? "Your changes were saved." : "The area code closes as soon as every node has confirmed."
             return request.redirect(
                 "/area-codes/\(code)",
                 notice: text + "|" + DecisionWords.make(entry.version, start, request.site)

@@ -28,9 +28,10 @@ enum CustomerOverviewModel {
 
     private static func banner(_ port: PendingPort, _ site: Site) -> Model {
         let count = port.numbers.count
-        let gaining = site.records.tables.company(of: port.gaining) ?? site.carrier(port.gaining)
+        let gaining = site.company(port.gaining)
         let zone = port.numbers.first.map { site.ports.calendar(of: $0).zone } ?? .utc
-        let (first, last) = (TimeWords.dueDate(port.dueAt, zone), TimeWords.dueDate(port.lastDueAt, zone))
+        let words = port.isOrder ? site.clock : site.deadline
+        let (first, last) = (words(port.dueAt, zone), words(port.lastDueAt, zone))
         let when = first == last ? "on \(first)" : "between \(first) and \(last)"
         let subject = "\(CountWords.grouped(count)) of your numbers"
         var text =

@@ -32,105 +32,48 @@ package struct Explanation: Error, Sendable {
         self.advice = advice
     }
 
+    /// The title and the detail as one text, for a table cell.
+    var sentence: String { detail.isEmpty ? title : title + " " + detail }
+
     /// An invalid form field and the rule that its value breaks.
     static func field(_ name: String, _ rule: String) -> Explanation {
-        var explanation = Explanation(
-            .unprocessableContent,
-            "field",
-            "Check the \(FieldWords.label(name)) field.",
-            detail: FieldWords.label(name) + " " + rule + ".",
-            advice: "Nothing was changed."
-        )
+        let title = "\(FieldWords.label(name)) \(rule)".asSentence
+        var explanation = Explanation(.unprocessableContent, "field", title, advice: "Nothing was changed.")
         explanation.field = name
         return explanation
     }
 
-    /// Explains an API problem.
+    /// Explains an API problem. The API's texts speak of records, headers and quorums, so many are replaced.
     init(_ problem: Problem) {
-        self.init(problem.code.status, problem.code.rawValue, problem.code.title + ".")
-        detail = problem.detail.capitalizedFirst + (problem.detail.hasSuffix(".") ? "" : ".")
+        self.init(problem.code.status, problem.code.rawValue, problem.code.title + ".", advice: "Nothing was changed.")
+        detail = problem.detail.capitalizedFirst.asSentence
         for member in problem.members where member.name == "field" {
             if case .string(let name) = member.value { field = name }
         }
-        if let error = problem.fieldError { detail = "\(FieldWords.label(error.field)) \(error.rule)." }
+        if let error = problem.fieldError { say(Self.field(error.field, error.rule).title) }
         switch problem.code {
         case .unknownOutcome:
             isUnknown = true
-            title = "We can't confirm yet whether this change was saved."
-            detail = ""
+            say("We can't confirm yet whether this change was saved.")
             advice = "Checking …"
         case .noQuorum, .overloaded, .diskFull, .clockOff, .noStorage, .stopping, .notReady:
+            say("The registry can't do this right now.", title)
             advice = "Nothing was changed. Try again in a moment, or use another node."
-        case .wrongPIN: title = "Incorrect PIN for this number."
         case .rateLimited: advice = "Nothing was changed. Wait a minute, then try again."
         case .versionMismatch:
-            title = "This record changed after you opened it."
+            say("This record changed after you opened it.")
             advice = "Nothing was changed. Review the current values and your entries, then submit again."
-        default: advice = "Nothing was changed."
+        case .noSuchResource: say("We couldn't find that.", "It may have been removed, or its name or ID is mistyped.")
+        case .exists: say("This has already been added.", "Look for it in the list.")
+        case .requestIDReused: say("This form was already used for another change.", "Reload the page and try again.")
+        default: break
         }
     }
 
-    /// Explains a refusal by the registry.
-    init(_ refusal: Refusal, site: Site) {
-        self.init(Problem(refused: refusal))
-        let now = site.records.now
-        switch refusal {
-        case .taken(let holder, let since):
-            title = "Taken by \(site.carrier(holder)) \(TimeWords.ago(since, now: now))."
-            detail = ""
-            advice = "Nothing was changed."
-        case .reserved(let until):
-            title = "The number is already reserved until \(TimeWords.date(until))."
-        case .aging(let until):
-            title = "The number was disconnected and is aging until \(TimeWords.date(until))."
-        case .blockHeldBy(let holder):
-            title = "The number is in a block held by \(site.carrier(holder))."
-            detail = "Only that carrier can allocate numbers from the block."
-        case .lockedOut(let until), .rateLimited(let until):
-            detail = "Try again \(TimeWords.ahead(until, now: now))."
-        case .rule(let violation):
-            title = "The numbering plan does not allow this number."
-            detail = violation.detail.capitalizedFirst + " (rule \(violation.rule.rawValue))."
-        case .wrongCredentials:
-            title = "Incorrect email, phone number or password."
-            detail = "Check what you entered and try again."
-            advice = "Five wrong passwords in a row temporarily lock the account."
-        case .passkeyNeeded:
-            title = "Your role requires a passkey."
-            detail = "Use the console's login page."
-        case .identityProviderNeeded:
-            title = "Your company requires single sign-on."
-            detail = "Choose “Log in with your company” on the login page."
-        case .wrongCode:
-            title = "That code is not valid."
-            detail = "A code can be used only once, and expires after 10 minutes or five attempts."
-            advice = "Request a new code."
-        case .wrongPIN(let left):
-            title = "Incorrect PIN for this number."
-            detail = "The PIN may be mistyped, already used or expired. The subscriber can generate a new PIN."
-            advice =
-                left > 0
-                ? "Not ported. \(left) more wrong \(left == 1 ? "PIN" : "PINs") will block PIN ports for one hour."
-                : "Not ported. Five wrong PINs block PIN ports of this number for one hour."
-        case .portLocked(let locks):
-            title = "This number has a port lock."
-            detail = LockWords.texts(locks).joined(separator: ". ") + "."
-            advice = "Nothing was changed. The party that set the lock must remove it first."
-        case .portPending(let since):
-            title = "This number has a pending port, requested \(TimeWords.ago(since, now: now))."
-        case .portOrdered:
-            title = "The number is part of a pending port order."
-            detail = "Stop or cancel the number's port first."
-        case .portState(let state):
-            title = "The port's status does not allow this action."
-            detail = "Current status: \(PortWords.state(state))."
-        case .portTooEarly(let until):
-            title = "It's too early for this action. Try again \(TimeWords.ahead(until, now: now))."
-        case .portTooLate(let since): title = "The deadline passed on \(TimeWords.exact(since))."
-        case .notHolder: title = "Only the number's holder can do this."
-        case .denied: title = "You don't have permission to do this."
-        default: break
-        }
+    /// Replaces the title and the detail.
+    mutating func say(_ title: String, _ detail: String = "") {
+        self.title = title
+        self.detail = detail
     }
 
     static let notFound = Explanation(
@@ -143,20 +86,31 @@ package struct Explanation: Error, Sendable {
 }
 
 extension Answer {
-    /// Returns the value, or throws the explanation of the failure.
-    func value(_ site: Site) throws(Explanation) -> Value {
+    /// Returns the value, or throws the explanation of the failure. See `Explanation` for `reader` and `zone`.
+    func value(_ site: Site, reader: Caller? = nil, zone: CivilZone = .utc) throws(Explanation) -> Value {
         switch self {
         case .done(let value, _): return value
-        case .rejected(let refusal): throw Explanation(refusal, site: site)
+        case .rejected(let refusal): throw Explanation(refusal, site: site, reader: reader, zone: zone)
         case .unknown: throw Explanation(Problem(.unknownOutcome))
         case .unavailable(let reason): throw Explanation(Problem(untried: reason))
         case .unreadable: throw Explanation(Problem(.unreadable))
         }
     }
+
+    /// Like `value`, for a form that adds a record by expecting version 0. `name` starts a sentence.
+    func value(_ site: Site, adding name: String) throws(Explanation) -> Value {
+        guard case .rejected(.versionMismatch(let current)) = self else { return try value(site) }
+        var explanation = Explanation(.versionMismatch(current: current), site: site)
+        explanation.say("\(name) is already in the registry.", "Open it from the list to change it.")
+        explanation.advice = "Nothing was changed."
+        throw explanation
+    }
 }
 
 extension String {
     var capitalizedFirst: String { prefix(1).uppercased() + dropFirst() }
+    /// The text with a period, unless it already ends a sentence, as `Acme Inc.` does.
+    var asSentence: String { last == "." || last == "?" ? self : self + "." }
     var lowercasedFirst: String {
         // Keep acronyms such as OCN and PIN uppercase.
         dropFirst().first?.isUppercase == true ? self : prefix(1).lowercased() + dropFirst()

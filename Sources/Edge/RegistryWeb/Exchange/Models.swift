@@ -9,6 +9,9 @@ extension Site {
         records.tables.company(of: ocn).map { "\($0) (\(ocn))" } ?? "OCN \(ocn)"
     }
 
+    /// A carrier's name alone, for sentences.
+    func company(_ ocn: OCN) -> String { records.tables.company(of: ocn) ?? "OCN \(ocn)" }
+
     func carrierModel(_ ocn: OCN?) -> Model? {
         guard let ocn else { return nil }
         return ["ocn": ocn.description, "company": records.tables.company(of: ocn) ?? "not in the table"]
@@ -34,7 +37,7 @@ extension Site {
     func timeModel(_ time: Timestamp) -> Model {
         [
             "iso": time.description, "ago": TimeWords.distance(time, now: records.now),
-            "exact": TimeWords.exact(time), "date": TimeWords.date(time),
+            "exact": clock(time, .utc), "date": TimeWords.date(time),
             "left": TimeWords.left(time, now: records.now),
         ]
     }

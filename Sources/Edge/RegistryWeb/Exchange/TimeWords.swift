@@ -1,4 +1,5 @@
 import Numbering
+import Registry
 import Replication
 
 /// Formats relative and absolute times.
@@ -47,71 +48,28 @@ enum TimeWords {
         }
     }
 
-    private static let months = [
-        "January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November",
-        "December",
-    ]
-
     /// The date in UTC, such as `Mar 12, 2026`.
-    static func date(_ time: Timestamp) -> String {
-        let text = time.description
-        let parts = text.prefix(10).split(separator: "-").compactMap { Int($0) }
-        guard parts.count == 3 else { return text }
-        return "\(months[parts[1] - 1].prefix(3)) \(parts[2]), \(parts[0])"
+    static func date(_ time: Timestamp) -> String { CivilZone.utc.day(time, showsYear: true) }
+
+    /// The date and time in UTC with the year, such as `Thu, Mar 12, 2026, 12:00 PM UTC`.
+    static func exact(_ time: Timestamp) -> String { CivilZone.utc.words(time, showsYear: true) }
+}
+
+extension Site {
+    /// Formats a time, such as `Sat, Jan 9, 10:00 PM ET`. A port's times are in its number's zone, so that they read
+    /// the same for every party. The year appears only if the time is more than half a year away.
+    func clock(_ time: Timestamp, _ zone: CivilZone) -> String {
+        let now = records.now
+        return zone.words(time, showsYear: time < now.adding(days: -183) || time > now.adding(days: 183))
     }
 
-    /// The weekday names, starting with Thursday because January 1, 1970 was a Thursday.
-    private static let weekdays = [
-        "Thursday", "Friday", "Saturday", "Sunday", "Monday", "Tuesday", "Wednesday",
-    ]
-
-    /// The local date and time, such as `Sat, Jan 16, 2027, 10:00 PM ET`.
-    static func clock(_ time: Timestamp, _ zone: CivilZone) -> String {
-        let reading = zone.reading(time)
-        return "\(weekday(reading)), \(date(reading)), \(timeOfDay(reading)) \(abbreviation(of: zone, at: time))"
+    /// Formats the RFC 3339 times in a text that was written for programs.
+    func replacingTimestamps(in text: String, _ zone: CivilZone) -> String {
+        text.replacing(/\d{4}-\d\d-\d\dT[\d:.]+Z/) { match in
+            Timestamp(match.output).map { clock($0, zone) } ?? String(match.output)
+        }
     }
 
-    /// Like `clock`, but shows midnight as 11:59 PM on the previous day. If midnight were shown as 12:00 AM, readers
-    /// might think that they have one more day to respond.
-    static func deadline(_ time: Timestamp, _ zone: CivilZone) -> String {
-        let isMidnight = zone.reading(time).millisecondsSinceEpoch % 86_400_000 == 0
-        return clock(isMidnight ? time.adding(milliseconds: -60_000) : time, zone)
-    }
-
-    private static let zoneAbbreviations = [
-        "America/Halifax": "AT", "America/New_York": "ET", "America/Chicago": "CT", "America/Denver": "MT",
-        "America/Los_Angeles": "PT",
-    ]
-
-    /// A due date in the number's time zone, such as `Sat, Jan 9, 10:00 PM ET`.
-    static func dueDate(_ time: Timestamp, _ zone: CivilZone) -> String {
-        let reading = zone.reading(time)
-        let day = date(reading).prefix { $0 != "," }
-        return "\(weekday(reading)), \(day), \(timeOfDay(reading)) \(abbreviation(of: zone, at: time))"
-    }
-
-    private static func weekday(_ reading: Timestamp) -> Substring {
-        weekdays[Int(reading.millisecondsSinceEpoch / 86_400_000 % 7)].prefix(3)
-    }
-
-    private static func timeOfDay(_ reading: Timestamp, showsSeconds: Bool = false) -> String {
-        let hour = Int(reading.millisecondsSinceEpoch / 3_600_000 % 24)
-        let rest = reading.description.dropFirst(13).prefix(showsSeconds ? 6 : 3)
-        return "\((hour + 11) % 12 + 1)\(rest) \(hour < 12 ? "AM" : "PM")"
-    }
-
-    private static func abbreviation(of zone: CivilZone, at time: Timestamp) -> String {
-        let short = zoneAbbreviations[zone.name] ?? name(of: zone)
-        return zone.distinguishingOffset(at: time).map { "\(short) (UTC\($0))" } ?? short
-    }
-
-    /// A zone's name, such as `New York time`. A zone without a city keeps its identifier.
-    static func name(of zone: CivilZone) -> String {
-        zone.name.split(separator: "/").dropFirst().last.map { $0.replacing("_", with: " ") + " time" } ?? zone.name
-    }
-
-    /// Formats an exact time in UTC, such as `Mar 12, 2026, 12:00:03 PM UTC`.
-    static func exact(_ time: Timestamp) -> String {
-        "\(date(time)), \(timeOfDay(time, showsSeconds: true)) UTC"
-    }
+    /// Like `clock`, but shows the end of a business day as 11:59 PM.
+    func deadline(_ time: Timestamp, _ zone: CivilZone) -> String { clock(zone.lastMinute(before: time), zone) }
 }

@@ -122,7 +122,10 @@ struct HookPages: Sendable {
         let id = try request.parameter("id")
         let delivery = try await send(id).value(request.site)
         let answer = delivery.answer.map { ": " + $0.replacing("|", with: " ") } ?? ""
-        return request.redirect("/hooks/" + id.percentEncoded, notice: "The event is \(delivery.state)\(answer)")
+        return request.redirect(
+            "/hooks/" + id.percentEncoded,
+            notice: "The event is \(delivery.state)\(answer)".asSentence
+        )
     }
 
     private static func model(_ hook: HookRecord, _ failing: Set<String>, _ site: Site) -> Model {

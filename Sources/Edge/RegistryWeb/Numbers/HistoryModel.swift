@@ -3,16 +3,22 @@ import Registry
 
 /// A record's versions as a timeline, newest first.
 enum HistoryModel {
+    /// The fields that are folded away, because they mean nothing to most readers.
+    private static let internals: Set<NumberField> = [.id, .gusi, .number, .createdAt]
+
     static func make(_ history: NumberHistory, _ site: Site, limit: Int) -> [Model] {
         history.entries.reversed().prefix(limit).map { entry in
             var model = frame(entry, site)
-            model["changes"] = entry.changes.map { change -> Model in
+            func row(_ change: FieldChange) -> Model {
                 [
                     "field": change.field.name, "label": FieldWords.label(change.field.name),
-                    "old": shown(change.old), "new": shown(change.new), "hasOld": change.old != nil,
-                    "hasNew": change.new != nil, "isSecret": change.field.access == .secret,
+                    "old": shown(change.old, of: change.field, site), "new": shown(change.new, of: change.field, site),
+                    "hasOld": change.old != nil, "hasNew": change.new != nil,
+                    "isSecret": change.field.access == .secret,
                 ]
             }
+            model["changes"] = entry.changes.filter { !internals.contains($0.field) }.map(row)
+            model["internals"] = entry.changes.filter { internals.contains($0.field) && $0.new != nil }.map(row)
             return model
         }
     }
@@ -32,20 +38,22 @@ enum HistoryModel {
     }
 
     private static func frame<Change>(_ entry: HistoryEntry<Change>, _ site: Site) -> Model {
-        var model = event(entry.provenance, site)
+        var model = event(entry.provenance, initiator: entry.initiator, outcome: entry.portOutcome, site)
         model["version"] = "\(entry.version)"
         if let sentence = entry.erasure.sentence { model["erasure"] = sentence }
         return model
     }
 
-    /// Who did what, and when.
-    static func event(_ provenance: Provenance, _ site: Site) -> Model {
-        // A node is the actor for expirations and for changes that result from a port order.
-        let isOwn = provenance.actor.hasPrefix("node:")
+    /// Who did what, and when. `initiator` is the user's action that a node carried out, if any.
+    static func event(_ provenance: Provenance, initiator: Provenance?, outcome: PortOutcome?, _ site: Site) -> Model {
+        let author = initiator ?? provenance
+        let isOwn = author.isByNode
+        // The staff of another carrier appear as that carrier.
+        let carrier = author.actor.hasPrefix("OCN ") ? OCN(author.actor.dropping(prefix: "OCN ")) : nil
         var model: Model = [
-            "operation": provenance.operation.eventName,
-            "actor": isOwn ? "the registry" : provenance.actor,
-            "role": isOwn || provenance.actor == provenance.role.words ? "" : provenance.role.words,
+            "operation": outcome?.eventName ?? provenance.operation.eventName,
+            "actor": isOwn ? "the registry" : carrier.map(site.carrier) ?? author.actor,
+            "role": isOwn || author.actor == author.role.words ? "" : author.role.words,
             "node": "n\(provenance.node)", "time": site.timeModel(provenance.time),
             "requestID": provenance.requestID.text,
         ]
@@ -58,6 +66,14 @@ enum HistoryModel {
         return model
     }
 
+    private static func shown(_ text: String?, of field: NumberField, _ site: Site) -> String {
+        switch field {
+        case .stateUntil, .createdAt: site.replacingTimestamps(in: text ?? "", .utc)
+        case .ocn, .portedFrom, .originalOCN: text.flatMap { OCN($0) }.map(site.carrier) ?? ""
+        default: shown(text)
+        }
+    }
+
     private static func shown(_ text: String?) -> String {
         guard let text else { return "" }
         return text.count > 160 ? text.prefix(160) + "…" : text
@@ -67,13 +83,25 @@ enum HistoryModel {
     static func chain<Change>(_ history: RecordHistory<Change>) -> Model {
         let text: String
         switch history.flaw {
-        case nil: text = "Chain verified: each version contains the hash of the previous one."
+        case nil: text = "Chain verified: no change is missing or altered."
         case .missing(let version): text = "Version \(version) was not found on any reachable node."
         case .wrongHash(let version): text = "Version \(version) does not match its hash."
         case .brokenChain(let version): text = "Version \(version) does not link to the previous version."
         case .unreadable(let version): text = "Version \(version) can't be read by this node."
         }
         return ["isWhole": history.flaw == nil, "text": text]
+    }
+}
+
+extension PortOutcome {
+    fileprivate var eventName: String {
+        switch self {
+        case .ported: "Ported"
+        case .autoApproved: "Port auto-approved"
+        case .rescheduled: "Port rescheduled"
+        case .expired: "Port expired"
+        case .stopped: "Port stopped"
+        }
     }
 }
 

@@ -67,9 +67,12 @@ struct NumberActionPages: Sendable {
             let start = ContinuousClock.now
             do {
                 let entry = try await change(request, number).value(request.site)
+                // A system administrator allocates numbers to carriers.
+                let other = operation == .allocateNumber && request.caller?.ocn == nil ? entry.record.ocn : nil
+                let text = other.map { "The number was allocated to \(request.site.company($0))".asSentence } ?? done
                 return request.redirect(
                     "/numbers/\(number)",
-                    notice: done + "|" + DecisionWords.make(entry.version, start, request.site)
+                    notice: text + "|" + DecisionWords.make(entry.version, start, request.site)
                 )
             } catch var explanation as Explanation where !explanation.isUnknown {
                 if explanation.code == "taken" { explanation.takenNumber = number }

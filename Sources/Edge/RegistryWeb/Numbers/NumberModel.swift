@@ -25,7 +25,13 @@ struct NumberModel {
             "isPublic": request.caller == nil,
         ]
         if let carrier = site.carrierModel(record.ocn) { model["carrier"] = carrier }
-        if let heldSince { model["since"] = site.timeModel(heldSince) }
+        let route = site.records.route(of: record)
+        if let carrier = route.carrier {
+            model["route"] =
+                ["to": site.carrier(carrier), "lrn": route.lrn.map(site.configuration.national) ?? ""] as Model
+        }
+        let zone = site.ports.calendar(of: record.number).zone
+        if let heldSince { model["since"] = ["date": zone.day(heldSince, showsYear: true)] as Model }
         if let from = site.carrierModel(record.portedFrom) { model["portedFrom"] = from }
         if let block = BlockPrefix.thousandsBlock(of: record.number), request.may(.listHoldings, record.resource) {
             model["block"] = block.description
@@ -160,6 +166,7 @@ struct NumberModel {
             guard !rows.isEmpty else { return nil }
             return [
                 "title": group.title, "rows": rows, "isFolded": group.title == "Billing" || group.title == "Record",
+                "isRecord": group.title == "Record",
             ]
         }
     }
@@ -196,7 +203,7 @@ struct NumberModel {
     private func input(_ field: NumberField, _ value: String) -> Model {
         var model: Model = [
             "name": field.name, "label": FieldWords.label(field.name), "help": FieldWords.help(field.name),
-            "value": value, "problem": problem?.field == field.name ? problem?.detail ?? "" : "",
+            "value": value, "problem": problem?.field == field.name ? problem?.sentence ?? "" : "",
             "isInvalid": problem?.field == field.name,
             "picksCustomer": field == .customer, "picksCarrier": field == .altSPID,
             "isChecked": field != .customer && field != .altSPID,

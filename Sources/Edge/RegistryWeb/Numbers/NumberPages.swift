@@ -107,7 +107,7 @@ struct NumberPages: Sendable {
             ).value(request.site)
             return request.redirect(
                 "/numbers/\(number)",
-                notice: "Saved.|" + DecisionWords.make(entry.version, start, request.site)
+                notice: "Your changes were saved.|" + DecisionWords.make(entry.version, start, request.site)
             )
         } catch let explanation as Explanation where !explanation.isUnknown {
             return try await show(request, problem: explanation)
@@ -128,7 +128,7 @@ struct NumberPages: Sendable {
     }
 }
 
-/// The details shown after each change: the version, the deciding node and the latency.
+/// The details that are folded away under a notice: the version, the deciding node and the latency.
 enum DecisionWords {
     static func make(_ version: UInt64, _ start: ContinuousClock.Instant, _ site: Site) -> String {
         let status = site.records.status

@@ -52,7 +52,7 @@ enum PortReversalModel {
                 case .reversalWithdrawn: "Withdrawn by"
                 default: "Decided by"
                 }
-            return ["label": label, "who": words.who(event), "clock": TimeWords.clock(event.time, zone)]
+            return ["label": label, "who": words.who(event), "clock": site.clock(event.time, zone)]
         }
     }
 
@@ -85,7 +85,7 @@ enum PortReversalModel {
         model["subjectPath"] = reversal.subject.map(path(of:)) ?? ""
         model["ported"] = site.timeModel(reversal.port.portedAt)
         model["cause"] = reversal.cause.sentence
-        model["respondBy"] = TimeWords.deadline(reversal.respondBy, zone(of: reversal, site))
+        model["respondBy"] = site.deadline(reversal.respondBy, zone(of: reversal, site))
         model["respondent"] = reversal.respondent.map(site.carrier) ?? ""
         model["isOpen"] = state == .requested
         model["isWorking"] = state == .approved

@@ -63,7 +63,7 @@ struct NumberPortPages: Sendable {
     }
 
     private func clearPIN(_ request: PageRequest) async throws -> Response {
-        try await change(request, done: "PIN cleared.") { number in
+        try await change(request, done: "The PIN no longer works.") { number in
             await ports.clearPIN(of: number, try request.command())
         }
     }
@@ -78,7 +78,8 @@ struct NumberPortPages: Sendable {
         PageRoute(.post, Self.root + "/port/" + verb, .operation(operation)) { request in
             try await change(request) { number in
                 let details = operation == .resubmitPort ? try request.portDetails() : nil
-                return await ports.move(of: number, try step(request), details: details, try request.command())
+                let (step, remarks) = (try step(request), request.form["remarks"])
+                return await ports.move(of: number, step, details: details, remarks: remarks, try request.command())
             }
         }
     }
@@ -104,28 +105,17 @@ struct NumberPortPages: Sendable {
         _ change: (TelephoneNumber) async throws -> Answer<Versioned<NumberRecord>>
     ) async throws -> Response {
         let number = try request.number()
-        let start = ContinuousClock.now
         let isOnPortPage = request.form["next"] == SinglePortPages.path(number)
         do {
-            let entry = try await change(number).value(request.site)
-            let text = done ?? Self.notice(entry.record, request.site)
+            let zone = ports.calendar(of: number).zone
+            let port = try await change(number).value(request.site, reader: request.caller, zone: zone).record.port
             return request.redirect(
                 afterPortChange: isOnPortPage ? SinglePortPages.path(number) : "/numbers/\(number)",
-                notice: text + "|" + DecisionWords.make(entry.version, start, request.site)
+                notice: done ?? port.map { PortWords.result(of: $0, number, request.site) } ?? "The number has no port."
             )
         } catch let explanation as Explanation where !explanation.isUnknown {
             if isOnPortPage { return try await portPage.show(request, problem: explanation) }
             return try await page.show(request, problem: explanation)
-        }
-    }
-
-    private static func notice(_ record: NumberRecord, _ site: Site) -> String {
-        let number = site.configuration.national(record.number)
-        guard let port = record.port else { return "\(number): done." }
-        return switch port.state {
-        case .completed: "\(number) was ported to \(site.carrier(port.gaining))."
-        case .cancelled: "The port of \(number) was canceled."
-        default: "\(number): \(PortWords.state(port.state).lowercasedFirst)."
         }
     }
 }

@@ -40,6 +40,7 @@ struct PortModel {
         if port.showsDetails(to: request.caller) {
             if let order = port.order { model["orderPath"] = "/port-orders/" + order.uuid }
             model["csr"] = PortDetailsModel.facts(port.details)
+            model["answer"] = port.cause == nil ? "" : port.details.answer ?? ""
         }
         if port.order == nil, PageRoute.admits(request.caller, .operation(.listPorts)) {
             model["deskPath"] = SinglePortPages.path(record.number)
@@ -86,25 +87,28 @@ struct PortModel {
         let text =
             switch port.state {
             case .requested: "Response due"
-            case .conflict: "Expires"
-            default: "Ports"
+            case .conflict: "Expires on"
+            default: "Ports on"
             }
         let start = port.changedAt.millisecondsSinceEpoch
         let whole = Double(end.millisecondsSinceEpoch) - Double(start)
         let passed = Double(request.now.millisecondsSinceEpoch) - Double(start)
         let percent = whole > 0 ? min(100, max(0, Int(passed * 100 / whole))) : 100
         return [
-            "what": text, "at": site.timeModel(end), "percent": "\(percent)",
+            "what": text, "at": site.timeModel(shown(end)), "percent": "\(percent)",
             "clock": clock(end),
             "isNear": end.millisecondsSinceEpoch < request.now.adding(milliseconds: 7_200_000).millisecondsSinceEpoch,
         ]
     }
 
-    /// Formats a time in the number's time zone.
-    private func clock(_ time: Timestamp) -> String {
-        let zone = site.ports.calendar(of: record.number).zone
-        return PortWords.time(time, isExact: port.order != nil && time == port.dueAt, zone)
+    private var zone: CivilZone { site.ports.calendar(of: record.number).zone }
+
+    /// The time to show for an upcoming step.
+    private func shown(_ time: Timestamp) -> Timestamp {
+        port.order != nil && time == port.dueAt ? time : zone.lastMinute(before: time)
     }
+
+    private func clock(_ time: Timestamp) -> String { site.clock(shown(time), zone) }
 
     /// The past and upcoming steps, in order.
     private var steps: [Model] {
@@ -117,7 +121,7 @@ struct PortModel {
         }
         switch port.state {
         case .requested:
-            if let respondBy = port.respondBy { steps.append(step("next", "Response due", respondBy)) }
+            if let respondBy = port.responseDeadline { steps.append(step("next", "Response due", respondBy)) }
             steps.append(step("later", "Ports if approved", port.dueAt))
         case .cooling, .approved: steps.append(step("next", "Ports", port.dueAt))
         case .conflict:
@@ -135,9 +139,10 @@ struct PortModel {
     }
 
     private func step(_ kind: String, _ text: String, _ time: Timestamp) -> Model {
-        [
-            "kind": kind, "stepText": text, "at": site.timeModel(time),
-            "clock": kind == "next" || kind == "later" ? clock(time) : "",
+        let isAhead = kind == "next" || kind == "later"
+        return [
+            "kind": kind, "stepText": text, "at": site.timeModel(isAhead ? shown(time) : time),
+            "clock": isAhead ? clock(time) : "",
         ]
     }
 
@@ -161,6 +166,10 @@ struct PortModel {
             "canRestore": permits(.restore), "canResubmit": !isOwnPage && permits(.resubmit),
             "cancelText": isOwn ? "Stop port" : "Cancel port",
         ]
+        // A refused form keeps its remarks.
+        for verb in ["reject", "dispute"] {
+            model[verb + "Remarks"] = request.ownAddress.hasSuffix(verb) ? request.form["remarks"] ?? "" : ""
+        }
         if port.state == .conflict, let caller = request.caller,
             case .portTooEarly(let until) = request.site.ports.refusal(
                 ofPortStep: .resubmit,
@@ -168,7 +177,7 @@ struct PortModel {
                 caller: caller
             )
         {
-            model["resubmitFrom"] = site.timeModel(until)
+            model["resubmitFrom"] = clock(until)
         }
         model["hasChoices"] =
             ["canApprove", "canReject", "canDispute", "canCancel", "canRestore", "canResubmit"]

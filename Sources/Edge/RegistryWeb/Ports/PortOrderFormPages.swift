@@ -47,13 +47,13 @@ struct PortOrderFormPages: Sendable {
             let isPlaced = (run == "real" || confirmsCheck) && !wasEdited && (unread.isEmpty || draft.leavesOut)
             let command = try request.command()
             let answer = isPlaced ? await portOrders.place(draft, command) : await portOrders.check(draft, command)
-            let report = try answer.value(request.site)
+            let report = try answer.value(request.site, zone: zone)
             if let order = report.order?.record {
                 let notice = "Port order submitted for \(PortOrderModel.count(order.count))."
                 return request.redirect(afterPortChange: "/port-orders/" + order.id.uuid, notice: notice)
             }
             var results = results(report, unread, request)
-            results["moves"] = TimeWords.clock(draft.dueAt, zone)
+            results["moves"] = request.site.clock(draft.dueAt, zone)
             results["hasPIN"] = draft.pin != nil
             results["wasEdited"] = wasEdited
             return await form(request, ["results": results, "checked": fingerprint])
@@ -68,7 +68,8 @@ struct PortOrderFormPages: Sendable {
             guard let obstacles = report.obstacles[number] else { return nil }
             return [
                 "number": request.site.numberModel(number), "outcome": "not portable", "class": "tag-bad",
-                "detail": obstacles.map { Explanation($0, site: request.site).title }.joined(separator: " "),
+                "detail": obstacles.map { Explanation($0, site: request.site, reader: request.caller).title }
+                    .joined(separator: " "),
             ]
         }
         let free = report.numbers.filter { report.obstacles[$0] == nil }

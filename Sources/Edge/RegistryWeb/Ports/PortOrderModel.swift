@@ -18,14 +18,14 @@ struct PortOrderModel {
             "id": order.id.uuid, "path": "/port-orders/" + order.id.uuid, "title": title,
             "stateText": PortWords.state(order.state), "tag": PortWords.tag(order.state.portState),
             "gaining": site.carrierModel(order.gaining) ?? [:], "losing": site.carrierModel(order.losing) ?? [:],
-            "due": TimeWords.clock(order.dueAt, zone), "dueTime": site.timeModel(order.dueAt),
+            "due": site.clock(order.dueAt, zone), "dueTime": site.timeModel(order.dueAt),
             "reference": order.reference ?? "", "remarks": order.remarks ?? "", "answer": order.answer ?? "",
             "isOpen": order.state.isOpen, "hasPIN": order.pin != nil,
         ]
         if order.state == .requested {
             model["isLate"] = order.dueAt < request.now.adding(days: 1)
             model["waitsFor"] = isForVisitor ? "you" : site.carrier(order.losing)
-            model["respondBy"] = TimeWords.deadline(min(order.respondBy, order.closesAt), zone)
+            model["respondBy"] = site.deadline(min(order.respondBy, order.closesAt), zone)
             model["silence"] = PortWords.silence(ofOrder: order.silence)
             model["unanswered"] = Self.count(order.asked.count)
         }
@@ -82,9 +82,10 @@ struct PortOrderModel {
         }
         model["isLosing"] = isForVisitor
         model["latestDays"] = CountWords.counted(site.ports.policy.otherDays, "business day")
-        model["zone"] = TimeWords.name(of: zone)
+        model["zone"] = zone.longName
         model["dueValue"] = request.form.raw("due") ?? String(zone.reading(order.dueAt).description.prefix(16))
         model["csv"] = request.form.raw("csv") ?? ""
+        model["typedRemarks"] = request.form["remarks"] ?? ""
         model["isAll"] = request.form.flag("all")
         model["token"] = request.formToken
         model["request"] = request.records.identifiers.requestID().text
@@ -100,12 +101,15 @@ struct PortOrderModel {
         // The rules treat waiting and approved numbers differently, so ask about one of each.
         let samples = [order.asked.first, order.agreed.first].compactMap(\.self)
         let causes = PortCause.allCases.filter { cause in samples.contains { allows(.reject(cause), [$0]) } }
+        let commonCauses = causes.filter { cause in samples.allSatisfy { allows(.reject(cause), [$0]) } }
         let (canApprove, canCancel) = (allows(.approve), allows(.cancel))
         return [
             "canApprove": canApprove, "canReject": !causes.isEmpty, "canCancel": canCancel,
             "canPick": canApprove || canCancel || !causes.isEmpty,
             // A visitor who can choose any other due date can also postpone by a minute.
             "canMove": allows(.move(to: order.dueAt.adding(milliseconds: 60_000))),
+            "canRejectAll": !commonCauses.isEmpty,
+            "commonCauses": Choices.model(commonCauses.map { ($0.rawValue, PortWords.cause($0)) }, chosen: nil),
             "causes": Choices.model(causes.map { ($0.rawValue, PortWords.cause($0)) }, chosen: request.form["cause"]),
         ]
     }
@@ -137,7 +141,7 @@ struct PortOrderModel {
         switch order.state {
         case .placing: "The numbers are being added. The order will then be sent to the losing carrier."
         case .approved:
-            "The numbers port automatically. The order can be changed until \(TimeWords.clock(order.closesAt, zone))."
+            "The numbers port automatically. The order can be changed until \(site.clock(order.closesAt, zone))."
         case .moving: "The numbers port automatically. The order can no longer be stopped."
         case .requested, .completed, .rejected, .cancelled, .expired: ""
         }

@@ -24,7 +24,7 @@ struct PortOrderPages: Sendable {
                 }
                 return .reject(cause)
             },
-            step("cancel", .cancelPort, "removed from the order") { _, _ in .cancel },
+            step("cancel", .cancelPort, "canceled") { _, _ in .cancel },
             step("move", .listPorts, "rescheduled") { request, zone in
                 .move(to: try request.dueAt(in: zone))
             },
@@ -83,7 +83,7 @@ struct PortOrderPages: Sendable {
         let id = try Self.id(request)
         return try await request.failing({ try await show(request, problem: $0) }) {
             _ = try await queue.dismiss(.order(id), request.command()).value(request.site)
-            let notice = "Dismissed. The failed numbers no longer ask for attention."
+            let notice = "The failed numbers were dismissed, and no longer need attention."
             return request.redirect(afterPortChange: "/port-orders/" + id.uuid, notice: notice)
         }
     }
@@ -101,16 +101,17 @@ struct PortOrderPages: Sendable {
                 let order = try await portOrders.show(id, caller: request.person()).value(request.site).record
                 let numbers = try Self.picked(request, mayBeAll: verb == "approve" || verb == "move")
                 let remarks = request.form["remarks"].flatMap { $0.isEmpty ? nil : String($0.prefix(500)) }
+                let zone = portOrders.zone(of: order)
                 let answer = await portOrders.change(
                     id,
-                    try read(request, portOrders.zone(of: order)),
+                    try read(request, zone),
                     numbers: numbers,
                     remarks: remarks,
                     try request.command()
                 )
-                _ = try answer.value(request.site)
-                let count = PortOrderModel.count(numbers?.count ?? order.count)
-                return request.redirect(afterPortChange: "/port-orders/" + id.uuid, notice: "\(count) \(done).")
+                _ = try answer.value(request.site, zone: zone)
+                let subject = numbers.map { "The port of " + PortOrderModel.count($0.count) } ?? "The order"
+                return request.redirect(afterPortChange: "/port-orders/" + id.uuid, notice: "\(subject) was \(done).")
             } catch let explanation as Explanation where !explanation.isUnknown {
                 return try await show(request, problem: explanation)
             }

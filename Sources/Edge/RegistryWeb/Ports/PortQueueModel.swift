@@ -55,6 +55,9 @@ struct PortQueueModel {
 
     private mutating func row(_ entry: PortEntry) -> Model {
         let zone = zone(of: entry)
+        func shown(_ time: Timestamp) -> Timestamp {
+            entry.isOrder && time == entry.dueAt ? time : zone.lastMinute(before: time)
+        }
         let first = entry.numbers.first.map { site.configuration.national($0) } ?? ""
         let size = PortOrderModel.count(entry.count, of: entry.numbers.count)
         var row: Model = [
@@ -63,8 +66,7 @@ struct PortQueueModel {
             "direction": direction(of: entry), "other": other(in: entry),
             "customerName": entry.customerName ?? entry.details.name ?? "",
             "stateText": PortWords.state(entry.state), "tag": PortWords.tag(entry.state), "task": task(of: entry),
-            "due": entry.state.isOpen || entry.state == .completed
-                ? PortWords.time(entry.dueAt, isExact: entry.isOrder, zone) : "",
+            "due": entry.state.isOpen || entry.state == .completed ? site.clock(shown(entry.dueAt), zone) : "",
             "updated": site.timeModel(entry.changedAt),
         ]
         if entry.isReversed { row["stateText"] = "Reversed" }
@@ -75,8 +77,8 @@ struct PortQueueModel {
         if let deadline = entry.deadline {
             row["deadline"] =
                 [
-                    "what": deadlineName(of: entry), "at": site.timeModel(deadline),
-                    "clock": PortWords.time(deadline, isExact: entry.isOrder && deadline == entry.dueAt, zone),
+                    "what": deadlineName(of: entry), "day": zone.day(shown(deadline)),
+                    "clock": site.clock(shown(deadline), zone),
                     "isNear": entry.task != nil && deadline < request.now.adding(days: 1),
                 ] as Model
         }
@@ -89,7 +91,7 @@ struct PortQueueModel {
 
     private func other(in entry: PortEntry) -> String {
         func name(_ ocn: OCN?) -> String {
-            ocn.map { site.records.tables.company(of: $0) ?? "OCN \($0)" } ?? "no carrier"
+            ocn.map(site.company) ?? "no carrier"
         }
         guard let ocn else { return "\(name(entry.losing)) → \(name(entry.gaining))" }
         return ocn == entry.gaining ? "from " + name(entry.losing) : "to " + name(entry.gaining)
@@ -121,8 +123,8 @@ struct PortQueueModel {
     }
 
     private func deadlineName(of entry: PortEntry) -> String {
-        if entry.task == .correct { return "Resubmit" }
-        return entry.state == .requested ? "Response due" : entry.state == .conflict ? "Expires" : "Ports"
+        if entry.task == .correct { return "Resubmit by" }
+        return entry.state == .requested ? "Response due" : entry.state == .conflict ? "Expires on" : "Ports on"
     }
 }
 

@@ -22,8 +22,7 @@ struct PortRequestPages: Sendable {
     {
         let form = request.form
         // The first result is that of the number field. A number whose port was filed is not offered again.
-        var isFiled = false
-        if form["number"] != nil, case .port? = results?.first?.outcome { isFiled = true }
+        let isFiled = form["number"] != nil && results?.first?.port != nil
         // Never echo a PIN, even to the user who entered it.
         var model: Model = [
             "numberText": isFiled ? "" : form["number"] ?? request.query["number"] ?? "", "ocn": form["ocn"] ?? "",
@@ -36,6 +35,7 @@ struct PortRequestPages: Sendable {
         if request.caller?.role == .subscriber { model["own"] = request.caller?.number?.description ?? "" }
         if let problem { model["problem"] = AlertModel.make(problem) }
         if let results { model["results"] = self.model(results, request) }
+        model["isFinished"] = results?.allSatisfy { $0.port != nil } ?? false
         return request.page("port-request", title: "Port numbers", model, status: problem?.status ?? .ok)
     }
 
@@ -52,7 +52,11 @@ struct PortRequestPages: Sendable {
                 try request.command()
             )
             request.site.portQueue.noteChange(by: try request.person())
-            return form(request, results: results)
+            guard results.count == 1, request.form["number"] != nil else { return form(request, results: results) }
+            guard let port = results[0].port, let number = TelephoneNumber(e164: results[0].number) else {
+                return form(request, problem: results[0].explanation(request))
+            }
+            return request.redirect("/numbers/\(number)", notice: PortWords.result(of: port, number, request.site))
         } catch let explanation as Explanation {
             return form(request, problem: explanation)
         }
@@ -100,51 +104,53 @@ struct PortRequestPages: Sendable {
     // MARK: - Results
 
     private func model(_ results: [PortBatch.Result], _ request: PageRequest) -> Model {
-        let rows = results.map { row($0, request) }
-        var counts: [String: Int] = [:]
-        for row in rows { counts[row["outcome"] as? String ?? "", default: 0] += 1 }
-        return [
-            "rows": rows,
-            "counts": counts.sorted { $0.key < $1.key }.map { ["name": $0.key, "count": "\($0.value)"] as Model },
+        let ports = results.compactMap(\.port)
+        let ported = ports.count { $0.state == .completed }
+        let unknown = results.count { $0.explanation(request)?.isUnknown ?? false }
+        let parts = [
+            (ported, "was ported", "were ported"), (ports.count - ported, "is waiting to port", "are waiting to port"),
+            (unknown, "has no result yet", "have no result yet"),
+            (results.count - ports.count - unknown, "could not be ported", "could not be ported"),
         ]
+        let sentences = parts.filter { $0.0 > 0 }.map { "\(PortOrderModel.count($0)) \($0 == 1 ? $1 : $2)." }
+        return ["rows": results.map { row($0, request) }, "summary": sentences.joined(separator: " ")]
     }
 
     private func row(_ result: PortBatch.Result, _ request: PageRequest) -> Model {
         var row: Model = [:]
-        if let number = TelephoneNumber(e164: result.number) {
+        let number = TelephoneNumber(e164: result.number)
+        if let number {
             row["number"] = request.site.numberModel(number)
         } else {
             row["text"] = FieldError(field: "", value: result.number, rule: "").value
         }
-        switch result.outcome {
-        case .port(let port):
+        if let port = result.port, let number {
             row["outcome"] = port.state == .completed ? "ported" : PortWords.state(port.state).lowercasedFirst
             row["class"] = PortWords.tag(port.state)
-            row["detail"] = detail(port, TelephoneNumber(e164: result.number), request)
-        case .problem(let problem):
-            let explanation = Explanation(problem)
+            row["detail"] = PortWords.result(of: port, number, request.site)
+        } else if let explanation = result.explanation(request) {
             row["outcome"] = explanation.isUnknown ? "outcome unknown" : "not submitted"
             row["class"] = explanation.isUnknown ? "tag-warn" : "tag-bad"
-            row["detail"] =
-                explanation.isUnknown
-                ? "Check the number's page in a moment, or submit the same form again."
-                : explanation.title + (explanation.detail.isEmpty ? "" : " " + explanation.detail)
+            row["detail"] = explanation.isUnknown ? explanation.advice : explanation.sentence
         }
         return row
     }
+}
 
-    private func detail(_ port: NumberPort, _ number: TelephoneNumber?, _ request: PageRequest) -> String {
-        let now = request.now
-        switch port.state {
-        case .cooling: return "The number ports \(TimeWords.ahead(port.dueAt, now: now)) unless it is stopped."
-        case .requested:
-            guard let respondBy = port.respondBy, let number else { return "The losing carrier must respond." }
-            let losing = port.losing.map { request.site.carrier($0) } ?? "The losing carrier"
-            let due = TimeWords.deadline(respondBy, request.site.ports.calendar(of: number).zone)
-            return "\(losing) must respond by \(due); \(PortWords.silence(port.silence))."
-        case .approved: return "The number ports \(TimeWords.ahead(port.dueAt, now: now))."
-        default: return ""
+extension PortBatch.Result {
+    fileprivate var port: NumberPort? {
+        if case .port(let port) = outcome { port } else { nil }
+    }
+
+    /// Why the port was not filed, or `nil` if it was.
+    fileprivate func explanation(_ request: PageRequest) -> Explanation? {
+        guard case .problem(let problem) = outcome else { return nil }
+        var explanation =
+            problem.refusal.map { Explanation($0, site: request.site, reader: request.caller) } ?? Explanation(problem)
+        if explanation.isUnknown {
+            explanation.advice = "Check the number's page in a moment, or submit the same form again."
         }
+        return explanation
     }
 }
 

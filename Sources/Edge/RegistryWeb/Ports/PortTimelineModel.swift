@@ -11,7 +11,7 @@ struct PortTimelineModel {
     func model(_ timeline: PortTimeline) -> Model {
         let events = timeline.events.map { event -> Model in
             [
-                "what": what(event), "who": who(event), "clock": TimeWords.clock(event.time, zone),
+                "what": what(event), "who": who(event), "clock": site.clock(event.time, zone),
                 "at": site.timeModel(event.time), "why": why(event),
                 "said": event.remarks ?? "",
             ]
@@ -29,7 +29,7 @@ struct PortTimelineModel {
             case .cancelled: event.party == .subscriber ? "stopped" : "canceled"
             case .restored: "cancellation undone"
             case .resubmitted: "resubmitted"
-            case .rescheduled(let dueAt): "rescheduled to " + TimeWords.clock(dueAt, zone)
+            case .rescheduled(let dueAt): "rescheduled to " + site.clock(dueAt, zone)
             case .expired: "expired"
             case .completed: "ported"
             case .reversed: "reversed"

@@ -79,10 +79,27 @@ package enum PortWords {
         return cause.map { Self.cause($0) } ?? "Stopped by the subscriber or customer"
     }
 
-    /// Formats a port's time. An order's due date is exact. Any other midnight is the end of a business day, and is
-    /// shown as 11:59 PM of that day.
-    static func time(_ time: Timestamp, isExact: Bool, _ zone: CivilZone) -> String {
-        isExact ? TimeWords.clock(time, zone) : TimeWords.deadline(time, zone)
+    /// What has become of a number's port, as a sentence for the user who just acted on it.
+    static func result(of port: NumberPort, _ number: TelephoneNumber, _ site: Site) -> String {
+        let (name, gaining) = (site.configuration.national(number), site.company(port.gaining))
+        let losing = port.losing.map(site.company) ?? "The current carrier"
+        let zone = site.ports.calendar(of: number).zone
+        let due = site.clock(port.order == nil ? zone.lastMinute(before: port.dueAt) : port.dueAt, zone)
+        let text =
+            switch port.state {
+            case .completed: "\(name) is now with \(gaining)"
+            case .cooling: "\(name) ports to \(gaining) on \(due), unless the port is stopped before then"
+            case .requested:
+                "The port of \(name) is awaiting a response. \(losing) has until "
+                    + "\(site.deadline(port.responseDeadline ?? port.dueAt, zone)); \(silence(port.silence))"
+            case .approved: "The port is approved. \(name) ports to \(gaining) on \(due)"
+            case .conflict: "The port of \(name) is on hold until the dispute is resolved"
+            case .rejected: "The port of \(name) was rejected"
+            case .cancelled: "The port of \(name) was canceled"
+            case .expired: "The port of \(name) has expired"
+            case .idle: "\(name) has no port"
+            }
+        return text.asSentence
     }
 
     /// A warning if this carrier has entered wrong PINs or is temporarily blocked, and otherwise an empty text.
@@ -112,5 +129,12 @@ package enum PortWords {
         case .approves: "otherwise the port is auto-approved"
         case .refuses: "otherwise the request expires"
         }
+    }
+}
+
+extension NumberPort {
+    /// The time by which the losing carrier must respond. An order that is due soon closes before the usual deadline.
+    var responseDeadline: Timestamp? {
+        respondBy.map { order == nil ? $0 : min($0, dueAt.adding(milliseconds: -PortOrderRecord.cutoff)) }
     }
 }

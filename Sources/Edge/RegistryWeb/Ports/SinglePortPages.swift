@@ -67,7 +67,7 @@ struct SinglePortPages: Sendable {
         try await request.failing({ try await show(request, problem: $0) }) {
             let number = try request.number()
             _ = try await queue.dismiss(.number(number), request.command()).value(request.site)
-            return request.redirect(afterPortChange: Self.path(number), notice: "Dismissed. The port is closed.")
+            return request.redirect(afterPortChange: Self.path(number), notice: "The port was dismissed.")
         }
     }
 }

@@ -22,7 +22,7 @@ const svg = (name, attributes = {}, text) => {
 const ahead = Date.parse(document.body.dataset.now) - Date.now() || 0;
 const now = () => Date.now() + ahead;
 
-// Times are relative. Hovering shows the exact time in the browser's language and time zone.
+// Times are relative unless they are marked `data-exact`. Hovering shows the exact time.
 const length = seconds => {
   for (const [limit, unit, name] of [[60, 1, "s"], [3600, 60, "min"], [86400, 3600, "h"], [86400 * 60, 86400, "d"]]) {
     if (seconds < limit) return Math.floor(seconds / unit) + " " + name;
@@ -41,12 +41,20 @@ const left = milliseconds => {
 const countDown = root => {
   for (const time of root.querySelectorAll("time[data-countdown]")) time.textContent = left(new Date(time.dateTime) - now());
 };
-const exact = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "long" });
+// The node's format, such as Mon, Dec 28, 11:59 PM ET, in the browser's language and time zone.
+const exact = at => {
+  const year = Math.abs(at - now()) > 183 * 86400000 ? "numeric" : undefined;
+  const parts = { weekday: "short", month: "short", day: "numeric", year, hour: "numeric", minute: "2-digit" };
+  const text = at.toLocaleString(undefined, { ...parts, timeZoneName: "shortGeneric" });
+  // UTC has no generic name.
+  return text.includes("GMT") ? at.toLocaleString(undefined, { ...parts, timeZoneName: "short" }) : text;
+};
 const tellTimes = root => {
   for (const time of root.querySelectorAll("time[datetime]")) {
     const at = new Date(time.dateTime);
     if (isNaN(at)) continue;
-    time.title = exact.format(at) + " (" + time.dateTime + ")";
+    if ("exact" in time.dataset) { time.textContent = exact(at); continue; }
+    time.title = exact(at);
     if ("countdown" in time.dataset) continue;
     const passed = now() - at;
     time.textContent = passed > -1000 ? ago(passed) : "in " + length(-passed / 1000);
@@ -137,13 +145,14 @@ const prepareChecks = root => {
 const prepareProblems = () => {
   for (const alert of document.querySelectorAll("[data-problem]")) {
     const name = CSS.escape(alert.dataset.problem);
-    const fields = [...document.querySelectorAll(`main form[method=post] :is([name="${name}"], [data-field~="${name}"]):not([type=hidden])`)];
+    // A refused rejection comes back in the form below an order's numbers, which must not lead to rejecting all of them.
+    const fields = [...document.querySelectorAll(`main form[method=post] :is([name="${name}"], [data-field~="${name}"]):not([type=hidden], #reject-order *)`)];
     const input = fields.find(field => field.form.getAttribute("action") === location.pathname) ?? fields[0];
     if (!input) continue;
     input.closest("details")?.setAttribute("open", "");
     input.setAttribute("aria-invalid", "true");
     if (!["checkbox", "radio"].includes(input.type)) {
-      const hint = element("div", { class: "check-problem", id: "field-problem" }, alert.querySelector("[data-detail]")?.textContent ?? "");
+      const hint = element("div", { class: "check-problem", id: "field-problem" }, (alert.querySelector("[data-detail]") ?? alert.querySelector("strong")).textContent);
       input.insertAdjacentElement("afterend", hint);
       input.setAttribute("aria-describedby", hint.id);
       input.addEventListener("input", () => { hint.remove(); input.removeAttribute("aria-invalid"); }, { once: true });
@@ -218,7 +227,7 @@ const prepareQuestions = root => {
       if (!confirm && !losses.length) { submit(); return; }
       const verb = (!confirm && submitter?.textContent.trim()) || confirmTitle || "Continue";
       const dialog = element("dialog", { "aria-labelledby": "dialog-title" });
-      const cancel = element("button", { type: "button", class: "btn btn-outline" }, "Cancel");
+      const cancel = element("button", { type: "button", class: "btn btn-outline" }, verb.startsWith("Cancel") ? "Go back" : "Cancel");
       const go = element("button", { type: "button", class: "btn btn-accent" }, verb);
       dialog.append(element("h2", { id: "dialog-title" }, verb + "?"));
       if (confirm) dialog.append(element("p", {}, confirm));

@@ -1,0 +1,107 @@
+import Numbering
+import Registry
+import RegistryHTTP
+
+extension Explanation {
+    /// Explains a refusal by the registry. `reader` is needed to say "yours", and a port's times are shown in `zone`.
+    init(_ refusal: Refusal, site: Site, reader: Caller? = nil, zone: CivilZone = .utc) {
+        self.init(Problem(refused: refusal))
+        let now = site.records.now
+        switch refusal {
+        case .field(let error): explain(error, site, reader, zone)
+        case .taken(let holder, let since): say("Taken by \(site.carrier(holder)) \(TimeWords.ago(since, now: now)).")
+        case .reserved(let until): title = "The number is already reserved until \(TimeWords.date(until))."
+        case .aging(let until): title = "The number was disconnected and is aging until \(TimeWords.date(until))."
+        case .state(let state): say("You can't do this while the number is \(state.rawValue).")
+        case .locked(let locks), .portLocked(let locks):
+            say(
+                refusal == .locked(locks) ? "This number is locked." : "This number has a port lock.",
+                LockWords.texts(locks).joined(separator: ". ") + "."
+            )
+            advice = "Nothing was changed. The party that set the lock must remove it first."
+        case .blockHeldBy(let holder):
+            say(
+                "The number is in a block held by \(site.carrier(holder)).",
+                "Only that carrier can allocate numbers from the block."
+            )
+        case .ocnUnknown(let ocn): say("The registry has no carrier with OCN \(ocn).")
+        case .ocnInactive(let ocn): say("\(site.carrier(ocn)) is inactive and can't receive numbers.")
+        case .lockedOut(let until), .rateLimited(let until): detail = "Try again \(TimeWords.ahead(until, now: now))."
+        case .tooManyChanges(let until):
+            say("There have been too many changes in a row.", "Try again \(TimeWords.ahead(until, now: now)).")
+        case .rule(let violation):
+            say(
+                "The numbering plan does not allow this number.",
+                violation.detail.capitalizedFirst + " (rule \(violation.rule.rawValue))."
+            )
+        case .addressInUse:
+            say(
+                "This email address can't be used for a new account.",
+                "If it is in your list, invite it again from there. If not, ask the person for another address."
+            )
+        case .codeUndeliverable:
+            say(
+                "We can't send you a code, because this node has no email or SMS service.",
+                "Ask your carrier or an administrator for an invitation."
+            )
+        case .wrongCredentials:
+            say("Incorrect email, phone number or password.", "Check what you entered and try again.")
+            advice = "Five wrong passwords in a row temporarily lock the account."
+        case .passkeyNeeded: say("Your role requires a passkey.", "Use the console's login page.")
+        case .identityProviderNeeded:
+            say("Your company requires single sign-on.", "Choose “Log in with your company” on the login page.")
+        case .wrongCode:
+            say(
+                "That code is not valid.",
+                "A code can be used only once, and expires after 10 minutes or five attempts."
+            )
+            advice = "Request a new code."
+        case .wrongPIN(let left):
+            say(
+                "Incorrect PIN for this number.",
+                "The PIN may be mistyped, already used or expired. The subscriber can generate a new PIN."
+            )
+            advice =
+                left > 0
+                ? "Not ported. \(left) more wrong \(left == 1 ? "PIN" : "PINs") will block PIN ports for one hour."
+                : "Not ported. Five wrong PINs block PIN ports of this number for one hour."
+        case .portPending(let since):
+            say(
+                "This number has a pending port, requested \(TimeWords.ago(since, now: now)).",
+                "Wait for that port to end, or cancel it."
+            )
+        case .portOrdered: say("The number is part of a pending port order.", "Stop or cancel the number's port first.")
+        case .otherCarrier(let ocn):
+            say("The number is with \(site.carrier(ocn)).", "Place a separate order for each losing carrier.")
+        case .portState(let state):
+            say("The port's status does not allow this action.", "Current status: \(PortWords.state(state)).")
+        case .portTooEarly(let until): say("It's too early for this. Try again \(TimeWords.ahead(until, now: now)).")
+        case .portTooLate(let since): say("The deadline for this passed on \(site.deadline(since, zone)).")
+        case .notHolder: say("Only the number's holder can do this.", "Check that you are using the right account.")
+        case .denied(let error):
+            title = "You don't have permission to do this."
+            if case .roleNotPermitted(let role, _) = error { detail = "You are logged in as \(role.words)." }
+            if case .otherLock = error { detail = "Only the party that set the lock can remove it." }
+        default: break
+        }
+    }
+
+    /// Rewords the rules that are about the task rather than about a value, or that name the API's values.
+    private mutating func explain(_ error: FieldError, _ site: Site, _ reader: Caller?, _ zone: CivilZone) {
+        if let holder = error.currentCarrier {
+            let isOwn = reader?.isCarrier(holder) ?? false
+            say(
+                isOwn
+                    ? "This number is already yours." : "This number is already with \(site.company(holder))".asSentence
+            )
+        } else if error.field == "cause" {
+            say("That reason is not permitted for this port.", "Select another reason from the list.")
+        } else if error.field == "mode" {
+            say("You can't choose your own PIN.", "Generate a PIN instead.")
+        } else if error.field == "ocn", error.rule.hasPrefix("is required") {
+            say("Choose a carrier.")
+        } else {
+            title = site.replacingTimestamps(in: title, zone)
+        }
+    }
+}
