@@ -154,7 +154,8 @@ def tests(demo, person):
     @test("A carrier takes a number, edits it and finds the change in its history")
     def _():
         page = pages["carrier"].open("/numbers/+12125550142")
-        page.fill(cnam="ACME CORP").press("Allocate number").shows("The number is yours").shows("agreed by 2 of 3 nodes")
+        page.fill(cnam="ACME CORP").press("Allocate number").shows("The number is yours")
+        assert "agreed by 2 of 3 nodes" in page.find("details.decided").get_attribute("textContent")
         page.find("details.edit summary").click()
         page.find("#edit-location_zip").send_keys("10025")
         page.wait(lambda: "New York" in page.text, "the place is not filled in while typing")

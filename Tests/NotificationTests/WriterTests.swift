@@ -31,6 +31,18 @@ struct WriterTests {
         }
     }
 
+    @Test("A port's deadline reads as it does in the console")
+    func deadline() {
+        let writer = MessageWriter(zone: { _ in CivilZone(name: "America/New_York", offset: -18_000) })
+        let midnight = Sample.seconds(17 * 3_600)
+        let event = NotificationEvent.portPending(
+            number: Sample.number("12125550123"),
+            gaining: "X",
+            completes: midnight
+        )
+        #expect("\(writer.content(event, channel: .sms))".contains("on Sat, Jan 31, 11:59 PM ET."))
+    }
+
     @Test("Voice calls spell out codes and numbers")
     func spelled() {
         let code = NotificationEvent.accessCode(code: "7Q4M-K2XD", expires: Sample.noon)

@@ -79,7 +79,7 @@ extension Messages {
 
     private func notices(_ cause: PortOrderCause) async -> [AddressedNotice] {
         let order = cause.order
-        let due = TimeZones.zone(of: order, in: records).clock(order.dueAt)
+        let due = TimeZones.zone(of: order, in: records).words(order.dueAt)
         var addressed: [AddressedNotice] = []
         for notice in order.notices(after: cause.former) {
             let all = OrderedNumbers(

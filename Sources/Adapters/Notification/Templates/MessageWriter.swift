@@ -4,9 +4,15 @@ import Numbering
 public struct MessageWriter: Sendable {
     /// The registry's name in messages.
     public let service: String
+    /// Returns a number's time zone, in which the console shows its port's deadlines too.
+    private let zone: @Sendable (TelephoneNumber) -> CivilZone
 
     /// Creates a writer. The registry name in `service` is truncated to 40 characters.
-    public init(service: String = "e164.space") {
+    public init(
+        service: String = "e164.space",
+        zone: @escaping @Sendable (TelephoneNumber) -> CivilZone = { _ in .utc }
+    ) {
+        self.zone = zone
         self.service = String(Escaping.plain(service).prefix(40))
     }
 
@@ -90,9 +96,11 @@ public struct MessageWriter: Sendable {
         case .blockRequestAnswered(let areaCode, let outcome):
             values.merge(["areaCode": areaCode, "outcome": outcome]) { $1 }
         case .portRequested(let number, let gaining, let deadline):
-            values.merge(["number": number.description, "gaining": gaining, "deadline": Self.text(deadline)]) { $1 }
+            values.merge(["number": number.description, "gaining": gaining, "deadline": text(deadline, number)]) { $1 }
         case .portPending(let number, let gaining, let completes):
-            values.merge(["number": number.description, "gaining": gaining, "completes": Self.text(completes)]) { $1 }
+            values.merge(["number": number.description, "gaining": gaining, "completes": text(completes, number)]) {
+                $1
+            }
         case .portCompleted(let number, let gaining, let losing):
             values.merge(["number": number.description, "gaining": gaining, "losing": losing]) { $1 }
         case .portRejected(let number, let gaining, let reason):
@@ -138,9 +146,10 @@ public struct MessageWriter: Sendable {
         return values
     }
 
-    /// Formats a time like `2026-01-31 12:00 UTC`.
-    private static func text(_ time: Timestamp) -> String {
-        let text = time.description
-        return "\(text.prefix(10)) \(text.dropFirst(11).prefix(5)) UTC"
+    private static func text(_ time: Timestamp) -> String { CivilZone.utc.words(time, showsYear: true) }
+
+    private func text(_ deadline: Timestamp, _ number: TelephoneNumber) -> String {
+        let zone = self.zone(number)
+        return zone.words(zone.lastMinute(before: deadline))
     }
 }

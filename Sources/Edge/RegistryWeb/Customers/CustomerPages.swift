@@ -159,7 +159,7 @@ struct CustomerPages: Sendable {
         try await request.failing({ try await list(request, problem: $0) }) {
             if !request.form.flag("namesake") { try await refuseNamesake(request) }
             let entry = try await customers.add(try Self.draft(request), request.command()).value(request.site)
-            return request.redirect("/customers/\(entry.record.id)", notice: "Added.")
+            return request.redirect("/customers/\(entry.record.id)", notice: "The customer was added.")
         }
     }
 
@@ -185,7 +185,7 @@ struct CustomerPages: Sendable {
         let id = try await Self.id(request, customers)
         return try await request.failing({ try await show(request, problem: $0) }) {
             _ = try await customers.change(id, try Self.draft(request), request.command()).value(request.site)
-            return request.redirect("/customers/\(id)", notice: "Saved.")
+            return request.redirect("/customers/\(id)", notice: "Your changes were saved.")
         }
     }
 

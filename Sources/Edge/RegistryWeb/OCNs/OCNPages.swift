@@ -72,10 +72,10 @@ struct OCNPages: Sendable {
             var command = try request.command()
             // The form that adds a carrier must not overwrite an existing one.
             command.expectedVersion = command.expectedVersion ?? 0
-            let entry = try await ocns.put(ocn, draft, command).value(request.site)
+            let entry = try await ocns.put(ocn, draft, command).value(request.site, adding: "OCN \(ocn)")
             return request.redirect(
                 "/ocns/\(ocn)",
-                notice: "Added.|" + DecisionWords.make(entry.version, start, request.site)
+                notice: "The carrier was added.|" + DecisionWords.make(entry.version, start, request.site)
             )
         } catch let explanation as Explanation where !explanation.isUnknown {
             return try list(request, problem: explanation)
@@ -191,7 +191,8 @@ struct OCNPages: Sendable {
             let start = ContinuousClock.now
             let entry = try await ocns.put(ocn, draft, mustExist: true, request.command()).value(request.site)
             let text =
-                entry.record.deactivation == nil ? "Saved." : "Deactivation is waiting for every node to confirm."
+                entry.record.deactivation == nil
+                ? "Your changes were saved." : "Deactivation is waiting for every node to confirm."
             return request.redirect(
                 "/ocns/\(ocn)",
                 notice: text + "|" + DecisionWords.make(entry.version, start, request.site)

@@ -17,6 +17,11 @@ final class MarkStore: MessageStore {
         self.registry.withLock { $0 = registry }
     }
 
+    /// Returns a number's time zone, which is known once the store is connected to the registry.
+    func zone(of number: TelephoneNumber) -> CivilZone {
+        registry.withLock { $0 }?.ports.calendar(of: number).zone ?? .utc
+    }
+
     func keep(_ writes: [MessageQueue.Write]) async throws {
         for case .put(let entry) in writes where !entry.message.isSecret && !entry.isUntouched {
             guard let registry = registry.withLock({ $0 }), await registry.messages.keep(MessageMark(entry)) else {

@@ -26,7 +26,7 @@ struct MessageDispatcher: Service, MessageDeliveries {
         let providers = try MessageProviders(configuration)
         guard providers.isAny || configuration.development?.outbox == true else { return nil }
         store = MarkStore()
-        writer = MessageWriter(service: configuration.messages?.service ?? "e164.space")
+        writer = MessageWriter(service: configuration.messages?.service ?? "e164.space", zone: store.zone)
         let kept =
             providers.isAny ? nil : OutboxProvider(writer: writer, clock: { WallClock.now }, isLandline: isLandline)
         sender = MessageSender(
