@@ -62,7 +62,7 @@ extension Changes {
         asOf now: Timestamp,
         _ caller: Caller
     ) async -> Answer<Page<NumberActivity, UInt64>> {
-        let items = zip(found, await records.initiators(of: found, for: caller)).map {
+        let items = zip(found, await Initiators(records: records).find(for: found, reader: caller)).map {
             NumberActivity(record: $0, provenance: records.visible($0.provenance, to: caller), initiator: $1)
         }
         return .done(Page(items: items, next: next, asOf: now), isReplay: false)

@@ -36,7 +36,8 @@ extension Numbers {
             }
             previous = record
         }
-        for (index, initiator) in await records.initiators(of: versions, for: caller).enumerated() {
+        let initiators = await Initiators(records: records).find(for: versions, reader: caller)
+        for (index, initiator) in initiators.enumerated() {
             entries[index].initiator = initiator
             // An erasure removes a customer's users from a number's history, and the order must not bring them back.
             if initiator?.role == .customer, !entries[index].erasure.removed.isEmpty {

@@ -9,7 +9,7 @@ extension PortReversals {
     /// is set or the order has a reversal of its own.
     public func reversedNumbers(of order: PortOrderRecord, checksNumbers: Bool) async -> Set<TelephoneNumber> {
         guard let port = CompletedPort(order, at: records.now) else { return [] }
-        let completed = await records.reversals(about: .order(order.id)).filter { $0.record.state == .completed }
+        let completed = await reversals(about: .order(order.id)).filter { $0.record.state == .completed }
         var reversed = Set(completed.flatMap(\.record.numbers))
         guard checksNumbers || !completed.isEmpty else { return reversed }
         for number in order.numbers where !reversed.contains(number) {

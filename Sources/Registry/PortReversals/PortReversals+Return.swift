@@ -141,7 +141,7 @@ extension PortReversals {
         let latest = records.local(RegisterKeys.key(number), as: NumberRecord.self)?.record.port
         if CompletedPort(latest) == port { return latest?.isReversed == true }
         // A later port has replaced this one in the number's record.
-        return await records.reversals(about: .number(number)).contains {
+        return await reversals(about: .number(number)).contains {
             $0.record.port == port && $0.record.state == .completed
         }
     }

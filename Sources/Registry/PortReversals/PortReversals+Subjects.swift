@@ -3,30 +3,33 @@ import Wire
 
 /// Finds reversals in the local replica.
 extension PortReversals {
+    /// The maximum number of reversals that are looked at for one number or port order.
+    private static let subjectLimit = 20
+
+    /// Returns the latest reversals of a number or a port order, newest first.
+    func reversals(about subject: ReversalSubject) async -> [Versioned<PortReversalRecord>] {
+        await Self.reversals(about: subject, in: records)
+    }
+
+    static func reversals(about subject: ReversalSubject, in records: Records) async -> [Versioned<PortReversalRecord>]
+    {
+        let prefix = RegistryIndex.reversals(about: subject)
+        let rows = await records.registers.scanIndex(prefix: prefix, after: nil, limit: Self.subjectLimit)
+        return rows.compactMap(RegistryIndex.trailingID).compactMap {
+            records.local(RegisterKeys.key(portReversal: $0))
+        }
+    }
+
     /// Whether a reversal of a number's port can still be requested, or is under way.
     func isReversible(_ port: CompletedPort, of number: TelephoneNumber) async -> Bool {
         if records.now < port.reversibleUntil(records.tables.policy.current.policy.porting) { return true }
         for case let subject? in [.number(number), port.order.map(ReversalSubject.order)] {
-            if await records.reversals(about: subject).contains(where: {
+            if await reversals(about: subject).contains(where: {
                 $0.record.port == port && $0.record.isOpen(at: records.now)
             }) {
                 return true
             }
         }
         return false
-    }
-}
-
-extension Records {
-    /// The maximum number of reversals that are looked at for one number or port order.
-    private static let subjectLimit = 20
-
-    /// Returns the latest reversals of a number or a port order, newest first.
-    func reversals(about subject: ReversalSubject) async -> [Versioned<PortReversalRecord>] {
-        let prefix = RegistryIndex.reversals(about: subject)
-        let rows = await registers.scanIndex(prefix: prefix, after: nil, limit: Self.subjectLimit)
-        return rows.compactMap(RegistryIndex.trailingID).compactMap {
-            local(RegisterKeys.key(portReversal: $0))
-        }
     }
 }

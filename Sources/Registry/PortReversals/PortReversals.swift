@@ -240,7 +240,7 @@ public final class PortReversals: Sendable {
 
     /// Returns the latest reversals of a number or a port order that the caller can see, newest first.
     public func reversals(about subject: ReversalSubject, caller: Caller) async -> [Versioned<PortReversalRecord>] {
-        await records.reversals(about: subject).filter { $0.record.isReadable(by: caller) }
+        await reversals(about: subject).filter { $0.record.isReadable(by: caller) }
     }
 
     func entries(_ rows: some Sequence<[UInt8]>) -> [Versioned<PortReversalRecord>] {

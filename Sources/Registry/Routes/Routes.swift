@@ -55,6 +55,11 @@ public final class Routes: Sendable {
     /// Returns a number's route. Takes a few microseconds.
     public func route(of number: TelephoneNumber) -> NumberRoute { entry(of: number).route }
 
+    /// Returns the route of a number whose record was just read.
+    public func route(of record: NumberRecord) -> NumberRoute {
+        route(of: record.number, record: record, at: records.now)
+    }
+
     /// Returns a number's route and reachability entries.
     public func entry(of number: TelephoneNumber) -> Entry {
         let now = records.now
@@ -66,33 +71,19 @@ public final class Routes: Sendable {
     }
 
     func route(of number: TelephoneNumber, record: NumberRecord?, at now: Timestamp) -> NumberRoute {
-        records.route(of: number, record: record, routesByBlock: routesByBlock, at: now)
+        let blocks = BlockPrefix.enclosing(number).compactMap(block)
+        return NumberRoute(of: number, record: record, blocks: blocks, routesByBlock: routesByBlock, at: now) {
+            records.tables.ocn($0)?.record
+        }
+    }
+
+    private func block(_ prefix: BlockPrefix) -> BlockRecord? {
+        records.localForRouting(RegisterKeys.key(prefix), as: BlockRecord.self)
     }
 
     /// Whether numbers that start with these digits can be in use, which is the case if the digits are a prefix of an
     /// open area code or start with one.
     public func hasNumbers(beginningWith digits: TelephoneNumber) -> Bool {
         records.tables.hasOpenAreaCode(around: digits)
-    }
-}
-
-extension Records {
-    /// Returns the route of a number whose record was just read. A number that is not in use has none.
-    public func route(of record: NumberRecord) -> NumberRoute {
-        route(of: record.number, record: record, routesByBlock: false, at: now)
-    }
-
-    fileprivate func route(
-        of number: TelephoneNumber,
-        record: NumberRecord?,
-        routesByBlock: Bool,
-        at now: Timestamp
-    ) -> NumberRoute {
-        let blocks = BlockPrefix.enclosing(number).compactMap {
-            localForRouting(RegisterKeys.key($0), as: BlockRecord.self)
-        }
-        return NumberRoute(of: number, record: record, blocks: blocks, routesByBlock: routesByBlock, at: now) {
-            tables.ocn($0)?.record
-        }
     }
 }

@@ -25,8 +25,8 @@ struct NumberModel {
             "isPublic": request.caller == nil,
         ]
         if let carrier = site.carrierModel(record.ocn) { model["carrier"] = carrier }
-        let route = site.records.route(of: record)
-        if let carrier = route.carrier {
+        let route = site.routes.route(of: record)
+        if route.ocn != nil, let carrier = route.carrier {
             model["route"] =
                 ["to": site.carrier(carrier), "lrn": route.lrn.map(site.configuration.national) ?? ""] as Model
         }

@@ -17,6 +17,8 @@ package final class Site: Sendable {
     /// Counts the ports that need the visitor's attention.
     let portQueue: PortQueue
     let portReversals: PortReversals
+    /// Says where a number's calls go.
+    let routes: Routes
     let certificates: Certificates
     /// Counts the block requests that await a decision.
     let blockRequests: BlockRequests
@@ -37,6 +39,7 @@ package final class Site: Sendable {
         ports = registry.ports
         portQueue = registry.portQueue
         portReversals = registry.portReversals
+        routes = registry.routes
         certificates = registry.certificates
         blockRequests = registry.blockRequests
         customers = registry.customers

@@ -5,13 +5,15 @@ import Wire
 
 /// Finds out who is behind the versions that nodes write to carry out a port order or a reversal. Nothing is stored
 /// for this: the order or the reversal has its own history.
-extension Records {
+struct Initiators {
+    let records: Records
+
     /// How many versions of an order or a reversal are searched.
-    private static let initiatorDepth: UInt64 = 300
+    private static let depth: UInt64 = 300
 
     /// Returns, for each version of a number, the user's action that led to it, as far as the reader may know it. The
     /// entry is `nil` if a user wrote the version directly, or if a deadline caused it.
-    func initiators(of versions: [NumberRecord], for reader: Caller) async -> [Provenance?] {
+    func find(for versions: [NumberRecord], reader: Caller) async -> [Provenance?] {
         var found = [Provenance?](repeating: nil, count: versions.count)
         var byOrder: [Identifier: [Int]] = [:]
         for (index, version) in versions.enumerated() where version.provenance.isByNode {
@@ -33,14 +35,14 @@ extension Records {
                 former = order
             }
         }
-        return found.map { $0.flatMap { $0.isByNode ? nil : visible($0, to: reader) } }
+        return found.map { $0.flatMap { $0.isByNode ? nil : records.visible($0, to: reader) } }
     }
 
     private func approval(ofReversing version: NumberRecord) async -> Provenance? {
         guard let port = CompletedPort(version.port) else { return nil }
         var approval: Provenance?
         for case let subject? in [.number(version.number), port.order.map(ReversalSubject.order)] {
-            for reversal in await reversals(about: subject).map(\.record)
+            for reversal in await PortReversals.reversals(about: subject, in: records).map(\.record)
             where approval == nil && reversal.port == port && reversal.numbers.contains(version.number) {
                 await forEachEarlyVersion(of: RegisterKeys.key(portReversal: reversal.id)) {
                     (step: PortReversalRecord) in
@@ -52,8 +54,8 @@ extension Records {
     }
 
     private func forEachEarlyVersion<Record: StoredRecord>(of key: RegisterKey, _ body: (Record) -> Void) async {
-        guard let current = registers.local(key)?.version else { return }
-        await forEachVersion(of: key, current, through: Self.initiatorDepth) { (record: Record, _) in body(record) }
+        guard let current = records.registers.local(key)?.version else { return }
+        await records.forEachVersion(of: key, current, through: Self.depth) { (record: Record, _) in body(record) }
     }
 }
 
