@@ -1710,6 +1710,9 @@ nonisolated struct WirePortDetails: Sendable {
   /// An HTTPS link to the LOA and a bill.
   var documentsURL: String = String()
 
+  /// The losing carrier's remarks on rejecting or disputing a single port.
+  var answer: String = String()
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
@@ -4910,7 +4913,7 @@ nonisolated extension WirePort.Party: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension WirePortDetails: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".PortDetails"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{3}account_number\0\u{3}postal_code\0\u{3}authorized_on\0\u{3}documents_url\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{3}account_number\0\u{3}postal_code\0\u{3}authorized_on\0\u{3}documents_url\0\u{1}answer\0")
 
   mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -4923,6 +4926,7 @@ nonisolated extension WirePortDetails: SwiftProtobuf.Message, SwiftProtobuf._Mes
       case 3: try { try decoder.decodeSingularStringField(value: &self.postalCode) }()
       case 4: try { try decoder.decodeSingularStringField(value: &self.authorizedOn) }()
       case 5: try { try decoder.decodeSingularStringField(value: &self.documentsURL) }()
+      case 6: try { try decoder.decodeSingularStringField(value: &self.answer) }()
       default: break
       }
     }
@@ -4944,6 +4948,9 @@ nonisolated extension WirePortDetails: SwiftProtobuf.Message, SwiftProtobuf._Mes
     if !self.documentsURL.isEmpty {
       try visitor.visitSingularStringField(value: self.documentsURL, fieldNumber: 5)
     }
+    if !self.answer.isEmpty {
+      try visitor.visitSingularStringField(value: self.answer, fieldNumber: 6)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -4953,6 +4960,7 @@ nonisolated extension WirePortDetails: SwiftProtobuf.Message, SwiftProtobuf._Mes
     if lhs.postalCode != rhs.postalCode {return false}
     if lhs.authorizedOn != rhs.authorizedOn {return false}
     if lhs.documentsURL != rhs.documentsURL {return false}
+    if lhs.answer != rhs.answer {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
