@@ -20,11 +20,13 @@ struct DemoHelpTests {
         #expect(said == text, "put what `e164 demo --help` prints into scripts/demo.txt")
     }
 
-    @Test("e164 demo --help has all options of e164 demo run")
+    @Test("e164 demo --help has all visible options of e164 demo run")
     func complete() throws {
         let (_, text) = try ProgramHelp.run(["demo", "--help"])
         let run = try #require(ProgramHelp.load().leaves.first { $0.path == "demo run" })
-        #expect(run.options.isSuperset(of: ["--nodes", "--data", "--base-port", "--fresh"]))
-        for option in run.options { #expect(text.contains("  \(option)") || text.contains(", \(option)"), "\(option)") }
+        #expect(run.visibleOptions.isSuperset(of: ["--nodes", "--data", "--base-port", "--fresh"]))
+        for option in run.visibleOptions {
+            #expect(text.contains("  \(option)") || text.contains(", \(option)"), "\(option)")
+        }
     }
 }
