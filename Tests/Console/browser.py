@@ -27,9 +27,11 @@ class Demo:
     """`e164 demo` with three nodes on loopback, in a folder of its own.
 
     `now`: what the clocks of all nodes show at the start, as a datetime with its zone; the right time if left out.
+    `is_plain`: whether to leave out the sample data, the one-click logins and the checklist.
     """
 
-    def __init__(self, program, now=None):
+    def __init__(self, program, now=None, is_plain=True):
+        self.options = ["--plain"] if is_plain else []
         self.program = str(pathlib.Path(program).resolve())
         self.folder = tempfile.TemporaryDirectory(prefix="e164-console-")
         self.data = self.folder.name + "/demo"
@@ -59,7 +61,7 @@ class Demo:
 
     def start(self):
         return subprocess.Popen(
-            [self.program, "demo", "run", "--data", self.data, "--base-port", str(self.port)],
+            [self.program, "demo", "run", "--data", self.data, "--base-port", str(self.port), *self.options],
             stdout=self.log, stderr=subprocess.STDOUT, env=self.environment,
         )
 

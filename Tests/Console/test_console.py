@@ -24,6 +24,7 @@ from passkeys import passkey_tests
 from porting import porting_tests
 from saturday import saturday
 from search import search_tests
+from story import story_tests
 
 # What each of some addresses answers; six at a time, as browsers do.
 FETCH = """
@@ -71,6 +72,7 @@ def main():
         for driver in drivers:
             driver.quit()
         demo.stop()
+    story_tests()
     if failures:
         sys.exit(f"{len(failures)} failed: {', '.join(failures)}")
 

@@ -9,7 +9,7 @@ struct EveryCommandTests {
         let typed = commands.filter { !$0.isHidden }.map(\.text).joined(separator: "\n")
         let help = try ProgramHelp.load()
         // These run indefinitely or create what the demo already has. Their help has examples.
-        let others: Set<String> = ["demo run", "node", "route-server", "simulate", "changes follow"]
+        let others: Set<String> = ["demo run", "demo logins", "node", "route-server", "simulate", "changes follow"]
         for command in help.leaves where !others.contains(command.path) && !Self.isOthers(command.path) {
             #expect(typed.contains("e164 \(command.path)"), "no page runs e164 \(command.path)")
         }

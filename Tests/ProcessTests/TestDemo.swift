@@ -8,15 +8,18 @@ final class TestDemo: Sendable {
     let basePort: Int
     private let process: ChildProcess
 
-    init() throws {
+    /// Starts a demo with extra options. It resumes the demo `earlier`, if that is given.
+    init(_ options: [String] = [], resuming earlier: TestDemo? = nil) throws {
         guard let binary = TestCluster.binary else {
             throw TestCluster.Failure(description: "E164_BINARY names no program")
         }
-        directory = FileManager.default.temporaryDirectory.path + "/e164-guide-\(UUID().uuidString)"
+        directory =
+            earlier?.directory ?? FileManager.default.temporaryDirectory.path + "/e164-guide-\(UUID().uuidString)"
         try FileManager.default.createDirectory(atPath: directory, withIntermediateDirectories: true)
-        basePort = try TestPorts.reserve()
+        basePort = try earlier?.basePort ?? TestPorts.reserve()
         let words = [binary, "demo", "--data", directory + "/e164-demo", "--base-port", "\(basePort)"]
-        process = try ChildProcess(words, log: directory + "/.demo-output")
+        try? FileManager.default.removeItem(atPath: directory + "/.demo-output")
+        process = try ChildProcess(words + options, log: directory + "/.demo-output")
     }
 
     /// What the demo has printed so far.
@@ -35,8 +38,10 @@ final class TestDemo: Sendable {
     }
 
     /// Stops the demo, which stops its nodes, also those that were brought back by a command.
+    func stop() { process.end(SIGTERM) }
+
     func stopAndRemove() {
-        process.end(SIGTERM)
+        stop()
         try? FileManager.default.removeItem(atPath: directory)
     }
 }

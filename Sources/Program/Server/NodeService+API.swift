@@ -108,6 +108,7 @@ extension NodeService {
         }
         if let folders = configuration.web?.libraries { web.assetFolders = folders }
         web.tiles = configuration.tiles
+        web.demo = demo
         return web
     }
 }

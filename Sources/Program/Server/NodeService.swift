@@ -4,6 +4,7 @@ import NIOCore
 import NIOPosix
 import Node
 import Registry
+import RegistryWeb
 import ServiceLifecycle
 import Storage
 import UnixSignals
@@ -35,15 +36,21 @@ public struct NodeService {
     let path: String
     let budget: DescriptorBudget
     let logger: Logger
+    /// `nil` unless `e164 demo` started the node.
+    var demo: DemoConfiguration?
 
     /// Runs until SIGINT or SIGTERM.
     ///
     /// - Parameters:
     ///   - path: The configuration file.
     ///   - format: The log format, or `nil` to use the configured format.
+    ///   - personas: The demo's `PersonaFile`, or `nil` for a real node.
     /// - Throws: `ConfigurationError`, `StoreError`, the error from opening a port, or `LoggedError`.
-    public static func run(configuration path: String, logFormat format: LogFormat?) async throws {
+    public static func run(configuration path: String, logFormat format: LogFormat?, personas: String? = nil)
+        async throws
+    {
         let configuration = try NodeConfiguration.loadForServer(path)
+        let demo = try personas.map { try PersonaFile.settings(at: $0, for: configuration) }
         let format = format ?? configuration.logFormat.flatMap(LogFormat.init) ?? .text
         format.bootstrap()
         var logger = Logger(label: "e164")
@@ -56,7 +63,8 @@ public struct NodeService {
         for warning in StartupWarnings.current() { logger.warning("\(warning)") }
         do {
             let budget = try DescriptorBudget(limit: DescriptorBudget.raiseLimit(), cores: System.coreCount)
-            try await NodeService(configuration: configuration, path: path, budget: budget, logger: logger).run()
+            try await NodeService(configuration: configuration, path: path, budget: budget, logger: logger, demo: demo)
+                .run()
         } catch {
             guard format == .json else { throw error }
             // A JSON log must not be mixed with plain text.

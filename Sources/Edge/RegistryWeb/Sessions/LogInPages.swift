@@ -29,6 +29,10 @@ struct LogInPages: Sendable {
             "hasProviders": request.site.sessions.hasProviders,
         ]
         if let problem { model["problem"] = AlertModel.make(problem) }
+        // Someone who has started to use a password needs the form, not the demo's buttons above it.
+        if let demo = request.demo, problem == nil, request.query["name"] == nil {
+            model["demo"] = ["personas": demo.personas.map(DemoModel.persona)] as Model
+        }
         return request.page("login", title: "Log in", model, status: problem?.status ?? .ok)
     }
 
@@ -48,16 +52,20 @@ struct LogInPages: Sendable {
             if case .rejected(.identityProviderNeeded) = answer, case .account(let mail) = name {
                 return try await company.lead(request, mail)
             }
-            switch try answer.value(request.site) {
-            case .opened(let session): return Self.opened(session, request)
-            case .passkeyNeeded(let step):
-                let target = request.form["next"].map { "?next=" + $0.percentEncoded } ?? ""
-                var response = request.redirect("/login/passkey" + target)
-                request.set(&response, Cookies.step, step.text, seconds: 600)
-                return response
-            }
+            return Self.continuing(try answer.value(request.site), request, target: request.form["next"])
         } catch let explanation as Explanation {
             return Self.form(request, name: text, problem: explanation)
+        }
+    }
+
+    /// Goes on from a correct password: to the target, or first to the passkey if the account needs one.
+    static func continuing(_ step: LogInStep, _ request: PageRequest, target: String?) -> Response {
+        switch step {
+        case .opened(let session): return opened(session, request, target: target)
+        case .passkeyNeeded(let step):
+            var response = request.redirect("/login/passkey" + (target.map { "?next=" + $0.percentEncoded } ?? ""))
+            request.set(&response, Cookies.step, step.text, seconds: 600)
+            return response
         }
     }
 

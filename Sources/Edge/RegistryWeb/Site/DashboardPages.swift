@@ -9,6 +9,7 @@ struct DashboardPages: Sendable {
     let blockRequests: BlockRequests
     let hooks: Hooks
     let changes: Changes
+    let blocks: Blocks
 
     private static let rowLimit = 8
 
@@ -48,10 +49,31 @@ struct DashboardPages: Sendable {
             "tiles": PortQueueModel.tiles(urgent.counts) { "/ports?view=\($0)" },
             "urgent": section(urgent), "coming": section(coming), "isForAll": caller.role.isForAllCarriers,
             "canRequest": PageRoute.admits(caller, .operation(.requestPort)), "alerts": await alerts(caller, request),
+            "totals": await totals(caller, request),
         ]
         if let carrier = request.site.carrierModel(caller.ocn) { model["carrier"] = carrier }
         if let requests = await openBlockRequests(caller, request) { model["blockRequests"] = requests }
         return request.page("dashboard", title: "Home", model)
+    }
+
+    /// The size of the caller's inventory, or of the whole registry.
+    private func totals(_ caller: Caller, _ request: PageRequest) async -> [Model] {
+        var totals: [(name: String, href: String, total: ListTotal)] = []
+        if case .done(let total, _) = await numbers.count(HoldingsQuery(limit: 1), caller: caller) {
+            totals.append(("Numbers", "/numbers", total))
+        }
+        totals.append(("Blocks", "/blocks", await blocks.count(BlockQuery(ocn: caller.carrier, limit: 1))))
+        if caller.carrier == nil {
+            totals.append(("Carriers", "/ocns", ListTotal(count: request.records.tables.ocns.count)))
+        } else {
+            totals.append(
+                ("Customers", "/customers", await request.site.customers.count(containing: nil, caller: caller))
+            )
+        }
+        return totals.map { name, href, total in
+            let figure = CountWords.grouped(min(total.count, total.isExact ? .max : ListTotal.limit))
+            return ["name": name, "href": href, "id": name.lowercased(), "figure": figure + (total.isExact ? "" : "+")]
+        }
     }
 
     /// The block requests that await an administrator, oldest first, or `nil` if there are none.

@@ -14,7 +14,11 @@ struct HomePages: Sendable {
         [
             PageRoute(.get, "/", .anybody) { request in
                 let pulse = await changes.pulse(limit: 8)
-                return request.page("home", title: "e164.space", ["pulse": Self.model(pulse, request.site)])
+                var model: Model = ["pulse": Self.model(pulse, request.site)]
+                if let story = await DemoStory(request) {
+                    model["checklist"] = DemoModel(story: story, request: request).checklist
+                }
+                return request.page("home", title: "e164.space", model)
             },
             PageRoute(.get, "/pulse", .anybody, handle: pulse),
             PageRoute(.post, "/theme", .anybody) { request in

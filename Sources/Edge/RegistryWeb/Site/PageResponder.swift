@@ -14,7 +14,11 @@ struct PageResponder: HTTPResponder {
 
     func respond(to http: Request, context: APIRequestContext) async throws -> Response {
         let request = try await PageRequest(http, context: context, site: site)
-        guard route.isUpload(http) else { return try await respond(to: request) }
+        return await request.addingDemoBar(to: try await admit(request))
+    }
+
+    private func admit(_ request: PageRequest) async throws -> Response {
+        guard route.isUpload(request.http) else { return try await respond(to: request) }
         let upload: @Sendable () async throws -> Response = { try await respond(to: request) }
         let result: Result<Response, any Error>
         do throws(Problem) {

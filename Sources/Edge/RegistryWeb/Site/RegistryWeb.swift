@@ -61,7 +61,8 @@ public enum RegistryWeb {
                 numbers: registry.numbers,
                 blockRequests: registry.blockRequests,
                 hooks: registry.hooks,
-                changes: registry.changes
+                changes: registry.changes,
+                blocks: registry.blocks
             ).routes,
             PasskeyPages(sessions: registry.sessions, profile: profile).routes,
             ProgramPages(sessions: registry.sessions).routes,
@@ -117,7 +118,13 @@ public enum RegistryWeb {
             ExperimentPages(numbers: registry.numbers, freeNumbers: registry.freeNumbers).routes,
         ]
         let pages = [forEverybody, forPeople, forCarriers, forAdministrators].flatMap { $0.flatMap(\.self) }
-        return pages + AssetPages(site: site).routes
+        let demo = DemoPages(
+            sessions: registry.sessions,
+            accounts: registry.accounts,
+            freeNumbers: registry.freeNumbers,
+            numberRoutes: registry.routes
+        )
+        return pages + AssetPages(site: site).routes + (site.configuration.demo == nil ? [] : demo.routes)
     }
 
     /// The method, path and required operation of every route, for tests.

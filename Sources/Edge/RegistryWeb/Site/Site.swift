@@ -24,6 +24,8 @@ package final class Site: Sendable {
     let customers: Customers
     /// Previews the numbers on the page of a background job.
     let orders: Orders
+    /// Tells the demo's checklist which nodes are reachable.
+    let changes: Changes
     let configuration: WebConfiguration
     let templates: MustacheLibrary
     let assets: AssetStore
@@ -41,6 +43,7 @@ package final class Site: Sendable {
         blockRequests = registry.blockRequests
         customers = registry.customers
         orders = registry.orders
+        changes = registry.changes
         self.configuration = configuration
         templates = try TemplateLibrary.make()
         assets = AssetStore(folders: configuration.assetFolders)

@@ -72,7 +72,7 @@ struct ErrorPages: RouterMiddleware {
     ) async throws -> Response {
         let request = try await PageRequest(http, context: context, site: site)
         if let error = error as? any HTTPResponseError, error.status == .notFound {
-            return request.errorPage(.notFound)
+            return await request.addingDemoBar(to: request.errorPage(.notFound))
         }
         context.logger.error("Page failed unexpectedly", metadata: context.metadata(["error": "\(error)"]))
         return request.errorPage(

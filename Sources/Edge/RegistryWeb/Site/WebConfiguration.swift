@@ -28,6 +28,8 @@ public struct WebConfiguration: Sendable {
     /// The controls for the experiment page, which runs competing allocations and disconnects nodes. The value is `nil`
     /// if the configuration disables experiments.
     public var experiment: (any Experiment)?
+    /// The one-click logins and the checklist. The value is `nil` unless `e164 demo` started the node.
+    public var demo: DemoConfiguration?
 
     /// - Parameters:
     ///   - api: The API's own configuration.

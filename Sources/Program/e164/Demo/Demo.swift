@@ -7,23 +7,25 @@ struct Demo: AsyncParsableCommand {
         abstract: "Run a three-node registry on this machine, with real area codes and carriers.",
         usage: """
             e164 demo [<options>]
+            e164 demo logins [--data <dir>]
             e164 demo start-node <node> [--data <dir>]
             """,
         discussion: """
             Creates a cluster in the data directory if needed, and starts its nodes. The demo then loads a few dozen \
-            carriers and the area codes of the North American Numbering Plan, starts a route server, and prints \
-            commands to try. Ctrl-C stops the demo and keeps its data for the next run. If a node dies, restart it \
-            with `e164 demo start-node`.
+            carriers, the area codes of the North American Numbering Plan and some sample work, and starts a route \
+            server. Its console logs you in with one click and leads you through a port. Ctrl-C stops the demo and \
+            keeps its data for the next run. If a node dies, restart it with `e164 demo start-node`.
 
             Examples:
               e164 demo
               e164 demo --nodes 5 --data /tmp/five --base-port 9000
+              e164 demo logins
               e164 demo start-node 2
 
             Options:
             \(runOptions)
             """,
-        subcommands: [DemoRun.self, DemoStartNode.self],
+        subcommands: [DemoRun.self, DemoLogins.self, DemoStartNode.self],
         defaultSubcommand: DemoRun.self
     )
 

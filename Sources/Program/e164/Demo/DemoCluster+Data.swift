@@ -2,11 +2,15 @@ import Commands
 import Foundation
 import Node
 import RegistryClient
+import Server
 
-/// Loading the demo's data and printing its welcome text.
+/// Loading the demo's data.
 extension DemoCluster {
-    /// Loads area codes and carriers into a new demo, and writes `demo.json`.
-    func load(withData: Bool) async throws {
+    /// The personas that `demo.json` lists after the system administrator. Programs rely on these entries.
+    private static let listedPersonas = ["verizon-manager", "verizon", "subscriber"]
+
+    /// Loads whatever the demo doesn't have yet, and writes `demo.json`.
+    func load(_ personas: [PersonaFile.Persona], withData: Bool, withSamples: Bool) async throws {
         let nodes = try configurations().map { configuration in
             DemoFile.Node(
                 id: configuration.node,
@@ -25,86 +29,49 @@ extension DemoCluster {
             }
             let key = String(decoding: data, as: UTF8.self)
             file = DemoFile(nodes: nodes, apiKeys: DemoFile.APIKeys(systemAdministrator: key), carriers: [])
-            file.accounts = firstAccount.map { [$0] }
+            file.accounts = try listedAccounts()
         }
         if withData, file.carriers.isEmpty {
             let loader = try DemoLoader(nodes: nodes.map(\.api), key: file.apiKeys.systemAdministrator)
             do {
                 Terminal.say("Loading area codes and carriers ...")
                 try await loader.loadTables { _, _ in }
-                let accounts = try await loader.makeAccounts()
+                let listed = Self.listedPersonas.flatMap { name in personas.filter { $0.name == name } }
+                for persona in listed { try await loader.makeAccount(persona) }
                 file.carriers = try await loader.makeCarriers()
-                file.accounts = (file.accounts ?? []) + accounts
+                file.accounts = (file.accounts ?? []) + listed.map(DemoFile.Account.init)
             } catch {
                 await loader.client.shutdown()
                 throw DemoError("the demo's data could not be loaded: \(error)")
             }
             await loader.client.shutdown()
         }
+        if withSamples, !hasSamples { try await loadSamples(personas, file: file) }
         try await DemoRouteServer.createKey(for: self, file: file)
         try file.save(in: directory)
     }
 
-    /// The system administrator's account, created with the cluster. `nil` in a demo created by an earlier version.
-    private var firstAccount: DemoFile.Account? {
-        guard let data = FileManager.default.contents(atPath: directory + "/first-account") else { return nil }
-        let lines = String(decoding: data, as: UTF8.self).split(separator: "\n").map(String.init)
-        guard lines.count == 2 else { return nil }
-        return DemoFile.Account(role: "systemAdministrator", mail: lines[0], password: lines[1])
-    }
+    var hasSamples: Bool { FileManager.default.fileExists(atPath: directory + "/sample-data") }
 
-    /// The text printed once the demo is running.
-    func page(_ routeServer: DemoRouteServer?) throws -> String {
-        guard let file = try DemoFile.load(from: directory) else { throw DemoError("demo.json is missing") }
-        let program = NodeProcess.executable
-        var lines = ["", "A registry of \(file.nodes.count) nodes is running. Data: \(directory)", ""]
-        for node in file.nodes { lines.append("  node \(node.id)   \(node.api)   process \(node.pid)") }
-        if let routeServer {
-            let addresses = "DNS on 127.0.0.1:\(routeServer.dnsPort)   http://127.0.0.1:\(routeServer.httpPort)"
-            lines += ["", "  route server   \(addresses)   process \(routeServer.process.pid)"]
+    /// Loads the sample work, and the personas that `demo.json` doesn't list.
+    private func loadSamples(_ personas: [PersonaFile.Persona], file: DemoFile) async throws {
+        let nodes = file.nodes.map(\.api)
+        let loader = try DemoLoader(nodes: nodes, key: file.apiKeys.systemAdministrator)
+        var carriers: [String: RegistryClient] = [:]
+        for carrier in file.carriers {
+            carriers[carrier.ocn] = try DemoLoader(nodes: nodes, key: carrier.apiKey).client
         }
-        lines += ["", "  system administrator   \(file.apiKeys.systemAdministrator)"]
-        for carrier in file.carriers { lines.append("  \(carrier.ocn)  \(carrier.name)   \(carrier.apiKey)") }
-        if let node = file.nodes.first {
-            lines += ["", "The console: \(node.api)   (every node serves it)", "Log in there, or with e164 login:", ""]
+        Terminal.say("Loading sample data ...")
+        do {
+            let customer = try await DemoSamples(administrator: loader.client, carriers: carriers).load()
+            let listed = (file.accounts ?? []).map(\.login)
+            for persona in personas where !listed.contains(persona.login) {
+                try await DemoLoader.unlessRefused { try await loader.makeAccount(persona, customer: customer) }
+            }
+            try Self.writePrivately(Data(), to: directory + "/sample-data")
+        } catch {
+            Terminal.say("Some sample data is missing, and the demo will load it the next time it starts: \(error)")
         }
-        for account in file.accounts ?? [] {
-            let name = account.mail ?? account.number ?? ""
-            let ocn = account.ocn.map { " of \($0)" } ?? ""
-            lines.append("  \(name)   password \(account.password)   \(account.role)\(ocn)")
-        }
-        if file.carriers.count >= 2, file.nodes.count >= 2 {
-            let (one, two) = (file.carriers[0], file.carriers[1])
-            let (first, second) = (file.nodes[0], file.nodes[1])
-            // Always pass `--demo`. Otherwise a saved login or a different working directory would select another
-            // cluster.
-            let demo = " --demo \(directory)"
-            let data = " --data \(directory)"
-            lines += [
-                "", "Try, in another terminal:", "",
-                "  export PATH=\"\(URL(fileURLWithPath: program).deletingLastPathComponent().path):$PATH\"",
-                "",
-                "  1. Find available numbers in New York:",
-                "       e164 number find --area-code 212 --limit 5\(demo)",
-                "  2. Race two carriers for one number on two nodes. One gets it, and the other is told who did:",
-                "       e164 number allocate +12125550123 --node \(first.api) --api-key \(one.apiKey) &",
-                "       e164 number allocate +12125550123 --node \(second.api) --api-key \(two.apiKey) ; wait",
-                "  3. Show the number's history and verify its hash chain:",
-                "       e164 number history +12125550123 --verify\(demo)",
-                "  4. Kill node \(second.id) and keep allocating:",
-                "       kill -9 \(second.pid); e164 number allocate +12125550124 --api-key \(one.apiKey)\(demo)",
-                "  5. Restart the node and watch it catch up:",
-                "       scripts/demo start-node \(second.id)\(data); e164 cluster status\(demo)",
-            ]
-        }
-        if let routeServer, !file.carriers.isEmpty {
-            lines += [
-                "",
-                "Ask the route server where to send a call, as a switch does. It answers even if every node is down:",
-                "", "  " + routeServer.digCommand(DemoLoader.subscribersNumber),
-            ]
-        }
-        lines += ["", "Ctrl-C stops everything. Your data is kept.", ""]
-        return lines.joined(separator: "\n")
+        for client in Array(carriers.values) + [loader.client] { await client.shutdown() }
     }
 }

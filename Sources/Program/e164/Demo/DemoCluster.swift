@@ -9,6 +9,8 @@ import Synchronization
 ///     DIR/demo.json        node addresses, process IDs and keys
 ///     DIR/first-key        the system administrator's API key, created with the cluster
 ///     DIR/first-account    that account's email address and password, one per line
+///     DIR/personas.json    see `PersonaFile`
+///     DIR/sample-data      an empty file that exists once all of `DemoSamples` is loaded
 ///     DIR/cluster/         the output of `e164 cluster create`; each node's log is next to its configuration
 ///     DIR/route-server/    see `DemoRouteServer`
 final class DemoCluster: Sendable {
@@ -60,16 +62,17 @@ final class DemoCluster: Sendable {
                 ("first-key", created.firstKey),
                 ("first-account", created.firstAccount.mail + "\n" + created.firstAccount.password),
             ]
-            for (name, text) in secrets {
-                let made = FileManager.default.createFile(
-                    atPath: directory + "/" + name,
-                    contents: Data(text.utf8),
-                    attributes: [.posixPermissions: 0o600]
-                )
-                guard made else { throw DemoError("\(directory) can't be written") }
-            }
+            for (name, text) in secrets { try Self.writePrivately(Data(text.utf8), to: directory + "/" + name) }
         } catch let error as ConfigurationError {
             throw DemoError(error.description)
+        }
+    }
+
+    /// Writes a file that only its owner can read.
+    static func writePrivately(_ data: Data, to path: String) throws {
+        guard FileManager.default.createFile(atPath: path, contents: data, attributes: [.posixPermissions: 0o600])
+        else {
+            throw DemoError("\(path) can't be written")
         }
     }
 
@@ -97,7 +100,8 @@ final class DemoCluster: Sendable {
 
     // MARK: - Processes
 
-    func startAll() throws {
+    /// Fails if a node is running or its ports are in use.
+    func checkStopped() throws {
         for configuration in try configurations() {
             if let pid = runningPid(configuration.node) {
                 throw DemoError(
@@ -106,12 +110,17 @@ final class DemoCluster: Sendable {
             }
             try checkPorts(configuration)
         }
-        for configuration in try configurations() { try start(configuration.node) }
     }
 
-    private func start(_ node: Int) throws {
+    func startAll() throws {
+        for configuration in try configurations() { try start(configuration) }
+    }
+
+    private func start(_ configuration: NodeConfiguration) throws {
+        let node = configuration.node
+        let arguments = ["node", "--config", configurationPath(node)] + personaOptions(for: configuration)
         do {
-            let process = try NodeProcess.start(configuration: configurationPath(node), log: logPath(node))
+            let process = try NodeProcess.start(arguments: arguments, log: logPath(node))
             children.withLock { $0[node] = process }
         } catch let error as NodeProcess.LaunchError {
             throw DemoError(error.description)
@@ -127,7 +136,7 @@ final class DemoCluster: Sendable {
         if let pid = runningPid(node) { throw DemoError("node \(node) is already running (process \(pid))") }
         let configuration = try NodeConfiguration.load(configurationPath(node))
         try checkPorts(configuration)
-        try start(node)
+        try start(configuration)
         try await waitUntilServing(configuration, stop: nil)
         guard let pid = children.withLock({ $0[node]?.pid }) else {
             throw DemoError("node \(node) exited right after starting")

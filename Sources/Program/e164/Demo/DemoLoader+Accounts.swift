@@ -3,42 +3,47 @@ import Formats
 import Numbering
 import RegistryClient
 import RegistryContract
+import Server
 
-/// The demo's users, one per role. The system administrator is created with the cluster.
+/// The demo's users.
 extension DemoLoader {
     /// A fictional number whose subscriber can log in.
     static let subscribersNumber = "+12125550199"
 
-    /// Creates the accounts, invites their users and sets their passwords through the normal flow.
-    func makeAccounts() async throws -> [DemoFile.Account] {
-        let ocn = DemoLoader.carriers[0]
-        var accounts: [DemoFile.Account] = []
-        for (role, mail, name) in [
-            ("ocnManager", "manager@demo.example", "Manager of \(ocn)"),
-            ("carrier", "carrier@demo.example", "Number administrator of \(ocn)"),
-        ] {
-            try await DemoLoader.unlessThere("exists") {
-                _ = try await client.v1.accounts.create {
-                    $0[text: \.mail] = mail
-                    $0.fields.name = name
-                    $0.fields[text: \.role] = role
+    /// Creates a persona's account or number, invites its user and sets its password through the normal flow.
+    ///
+    /// `customer` is the ID of the customer that a persona in that role works for.
+    func makeAccount(_ persona: PersonaFile.Persona, customer: String? = nil) async throws {
+        guard let role = Role(rawValue: persona.role), role != .subscriber else {
+            try await DemoLoader.unlessRefused {
+                _ = try await client.v1.numbers.allocate(persona.login) { $0[text: \.ocn] = persona.ocn }
+            }
+            return try await setPassword(persona.password, of: .number(persona.login))
+        }
+        let name =
+            switch role {
+            case .ocnManager: "Manager of \(persona.ocn ?? "")"
+            case .carrier: "Number administrator of \(persona.ocn ?? "")"
+            case .customer: "Office manager"
+            default: persona.label
+            }
+        try await DemoLoader.unlessRefused {
+            _ = try await client.v1.accounts.create {
+                $0[text: \.mail] = persona.login
+                $0.fields.name = name
+                $0.fields.role = role
+                if role == .customer {
+                    $0.fields[text: \.customer] = customer
+                } else if let ocn = persona.ocn {
                     $0.fields[text: \.ocn] = ocn
                 }
             }
-            let password = try await setPassword(of: .account(mail))
-            accounts.append(DemoFile.Account(role: role, mail: mail, ocn: ocn, password: password))
         }
-        let number = DemoLoader.subscribersNumber
-        try await DemoLoader.unlessThere("taken") {
-            _ = try await client.v1.numbers.allocate(number) { $0[text: \.ocn] = ocn }
-        }
-        let password = try await setPassword(of: .number(number))
-        accounts.append(DemoFile.Account(role: "subscriber", number: number, ocn: ocn, password: password))
-        return accounts
+        try await setPassword(persona.password, of: .account(persona.login))
     }
 
     /// Sets a password by invitation. A demo delivers no messages, so the response contains the code.
-    private func setPassword(of name: LogInName) async throws -> String {
+    private func setPassword(_ password: String, of name: LogInName) async throws {
         let invitation =
             switch name {
             case .account(let mail): try await client.v1.accounts.invite(mail)
@@ -49,9 +54,6 @@ extension DemoLoader {
                 "the response that contained the invitation code for \(name) was lost. Try again in a minute."
             )
         }
-        var generator = SystemRandomNumberGenerator()
-        let random = Identifier(high: generator.next(), low: generator.next())
-        let password = String(random.base32.suffix(16).lowercased())
         do throws(ClientError) {
             let reset = Model<API.PasswordReset> {
                 $0.code = code
@@ -73,16 +75,15 @@ extension DemoLoader {
                 $0.password = password
             }
         }
-        return password
     }
 
-    /// Runs `make` and ignores an error with the given `code`, which means that an interrupted earlier run already did
-    /// the work.
-    private static func unlessThere(_ code: String, _ make: () async throws -> Void) async throws {
+    /// Runs `make` and ignores a refusal, which means that an interrupted run already did the work, or that the user
+    /// of a resumed demo has changed those records.
+    static func unlessRefused(_ make: () async throws -> Void) async throws {
         do {
             try await make()
-        } catch let error as ClientError where error.problem?.code == code {
-            return
+        } catch let error as ClientError {
+            guard let status = error.problem?.status, (400..<429).contains(status) else { throw error }
         }
     }
 }

@@ -7,8 +7,9 @@ import RegistryContract
 
 /// Loads the demo's area codes, carriers and keys, and checks whether nodes are ready.
 struct DemoLoader {
+    static let (verizon, telnyx, tMobile) = ("9104", "073H", "6529")
     /// The carriers that get an API key: large carriers of different types.
-    static let carriers = ["9104", "073H", "6529"]
+    static let carriers = [verizon, telnyx, tMobile]
 
     /// The maximum number of concurrent requests.
     private static let width = 32

@@ -10,15 +10,28 @@ import RegistryContract
 ///
 ///     DIR/route-server/api-key             its API key
 ///     DIR/route-server/route-server.log    its log for the current run
+///     DIR/route-server/pid                 its process ID, while it runs
 ///     DIR/route-server/data/               its data directory
 struct DemoRouteServer {
     /// With the default base port, DNS is on port 8453 and HTTP on port 8454. The usual port 5353 belongs to multicast
     /// DNS on most desktops.
     private static let dnsPortOffset = 12
 
-    let dnsPort: Int
-    let httpPort: Int
-    let process: NodeProcess
+    private let process: NodeProcess
+    private let pidPath: String
+
+    static func ports(of demo: DemoCluster) throws -> (dns: Int, http: Int) {
+        let dns = (try demo.configurations().first?.api.port ?? 0) + dnsPortOffset
+        return (dns, dns + 1)
+    }
+
+    /// The process ID of the demo's route server, or `nil` if it isn't running.
+    static func pid(in demo: DemoCluster) -> Int32? {
+        let text = FileManager.default.contents(atPath: pidPath(demo)).map { String(decoding: $0, as: UTF8.self) }
+        return text.flatMap { Int32($0) }.flatMap { kill($0, 0) == 0 ? $0 : nil }
+    }
+
+    private static func pidPath(_ demo: DemoCluster) -> String { demo.directory + "/route-server/pid" }
 
     private static func keyPath(_ demo: DemoCluster) -> String { demo.directory + "/route-server/api-key" }
 
@@ -45,10 +58,7 @@ struct DemoRouteServer {
         }
         let folder = URL(fileURLWithPath: path).deletingLastPathComponent()
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-        let attributes: [FileAttributeKey: Any] = [.posixPermissions: 0o600]
-        guard FileManager.default.createFile(atPath: path, contents: Data(token.utf8), attributes: attributes) else {
-            throw DemoError("\(path) can't be written")
-        }
+        try DemoCluster.writePrivately(Data(token.utf8), to: path)
     }
 
     /// Starts the route server and waits until it answers lookups.
@@ -56,8 +66,7 @@ struct DemoRouteServer {
     /// - Returns: `nil` if it did not start, after printing the reason. The rest of the demo works without it.
     static func start(for demo: DemoCluster, until stop: StopSignal) async throws -> DemoRouteServer? {
         let nodes = try demo.configurations()
-        let dnsPort = (nodes.first?.api.port ?? 0) + dnsPortOffset
-        let httpPort = dnsPort + 1
+        let (dnsPort, httpPort) = try ports(of: demo)
         if let port = [dnsPort, httpPort].first(where: { !LocalPort.isFree($0) }) {
             Terminal.say("The demo runs without a route server, because port \(port) is in use.")
             return nil
@@ -71,11 +80,14 @@ struct DemoRouteServer {
             + ["--dns", "127.0.0.1:\(dnsPort)", "--http", "127.0.0.1:\(httpPort)"]
             + nodes.flatMap { ["--node", demo.api($0)] }
         let process = try NodeProcess.start(arguments: arguments, log: log)
-        let server = DemoRouteServer(dnsPort: dnsPort, httpPort: httpPort, process: process)
+        let server = DemoRouteServer(process: process, pidPath: pidPath(demo))
         let deadline = ContinuousClock.now + .seconds(DemoCluster.startSeconds)
         while !stop.hasCome, ContinuousClock.now < deadline {
             let text = String(decoding: FileManager.default.contents(atPath: log) ?? Data(), as: UTF8.self)
-            if text.contains("route server is ready") { return server }
+            if text.contains("route server is ready") {
+                try? Data("\(process.pid)".utf8).write(to: URL(fileURLWithPath: server.pidPath))
+                return server
+            }
             if let end = process.reap() {
                 Terminal.say(
                     "The demo runs without a route server, because the route server exited (\(end)). See \(log)."
@@ -93,14 +105,15 @@ struct DemoRouteServer {
         return nil
     }
 
-    /// The command that looks up a number, such as +12125550199, at this route server.
-    func digCommand(_ number: String) -> String {
+    /// The command that looks up a number, such as +12125550199, at a route server.
+    static func digCommand(_ number: String, dnsPort: Int) -> String {
         let name = number.dropFirst().reversed().map { "\($0)." }.joined()
         return "dig @127.0.0.1 -p \(dnsPort) +short NAPTR \(name)e164.arpa"
     }
 
     /// Stops the route server, and kills it if it is still running after 15 seconds.
     func stop() {
+        try? FileManager.default.removeItem(atPath: pidPath)
         if !process.stop(within: .seconds(15)) {
             Terminal.complain("the route server did not shut down in time and was killed")
         }

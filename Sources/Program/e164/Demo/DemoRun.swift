@@ -30,8 +30,12 @@ struct DemoRun: AsyncParsableCommand {
     @Flag(help: "Delete the earlier demo in the data directory and start over.")
     var fresh = false
 
-    @Flag(help: "Don't load area codes and carriers.")
+    @Flag(help: "Don't load area codes, carriers and sample work.")
     var noDemoData = false
+
+    /// Leaves out the sample work and the one-click logins, for tests that need the console of a new, real cluster.
+    @Flag(help: .private)
+    var plain = false
 
     func validate() throws {
         guard (1...7).contains(nodes) else { throw ValidationError("--nodes must be from 1 to 7") }
@@ -44,14 +48,17 @@ struct DemoRun: AsyncParsableCommand {
             if fresh { try demo.remove() }
             if !demo.exists { try demo.create(nodes: nodes, basePort: basePort) }
             let stop = StopSignal()
+            try demo.checkStopped()
+            let personas = try demo.choosePersonas()
+            if !plain { try demo.offer(personas, withSamples: !noDemoData) }
             try demo.startAll()
             do {
                 try await demo.waitUntilReady(stop)
-                try await demo.load(withData: !noDemoData)
+                try await demo.load(personas, withData: !noDemoData, withSamples: !noDemoData && !plain)
                 let routeServer = try await DemoRouteServer.start(for: demo, until: stop)
                 defer { routeServer?.stop() }
                 // Avoid `print`, which buffers when standard output is a pipe or a file.
-                FileHandle.standardOutput.write(Data((try demo.page(routeServer) + "\n").utf8))
+                FileHandle.standardOutput.write(Data((try demo.welcome() + "\n").utf8))
                 await demo.watch(until: stop)
             } catch {
                 demo.stopAll()

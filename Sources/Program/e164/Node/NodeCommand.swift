@@ -31,6 +31,10 @@ struct NodeCommand: AsyncParsableCommand {
     @Option(help: "The log format: text or json. [default: from the configuration]")
     var logFormat: LogFormat?
 
+    /// The file with the demo's one-click logins. Only `e164 demo` passes it.
+    @Option(help: .private)
+    var demoPersonas: String?
+
     func validate() throws {
         guard (config == nil) != (check == nil) else {
             throw ValidationError("Specify either --config to run a node or --check to validate its configuration.")
@@ -49,7 +53,7 @@ struct NodeCommand: AsyncParsableCommand {
         }
         guard let config else { return }
         do {
-            try await NodeService.run(configuration: config, logFormat: logFormat)
+            try await NodeService.run(configuration: config, logFormat: logFormat, personas: demoPersonas)
         } catch is LoggedError {
             throw ExitCode(69)
         } catch {

@@ -1,0 +1,171 @@
+import HTTPTypes
+import Hummingbird
+import Numbering
+import Registry
+import RegistryHTTP
+import Replication
+
+/// The words of the demo's bar, checklist and login buttons.
+struct DemoModel {
+    let story: DemoStory
+    let request: PageRequest
+
+    private var losing: String { story.demo.cast?.losing.label ?? "one carrier" }
+    private var gaining: String { story.demo.cast?.gaining.label ?? "another carrier" }
+    private var number: String { story.record.map { request.site.configuration.national($0.number) } ?? "the number" }
+    private var path: String { request.http.uri.path.percentDecoded ?? "" }
+    private var isOnExperiment: Bool { path.hasPrefix("/experiment") }
+
+    // MARK: - Personas
+
+    static func persona(_ persona: DemoConfiguration.Persona) -> Model {
+        ["name": persona.name, "label": persona.label, "summary": summary(of: persona.role)]
+    }
+
+    private var personas: [Model] {
+        story.demo.personas.map { persona in
+            var model = Self.persona(persona)
+            model["isCurrent"] = request.isLoggedIn(as: story.login(of: persona))
+            return model
+        }
+    }
+
+    private static func summary(of role: Role) -> String {
+        switch role {
+        case .subscriber: "Has one number and its porting PIN."
+        case .customer: "A business with many numbers."
+        case .carrier: "Manages the carrier's numbers and ports."
+        case .ocnManager: "Also manages the carrier's users."
+        case .systemAdministrator: "Runs the registry and its nodes."
+        case .auditor: "Reads everything and changes nothing."
+        }
+    }
+
+    // MARK: - The checklist
+
+    var checklist: Model {
+        let steps = DemoStory.Step.allCases.map { step -> Model in
+            let obstacle = story.obstacle(to: step)
+            let isDone = story.isDone(step)
+            // The last two steps don't depend on the others.
+            let isOpen = obstacle == nil && (step == story.next || [.node, .race].contains(step))
+            return [
+                "step": step.rawValue, "position": position(of: step), "title": title(of: step),
+                "text": obstacle ?? summary(of: step), "isDone": isDone, "isNext": step == story.next,
+                "action": isOpen || step == .route && isDone ? action(of: step) : "",
+            ]
+        }
+        return ["steps": steps, "canStartOver": story.record != nil]
+    }
+
+    private func position(of step: DemoStory.Step) -> String {
+        "\((DemoStory.Step.allCases.firstIndex(of: step) ?? 0) + 1)"
+    }
+
+    private func title(of step: DemoStory.Step) -> String {
+        switch step {
+        case .number: "Get a number"
+        case .pin: "Get a PIN"
+        case .port: "Port it to \(gaining)"
+        case .route: "See the route change"
+        case .node: "Stop a node"
+        case .race: "Race two carriers"
+        }
+    }
+
+    private func summary(of step: DemoStory.Step) -> String {
+        switch step {
+        case .number: story.record == nil ? "Sign up as a subscriber of \(losing)." : "Your number is \(number)."
+        case .pin: "The PIN proves that the number is yours."
+        case .port: "Hand over the PIN. \(losing) doesn't have to approve."
+        case .route: "Calls follow the number at once."
+        case .node: "There is no central server, so the others carry on."
+        case .race: "Both ask for the same number, and exactly one gets it."
+        }
+    }
+
+    /// The label of the button that leads to a step's page.
+    private func action(of step: DemoStory.Step) -> String {
+        switch step {
+        case .number: "Pick a number"
+        case .pin: "Open your number"
+        case .port: "Continue as \(story.persona(for: step)?.label ?? gaining)"
+        case .route: "Show the route"
+        case .node, .race: "Open the experiment"
+        }
+    }
+
+    // MARK: - The bar
+
+    var bar: Model {
+        var model: Model = [
+            "personas": personas, "token": request.formToken,
+            // A number's page is worth comparing between roles. Most other pages belong to one role.
+            "next": path.wholeMatch(of: /\/numbers\/\+[0-9]+/) == nil ? "" : path,
+        ]
+        // The first page has the whole checklist.
+        if path != "/", let guide { model["guide"] = guide }
+        return model
+    }
+
+    private var guide: Model? {
+        guard request.records.status.isQuorumReachable else {
+            return [
+                "title": "No majority", "step": DemoStory.Step.node.rawValue,
+                "text": "This node can't make changes until it reaches most nodes again. Reconnect or restart them.",
+                "action": isOnExperiment ? "" : action(of: .node),
+            ]
+        }
+        guard let step = story.next else { return ending }
+        let isLoggedIn = story.persona(for: step).map { request.isLoggedIn(as: story.login(of: $0)) } ?? true
+        let isThere = isLoggedIn && path == story.address(of: step).prefix { $0 != "?" }
+        return [
+            "title": "Step \(position(of: step)) of \(DemoStory.Step.allCases.count): \(title(of: step))",
+            "step": step.rawValue, "text": isThere ? instruction(for: step) : invitation(to: step),
+            "action": isThere ? "" : action(of: step), "canStartOver": step == .port,
+        ]
+    }
+
+    /// What the bar says on the way to a step's page.
+    private func invitation(to step: DemoStory.Step) -> String {
+        switch step {
+        case .port where story.pendingPort != nil: instruction(for: step)
+        case .port: "Copy the PIN, then hand it to \(gaining)."
+        case .route: "\(number) has a new carrier. Where do its calls go now?"
+        case .number, .pin, .node, .race: summary(of: step)
+        }
+    }
+
+    /// What the bar says on a step's page.
+    private func instruction(for step: DemoStory.Step) -> String {
+        switch step {
+        case .number: "Pick any of the numbers below."
+        case .pin: "You are the subscriber of \(number). Select Generate PIN, under Porting."
+        case .port where story.pendingPort?.state == .requested:
+            "This port has no PIN, so it waits for \(losing) to approve it."
+        case .port where story.pendingPort != nil:
+            "This port has to wait for its due date. To see one complete at once, start over."
+        case .port: "You now work for \(gaining). Paste the PIN and submit the request. Lost the PIN? Start over."
+        case .route: summary(of: step)
+        case .node: "Disconnect node n\(story.nodes.last { $0 != request.records.node } ?? 0) from the others."
+        case .race:
+            "Select Start race." + (story.stopped.isEmpty ? "" : " A majority of the nodes is enough to decide.")
+        }
+    }
+
+    /// Returns `nil` once there is nothing left to say.
+    private var ending: Model? {
+        guard story.demo.cast != nil else {
+            return ["title": "No sample data", "text": "To port a number, start the demo again with its sample data."]
+        }
+        guard isOnExperiment || !story.stopped.isEmpty else { return nil }
+        let result = path == "/experiment/race" ? "The result of the race is below. " : ""
+        let advice =
+            story.stopped.first.map { "Reconnect node n\($0) and it catches up by itself." }
+            ?? "Switch roles above to explore the sample data."
+        return [
+            "title": "Checklist complete", "text": result + advice, "step": DemoStory.Step.node.rawValue,
+            "action": isOnExperiment ? "" : action(of: .node), "canStartOver": true,
+        ]
+    }
+}

@@ -1,0 +1,141 @@
+import HTTPTypes
+import Hummingbird
+import Numbering
+import Registry
+import RegistryHTTP
+
+/// `/demo/...`: one-click logins, and the checklist's own pages. A real node has none of these routes.
+struct DemoPages: Sendable {
+    let sessions: Sessions
+    let accounts: Accounts
+    let freeNumbers: FreeNumbers
+    let numberRoutes: Routes
+
+    /// How many numbers a visitor can choose from.
+    private static let choices = 6
+
+    var routes: [PageRoute] {
+        [
+            route(.post, "/demo/login") { request, story in
+                guard let persona = story.demo.personas.first(where: { $0.name == request.form["persona"] }) else {
+                    throw Explanation.notFound
+                }
+                return try await logIn(persona, story.login(of: persona), request, target: request.form["next"])
+            },
+            route(.post, "/demo/step") { request, story in
+                guard let step = request.form["step"].flatMap({ DemoStory.Step(rawValue: $0) }) else {
+                    throw Explanation.notFound
+                }
+                let target = story.address(of: step)
+                guard let persona = story.persona(for: step) else { return request.redirect(target) }
+                return try await logIn(persona, story.login(of: persona), request, target: target)
+            },
+            route(.post, "/demo/restart") { request, _ in
+                var response = request.redirect("/demo/number")
+                request.save(DemoProgress(), in: &response)
+                return response
+            },
+            route(.get, "/demo/number") { request, story in try await offerNumbers(request, story) },
+            route(.post, "/demo/number", signUp),
+            route(.get, "/demo/route", showRoute),
+        ]
+    }
+
+    private func route(
+        _ method: HTTPRequest.Method,
+        _ path: String,
+        _ handle: @escaping @Sendable (PageRequest, DemoStory) async throws -> Response
+    ) -> PageRoute {
+        PageRoute(method, path, .anybody) { request in
+            guard let story = await DemoStory(request) else {
+                throw Explanation(
+                    .forbidden,
+                    "forbidden",
+                    "This page works only on the machine that runs the demo.",
+                    advice: "Open the address that the demo printed, without a proxy, or log in with a password."
+                )
+            }
+            return try await handle(request, story)
+        }
+    }
+
+    /// Logs in with the persona's password, exactly as the login form would.
+    private func logIn(
+        _ persona: DemoConfiguration.Persona,
+        _ name: LogInName,
+        _ request: PageRequest,
+        target: String?
+    ) async throws -> Response {
+        // Logins are rate limited, so don't spend one on the present persona.
+        if request.isLoggedIn(as: name) { return request.redirect(target ?? persona.role.home) }
+        let answer = await sessions.beginLogIn(name, password: persona.password, from: request.origin)
+        if case .rejected(.wrongCredentials) = answer {
+            throw Explanation(
+                .forbidden,
+                "wrong-credentials",
+                "One-click login no longer works for \(persona.label).",
+                detail: "Its password was changed, or its account was locked, disabled or removed.",
+                advice: "Log in with the new password, or choose another role above."
+            )
+        }
+        return LogInPages.continuing(try answer.value(request.site), request, target: target)
+    }
+
+    // MARK: - Getting a number
+
+    private func offerNumbers(_ request: PageRequest, _ story: DemoStory, problem: Explanation? = nil) async throws
+        -> Response
+    {
+        guard let cast = story.demo.cast else { return request.redirect("/") }
+        let query = AvailableQuery(place: .block(cast.block), limit: Self.choices)
+        // Only its holder finds a block's numbers.
+        let holder = Caller(role: .carrier, ocn: cast.registrar, actor: "demo checklist")
+        let free = try await freeNumbers.find(query, caller: holder).value(request.site).items
+        var model: Model = ["carrier": cast.losing.label, "numbers": free.map(request.site.numberModel)]
+        if let problem { model["problem"] = AlertModel.make(problem) }
+        return request.page("demo-number", title: "Pick a number", model, status: problem?.status ?? .ok)
+    }
+
+    /// Goes through the ordinary signup, with the code from the outbox and the subscriber persona's password.
+    private func signUp(_ request: PageRequest, _ story: DemoStory) async throws -> Response {
+        guard let cast = story.demo.cast, let number = request.form["number"].flatMap({ TelephoneNumber(e164: $0) }),
+            cast.block.numbers.contains(number),
+            let contact = MailAddress("subscriber-\(number.description.suffix(4))@demo.example")
+        else { throw Explanation.notFound }
+        let subscription = Subscription(number: number, registrar: cast.registrar, contact: contact)
+        do throws(Explanation) {
+            let issued = try await accounts.requestSubscription(subscription, from: request.origin).value(request.site)
+            _ = try await accounts.subscribe(
+                subscription,
+                code: issued.code?.text ?? "",
+                password: cast.subscriber.password,
+                changes: .none,
+                id: request.records.identifiers.requestID(),
+                from: request.origin
+            ).value(request.site)
+        } catch {
+            return try await offerNumbers(request, story, problem: error)
+        }
+        var response = try await logIn(cast.subscriber, .number(number), request, target: "/numbers/\(number)")
+        request.save(DemoProgress(number: number, firstLRN: numberRoutes.route(of: number).lrn), in: &response)
+        return response
+    }
+
+    // MARK: - The route
+
+    private func showRoute(_ request: PageRequest, _ story: DemoStory) async throws -> Response {
+        guard let cast = story.demo.cast, let number = story.record?.number else { return request.redirect("/") }
+        func side(_ ocn: OCN?, _ lrn: TelephoneNumber?) -> Model {
+            ["carrier": ocn.map(request.site.carrier) ?? "No carrier", "lrn": lrn?.description ?? ""]
+        }
+        let route = numberRoutes.route(of: number)
+        let name = number.description.dropFirst().reversed().map { "\($0)." }.joined() + "e164.arpa"
+        let model: Model = [
+            "number": request.site.numberModel(number), "isPorted": story.isPorted,
+            "before": side(cast.registrar, story.progress.firstLRN), "after": side(route.carrier, route.lrn),
+            "dig": story.demo.dnsPort.map { "dig @127.0.0.1 -p \($0) +short NAPTR \(name)" } ?? "",
+            "curl": "curl " + request.seen("/v1/numbers/\(number)/route"),
+        ]
+        return request.page("demo-route", title: "Where calls go", model)
+    }
+}

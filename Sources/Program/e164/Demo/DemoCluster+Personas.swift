@@ -1,0 +1,92 @@
+import Commands
+import Formats
+import Foundation
+import Node
+import Numbering
+import Server
+
+/// The logins that the console offers with one click.
+extension DemoCluster {
+    var personasPath: String { directory + "/personas.json" }
+
+    /// Every persona, in the order of the console's buttons.
+    private static let cast: [(name: String, label: String, role: Role, ocn: String?, login: String)] = [
+        ("subscriber", "Subscriber", .subscriber, DemoLoader.verizon, DemoLoader.subscribersNumber),
+        ("verizon", "Verizon", .carrier, DemoLoader.verizon, "carrier@demo.example"),
+        ("telnyx", "Telnyx", .carrier, DemoLoader.telnyx, "carrier@telnyx.demo.example"),
+        ("administrator", "Administrator", .systemAdministrator, nil, "admin@demo.example"),
+        ("customer", "Customer", .customer, DemoLoader.verizon, "customer@business.demo.example"),
+        ("verizon-manager", "Verizon manager", .ocnManager, DemoLoader.verizon, "manager@demo.example"),
+        ("telnyx-manager", "Telnyx manager", .ocnManager, DemoLoader.telnyx, "manager@telnyx.demo.example"),
+        ("auditor", "Auditor", .auditor, nil, "auditor@registry.demo.example"),
+    ]
+
+    /// Returns every persona with its password, which is new unless an earlier run chose one. Nodes read the passwords
+    /// when they start, so the passwords are chosen before the accounts exist.
+    func choosePersonas() throws -> [PersonaFile.Persona] {
+        let listed = try listedAccounts()
+        let earlier = PersonaFile.load(personasPath)?.personas ?? []
+        return Self.cast.map { name, label, role, ocn, login in
+            let known = listed.first { $0.login == login }?.password ?? earlier.first { $0.login == login }?.password
+            let random = Identifier(high: .random(in: 0 ... .max), low: .random(in: 0 ... .max))
+            let password = known ?? String(random.base32.suffix(16).lowercased())
+            return PersonaFile.Persona(
+                name: name,
+                label: label,
+                role: role.rawValue,
+                ocn: ocn,
+                login: login,
+                password: password
+            )
+        }
+    }
+
+    /// Writes the file that the nodes read, with the personas that will have an account.
+    func offer(_ personas: [PersonaFile.Persona], withSamples: Bool) throws {
+        let listed = try listedAccounts().map(\.login)
+        let hasAll = withSamples || hasSamples
+        let dnsPort = try DemoRouteServer.ports(of: self).dns
+        let file = PersonaFile(
+            personas: personas.filter { hasAll || listed.contains($0.login) },
+            block: hasAll ? DemoSamples.visitorsBlock : nil,
+            dnsPort: [dnsPort, dnsPort + 1].allSatisfy(LocalPort.isFree) ? dnsPort : nil
+        )
+        let encoder = JSONEncoder()
+        encoder.outputFormatting = [.prettyPrinted, .sortedKeys]
+        try Self.writePrivately(try encoder.encode(file), to: personasPath)
+    }
+
+    /// The options that make a node offer the personas. A node that was reconfigured to serve other machines gets none.
+    func personaOptions(for configuration: NodeConfiguration) -> [String] {
+        guard FileManager.default.fileExists(atPath: personasPath) else { return [] }
+        if let obstacle = PersonaFile.obstacle(in: configuration) {
+            Terminal.say("Node \(configuration.node) has no one-click login, because \(obstacle).")
+            return []
+        }
+        return ["--demo-personas", personasPath]
+    }
+
+    /// The accounts in `demo.json`, or the one that it will start with.
+    func listedAccounts() throws -> [DemoFile.Account] {
+        if let file = try DemoFile.load(from: directory) { return file.accounts ?? [] }
+        let text = FileManager.default.contents(atPath: directory + "/first-account") ?? Data()
+        let lines = String(decoding: text, as: UTF8.self).split(separator: "\n").map(String.init)
+        guard lines.count == 2 else { return [] }
+        return [DemoFile.Account(role: Role.systemAdministrator.rawValue, mail: lines[0], password: lines[1])]
+    }
+}
+
+extension DemoFile.Account {
+    var login: String { mail ?? number ?? "" }
+
+    init(_ persona: PersonaFile.Persona) {
+        let isSubscriber = persona.role == Role.subscriber.rawValue
+        self.init(
+            role: persona.role,
+            mail: isSubscriber ? nil : persona.login,
+            number: isSubscriber ? persona.login : nil,
+            ocn: persona.ocn,
+            password: persona.password
+        )
+    }
+}

@@ -1,0 +1,119 @@
+"""The demo's checklist, followed as a newcomer would, and the absence of its logins on a normal node."""
+
+import subprocess
+import sys
+import urllib.error
+import urllib.request
+from collections.abc import Callable
+
+from browser import PATIENCE, Demo, Page, browser
+from harness import WORDS, check_page, test
+from selenium.webdriver.common.keys import Keys
+
+# The most clicks that a port may take from the first page. Focusing a field counts as one.
+CLICKS = 12
+STORY = "The demo's checklist leads to a port in at most twelve clicks, and on to its end"
+NORMAL = "A normal node has no one-click login, even with the configuration of the demo's checklist"
+COUNT_CLICKS = "addEventListener('click', () => localStorage.clicks = Number(localStorage.clicks ?? 0) + 1, true)"
+
+
+def port_a_number(page: Page, look: Callable[[str], None]) -> None:
+    """Goes from the first page to the completed port."""
+    page.open("/")
+    look("start")
+    page.press("Pick a number")
+    look("pick")
+    page.click(page.find(".demo-numbers button")).shows("Step 2 of 6")
+    look("number")
+    page.press("Generate PIN").shows("Step 3 of 6")
+    look("pin")
+    page.find("#secret + [data-copy]").click()
+    follow(page, "Continue as Telnyx").shows("You now work for Telnyx")
+    look("request")
+    page.find("#pin").click()
+    page.driver.switch_to.active_element.send_keys(Keys.CONTROL, "v")
+    page.click(page.find("#port-form .btn-accent")).shows("Step 4 of 6")
+    look("ported")
+
+
+def follow(page: Page, label: str) -> Page:
+    """Clicks a button of the bar that shows the next step."""
+    page.click(next(button for button in page.all("#demo-guide button") if button.text == label))
+    return page
+
+
+def follow_checklist(page: Page, look: Callable[[str], None]) -> None:
+    """Follows all steps. `look` is called with a name for each page on the way."""
+    page.driver.execute_cdp_cmd("Page.addScriptToEvaluateOnNewDocument", {"source": COUNT_CLICKS})
+    port_a_number(page, look)
+    clicks = int(page.driver.execute_script("return localStorage.clicks"))
+    print(f"      the port took {clicks} clicks", flush=True)
+    assert clicks <= CLICKS
+    follow(page, "Show the route")
+    look("route")
+    before, now = page.find("#route-before").text, page.find("#route-now").text
+    assert "Verizon" in before and "+17162401000" in before and "Telnyx" in now and "+17163304000" in now, page.text
+    assert page.find("#dig").text.startswith("dig @127.0.0.1"), page.text
+    follow(page, "Open the experiment").shows("Disconnect node n3")
+    look("experiment")
+    page.click(page.all("button[name=cut]")[-1]).shows("Step 6 of 6")
+    page.click(page.find("#race-form .btn-accent")).shows("Checklist complete")
+    look("race")
+    page.click(page.find("button[name=cut][value='0']"))
+    page.open("/")
+    look("end")
+    assert len(page.all("#checklist .demo-done")) == 6, page.text
+
+
+def status(address: str, host: str | None = None, body: bytes | None = None) -> int:
+    request = urllib.request.Request(address, body, {"Host": host} if host else {})
+    try:
+        with urllib.request.urlopen(request, timeout=PATIENCE) as response:
+            return int(response.status)
+    except urllib.error.HTTPError as error:
+        return error.code
+
+
+def tell_story(demo: Demo, page: Page) -> None:
+    follow_checklist(page, lambda _: None)
+    for path in ["/", "/login", "/demo/number", "/demo/route"]:
+        check_page(page, path)
+    for persona in [button.get_attribute("value") for button in page.all(".demo-personas button")]:
+        page.click(page.find(f".demo-personas [value='{persona}']"))
+        assert page.find(".demo-personas [aria-current]").get_attribute("value") == persona, page.text
+    for persona in ["verizon", "telnyx"]:
+        page.click(page.find(f".demo-personas [value='{persona}']"))
+        assert len(page.all("#attention tbody tr")) == 2 and page.find("#total-blocks .figure").text != "0", page.text
+    page.open("/").press("Start over").shows("Step 1 of 6")
+    port_a_number(page, lambda _: None)
+    assert status(demo.address() + "/demo/number", host="elsewhere.example") == 403
+
+
+def visit_normal_node(demo: Demo, page: Page) -> None:
+    page.base = demo.address(3)
+    demo.kill(3)
+    page.wait(lambda: "Node 3 exited" in demo.output(), "the node does not end")
+    words = [demo.program, "node", "--config", demo.data + "/cluster/node-3/node.yaml"]
+    with subprocess.Popen(words, stderr=subprocess.DEVNULL) as node:
+        try:
+            page.wait(lambda: status(page.base + "/readyz") == 200, "the node does not start")
+            for path in ["/", "/login"]:
+                assert "demo-" not in page.open(path).driver.page_source and not page.all("[name=persona]")
+            assert status(page.base + "/demo/login", body=b"persona=administrator") == 404
+        finally:
+            node.terminate()
+    demo.revive(3)
+    assert page.open("/login").all("main [name=persona]"), "start-node loses the one-click logins"
+
+
+def story_tests() -> None:
+    """Runs both tests in a demo of their own, because the other tests' demo has no sample data."""
+    if WORDS and not any(word in STORY + NORMAL for word in WORDS):
+        return
+    demo = Demo(sys.argv[1], is_plain=False)
+    try:
+        with browser() as driver:
+            test(STORY)(lambda: tell_story(demo, Page(driver, demo.address())))
+            test(NORMAL)(lambda: visit_normal_node(demo, Page(driver, demo.address())))
+    finally:
+        demo.stop()
