@@ -12,10 +12,13 @@ struct DemoDataTests {
     @Test("An older demo gains the samples and logins, and loading them again adds nothing", .timeLimit(.minutes(5)))
     func resuming() async throws {
         var demo = try TestDemo(["--nodes", "1", "--plain"])
-        defer { demo.stopAndRemove() }
-        try await demo.waitUntilReady()
         let shell = try TestShell(in: demo.directory, basePort: demo.basePort)
-        defer { shell.end() }
+        defer {
+            // A resumed demo inherits the shell's input, so the shell can't end before it.
+            demo.stopAndRemove()
+            shell.end()
+        }
+        try await demo.waitUntilReady()
         let file = try shell.run("grep -v '\"pid\"' e164-demo/demo.json").output
         for _ in 1...2 {
             demo.stop()

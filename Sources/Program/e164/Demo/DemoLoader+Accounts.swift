@@ -49,11 +49,8 @@ extension DemoLoader {
             case .account(let mail): try await client.v1.accounts.invite(mail)
             case .number(let number): try await client.v1.accounts.inviteSubscriber(number)
             }
-        guard let code = invitation.code else {
-            throw DemoError(
-                "the response that contained the invitation code for \(name) was lost. Try again in a minute."
-            )
-        }
+        // The code is withheld for an account that has a password, which an interrupted run may have set.
+        guard let code = invitation.code else { return try await checkPassword(password, of: name) }
         do throws(ClientError) {
             let reset = Model<API.PasswordReset> {
                 $0.code = code
@@ -67,13 +64,17 @@ extension DemoLoader {
             // An earlier attempt may have used the code even though its response timed out. In that case the password
             // is already set.
             guard error.problem?.code == "wrong-code" else { throw error }
-            _ = try await client.v1.sessions.logIn {
-                switch name {
-                case .account(let mail): $0[text: \.mail] = mail
-                case .number(let number): $0.number = number
-                }
-                $0.password = password
+            try await checkPassword(password, of: name)
+        }
+    }
+
+    private func checkPassword(_ password: String, of name: LogInName) async throws {
+        _ = try await client.v1.sessions.logIn {
+            switch name {
+            case .account(let mail): $0[text: \.mail] = mail
+            case .number(let number): $0.number = number
             }
+            $0.password = password
         }
     }
 
