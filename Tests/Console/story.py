@@ -82,7 +82,7 @@ def tell_story(demo: Demo, page: Page) -> None:
         page.click(page.find(f".demo-personas [value='{persona}']"))
         assert page.find(".demo-personas [aria-current]").get_attribute("value") == persona, page.text
     for persona in ["verizon", "telnyx"]:
-        page.click(page.find(f".demo-personas [value='{persona}']"))
+        page.click(page.find(f".demo-personas [value='{persona}']")).open("/home")
         assert len(page.all("#attention tbody tr")) == 2 and page.find("#total-blocks .figure").text != "0", page.text
     page.open("/").press("Start over").shows("Step 1 of 6")
     port_a_number(page, lambda _: None)
