@@ -18,6 +18,9 @@ static const cconsole_file files[] = {
     {"assets/console.js", (const unsigned char[]){
 #embed "../RegistryWeb/Files/assets/console.js"
     , 0}},
+    {"assets/demo.css", (const unsigned char[]){
+#embed "../RegistryWeb/Files/assets/demo.css"
+    , 0}},
     {"assets/experiment.css", (const unsigned char[]){
 #embed "../RegistryWeb/Files/assets/experiment.css"
     , 0}},
@@ -125,6 +128,21 @@ static const cconsole_file files[] = {
     , 0}},
     {"templates/deadline.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/deadline.mustache"
+    , 0}},
+    {"templates/demo-bar.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/demo-bar.mustache"
+    , 0}},
+    {"templates/demo-checklist.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/demo-checklist.mustache"
+    , 0}},
+    {"templates/demo-logins.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/demo-logins.mustache"
+    , 0}},
+    {"templates/demo-number.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/demo-number.mustache"
+    , 0}},
+    {"templates/demo-route.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/demo-route.mustache"
     , 0}},
     {"templates/disconnected.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/disconnected.mustache"
