@@ -6,6 +6,7 @@ import time
 import traceback
 
 from browser import Demo, Page, browser
+from pictures import take_pictures
 from saturday import saturday
 
 SEARCH = "/find?areaCode=212&contains=PIZ"
@@ -64,6 +65,8 @@ def main():
     folder = pathlib.Path(sys.argv[2])
     folder.mkdir(parents=True, exist_ok=True)
     only = set(sys.argv[3:])
+    if only == {"manual"}:
+        return take_pictures(sys.argv[1], folder)
     if only == {"saturday"}:
         return saturday(sys.argv[1], lambda page, name: shoot(page.driver, folder, name))
     demo = Demo(sys.argv[1])

@@ -1,0 +1,51 @@
+"""Takes the manual's pictures in a demo with its sample data. See scripts/screenshots."""
+
+from browser import Demo, Page, browser
+from story import follow, port_a_number
+
+BILLING = [
+    "Billing TN,Display Name,Service,Account",
+    "716-240-1801,FRONT DESK,POTS,",
+    "716-240-1802,SALES,SIP,",
+    "716-240-1803,ON CALL,Wireless,",
+    "716-240-18,WAREHOUSE,POTS,",
+    "716-240-1,FAX,POTS,",
+]
+
+
+def take_pictures(program, folder):
+    demo = Demo(program, is_plain=False)
+    try:
+        with browser() as driver:
+            page = Page(driver, demo.address())
+
+            def take(name, height=800):
+                size = {"width": 1280, "height": height, "deviceScaleFactor": 1, "mobile": False}
+                driver.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", size)
+                # Only the checklist's picture is about the demo.
+                if name != "checklist":
+                    driver.execute_script("document.querySelector('#demo-bar').remove(); scrollTo(0, 0)")
+                driver.execute_async_script("requestAnimationFrame(() => requestAnimationFrame(arguments[0]))")
+                driver.save_screenshot(str(folder / f"{name}.png"))
+
+            def act_as(persona):
+                return page.open("/").click(page.find(f".demo-personas [value='{persona}']"))
+
+            page.open("/")
+            take("checklist")
+            port_a_number(page, lambda _: None)
+            number = page.path
+            follow(page, "Show the route").open(number)
+            take("number")
+            act_as("verizon").open("/ports")
+            take("ports", 700)
+            page.open("/numbers")
+            take("numbers")
+            page.open("/find?areaCode=212&contains=PIZ").wait(lambda: page.all(".map-land"), "no map")
+            take("find")
+            page.open("/import").paste("csv", BILLING).press("Preview changes")
+            take("import", 900)
+            act_as("administrator").open("/experiment").press("Start race")
+            take("experiment", 1100)
+    finally:
+        demo.stop()
