@@ -15,6 +15,8 @@ struct PolicyField {
     var change: String? {
         let values = form.all(setting.name)
         var text = values.joined(separator: ", ")
+        // The control starts empty if the nodes disagree, so an empty one is no decision.
+        if original == "", text.allSatisfy({ $0 == "," || $0.isWhitespace }) { return nil }
         if values.isEmpty {
             // Browsers send nothing for a checkbox that is off.
             guard original != nil else { return nil }
@@ -54,6 +56,16 @@ struct PolicyField {
                 "min": "\(range.lowerBound)", "max": "\(range.upperBound)", "unit": unit,
                 "isOptional": isOptional,
             ]
+        }
+        func offerNone(_ text: String) {
+            guard value == nil else { return }
+            model["orNone"] =
+                ["value": PolicySetting.unset, "text": text, "isChosen": entered == PolicySetting.unset] as Model
+        }
+        switch setting.kind {
+        case .limit: offerNone("No limit")
+        case .set, .dates: offerNone("None")
+        case .flag, .number, .choice: break
         }
         switch setting.kind {
         // A switch can't show that no value is chosen yet.
