@@ -90,9 +90,25 @@ struct FeatureLevelTests {
         #expect(
             refusal(await registry.portReversals.request(.number(number), cause: .other, request("back"))) == refused
         )
-        peers.connect(.current)
+        peers.connect(.third)
         #expect(refusal(await makeKey("routes", scopes: [.readRoutes])) == nil)
         #expect(refusal(await registry.erasures.erase(number, request("erase"))) == nil)
+        #expect(refusal(await registry.mergers.start(scope, request("merger"))) != refused)
+        #expect(Numbering.Operation.allCases.allSatisfy { $0.featureLevel <= .third })
+    }
+
+    @Test("Remarks on a single port wait for the fourth level, because an older member wouldn't erase them")
+    func remarks() async {
+        peers.connect(.third)
+        _ = await registry.numbers.allocate(number, to: RegistryFixture.verizon, changes: .none, request("a"))
+        let ask = RegistryFixture.request("ask", core.telnyxCaller)
+        #expect(refusal(await registry.ports.request(of: number, to: nil, pin: nil, ask)) == nil)
+        let reject = RegistryFixture.request("reject", core.verizonCaller)
+        let early = await registry.ports.move(of: number, .reject(.notAuthorised), remarks: "Call us", reject)
+        #expect(refusal(early) == refused)
+        peers.connect(.fourth)
+        let late = await registry.ports.move(of: number, .reject(.notAuthorised), remarks: "Call us", reject)
+        #expect(refusal(late) == nil)
     }
 
     @Test("A key with default scopes gets those that every member can read, and none counts as withheld")
@@ -105,13 +121,13 @@ struct FeatureLevelTests {
 
     @Test("A member that is down counts as it last ran, and one that never announced itself counts as old")
     func down() async {
-        #expect(registry.records.upgradeNeeded() == refused)
+        #expect(registry.records.upgradeNeeded(for: .third) == refused)
         for level in [FeatureLevel.current, .first] {
             peers.connect(level)
             #expect(await registry.nodes.announce(NodeFile()))
             peers.connect(nil)
             #expect(registry.nodes.program(of: NodeID(1))?.level == level)
-            #expect(registry.records.upgradeNeeded() == (level == .first ? refused : nil))
+            #expect(registry.records.upgradeNeeded(for: .third) == (level == .first ? refused : nil))
             #expect(await addCustomer("at-\(level.rawValue)") == (level == .first ? refused : nil))
         }
         #expect(core.registry.nodes.record(of: NodeID(2))?.program == peers.own)
@@ -122,7 +138,7 @@ struct FeatureLevelTests {
         peers.connect(.current)
         guard case .done(let made, _) = await makeKey("routes", scopes: [.readRoutes]) else { throw refused }
         peers.connect(.second)
-        #expect(registry.records.upgradeNeeded() == refused)
+        #expect(registry.records.upgradeNeeded(for: .third) == refused)
         #expect(refusal(await makeKey("more", scopes: [.readRoutes])) == refused)
         #expect(refusal(await registry.apiKeys.revoke(made.key.record.id, request("revoke"))) == nil)
     }

@@ -22,7 +22,7 @@ public final class Mergers: Sendable {
     /// If the same merger is already running, the result is that merger. If it has completed, a new one moves whatever
     /// the old carrier has gained since.
     public func start(_ scope: MergerScope, _ request: RegistryRequest) async -> Answer<Versioned<MergerRecord>> {
-        if let refusal = denial(of: request.caller) ?? records.upgradeNeeded() { return .rejected(refusal) }
+        if let refusal = denial(of: request.caller) ?? records.upgradeNeeded(for: .third) { return .rejected(refusal) }
         let id = Identifier("merger", of: request)
         let key = RegisterKeys.key(merger: id)
         var start = StartMerger(context: records.context(request), id: id, scope: scope)

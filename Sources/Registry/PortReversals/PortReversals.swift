@@ -27,7 +27,7 @@ public final class PortReversals: Sendable {
         _ request: RegistryRequest
     ) async -> Answer<Versioned<PortReversalRecord>> {
         let caller = request.caller
-        if let refusal = denial(of: caller) ?? records.upgradeNeeded() { return .rejected(refusal) }
+        if let refusal = denial(of: caller) ?? records.upgradeNeeded(for: .third) { return .rejected(refusal) }
         let context = records.context(request)
         func command(_ id: Identifier, _ port: CompletedPort) -> RequestReversal {
             RequestReversal(context: context, id: id, subject: subject, cause: cause, port: port, policy: ports.policy)
@@ -104,7 +104,7 @@ public final class PortReversals: Sendable {
         _ step: AnswerReversal.Step,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<PortReversalRecord>> {
-        if let refusal = denial(of: request.caller) ?? records.upgradeNeeded() { return .rejected(refusal) }
+        if let refusal = denial(of: request.caller) ?? records.upgradeNeeded(for: .third) { return .rejected(refusal) }
         let key = RegisterKeys.key(portReversal: id)
         let answer = AnswerReversal(context: records.context(request), step: step)
         // Refuse an approval that would return nothing, so that the request stays open while an obstacle is removed.

@@ -6,7 +6,7 @@ extension Records {
     ///
     /// Commands are checked automatically for new operations, roles, scopes and kinds of records. Call this method
     /// before work that takes several writes, and for a change that older nodes would ignore instead of rejecting.
-    public func upgradeNeeded(for level: FeatureLevel = .current) -> Refusal? {
+    public func upgradeNeeded(for level: FeatureLevel) -> Refusal? {
         roster.olderMembers().refusal(of: level)
     }
 }
@@ -42,6 +42,7 @@ extension StoredRecord {
         case let provider as IdentityProviderRecord: provider.acceptsUnverifiedEmail ? .third : .second
         case is BlockRecord, is AreaCodeRecord, is OCNRecord, is SessionRecord: .first
         case is CustomerRecord, is BlockRequestRecord, is HookRecord, is CarrierCertificate: .second
+        case is PolicyRecord, is MergerRecord, is PortReversalRecord: .third
         default: .current
         }
     }
@@ -56,8 +57,9 @@ extension NumberRecord {
 }
 
 extension PortDetails {
-    /// A node drops the details that it doesn't know when it rewrites a port.
+    /// A node drops the details that it doesn't know when it rewrites a port, and overlooks them in an erasure.
     fileprivate var featureLevel: FeatureLevel {
-        documentsURL != nil ? .third : self == PortDetails.none ? .first : .second
+        if answer != nil { return .fourth }
+        return documentsURL != nil ? .third : self == PortDetails.none ? .first : .second
     }
 }

@@ -17,8 +17,10 @@ public struct FeatureLevel: Hashable, Comparable, Sendable {
     public static let second = FeatureLevel(2)
     /// Adds erasure and the cluster's policy. From this level on, nodes announce their version.
     public static let third = FeatureLevel(3)
+    /// Adds remarks on the rejection or dispute of a single port.
+    public static let fourth = FeatureLevel(4)
     /// This program's level.
-    public static let current = third
+    public static let current = fourth
 
     /// The commit of the first release with this level, which ends the output of its `e164 --version`. The value is
     /// `nil` for a level that is new in this program.
@@ -44,6 +46,7 @@ extension Operation {
             .inviteCustomer, .listOwnNumbers, .setCustomerPIN, .requestBlock, .manageIdentityProvider,
             .assignMailDomains:
             .second
+        case .eraseData, .readRoutes, .mergeCarriers, .reversePort, .managePolicy: .third
         default: isInFirstRelease ? .first : .current
         }
     }
