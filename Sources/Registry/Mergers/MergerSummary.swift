@@ -11,7 +11,7 @@ public struct MergerSummary: Sendable {
     public let target: String
     /// What has moved, such as `1 block, 20 numbers and 3 customers`.
     public let moved: String
-    /// When the merger ended or, if it is running, when it started.
+    /// When the merger ended or, if it is running or its end was not stored, when it started.
     public let time: Timestamp
 
     /// Returns `nil` for a merger that ended without moving anything.
@@ -27,7 +27,7 @@ public struct MergerSummary: Sendable {
         moved = [counts.dropLast().joined(separator: ", "), counts.last ?? ""].filter { !$0.isEmpty }.joined(
             separator: " and "
         )
-        time = merger.state == .running ? merger.startedAt : merger.end
+        time = merger.endedAt ?? merger.startedAt
     }
 
     /// The notice that both carriers get, or `nil` while the merger runs.
@@ -44,15 +44,18 @@ public struct MergerSummary: Sendable {
 extension Records {
     /// Returns a carrier's mergers from the local replica, newest first. Only those who can list the carrier's numbers
     /// get any.
-    public func mergers(of ocn: OCN, caller: Caller) async -> [MergerSummary] {
+    public func mergers(of ocn: OCN, caller: Caller, startedAfter time: Timestamp = .epoch) async -> [MergerSummary] {
         guard denial(of: .listHoldings, caller: caller, resource: .init(ocn: ocn)) == nil else { return [] }
-        return await latestMergers(limit: limits.pageSize).filter { $0.scope.source == ocn || $0.scope.target == ocn }
+        let end = RegistryIndex.mergers + RegistryIndex.newestFirst(time)
+        let latest = await latestMergers(limit: limits.pageSize) { $0.lexicographicallyPrecedes(end) }
+        return latest.filter { $0.scope.source == ocn || $0.scope.target == ocn }
             .compactMap { MergerSummary($0, self) }
     }
 
-    func latestMergers(limit: Int) async -> [MergerRecord] {
+    /// Mergers are large, so only those whose index rows are wanted are decoded.
+    func latestMergers(limit: Int, whereRow isWanted: ([UInt8]) -> Bool) async -> [MergerRecord] {
         await registers.scanIndex(prefix: RegistryIndex.mergers, after: nil, limit: limit)
-            .compactMap(RegistryIndex.trailingID)
+            .filter(isWanted).compactMap(RegistryIndex.trailingID)
             .compactMap { local(RegisterKeys.key(merger: $0), as: MergerRecord.self)?.record }
     }
 }

@@ -8,15 +8,18 @@ extension Messages {
     /// Returns the notices for the mergers that ended since the given time, skipping the rows in `seen`.
     func mergerNotices(since time: Timestamp, seen: Set<[UInt8]>, isPatient: Bool) async -> [NoticeBatch] {
         var batches: [NoticeBatch] = []
-        for merger in await records.latestMergers(limit: isPatient ? records.limits.pageSize : Self.recentMergers) {
+        let limit = isPatient ? records.limits.pageSize : Self.recentMergers
+        let mergers = await records.latestMergers(limit: limit) { !seen.contains($0) }
+        for merger in mergers {
             let row = RegistryIndex.mergerRows(of: merger)[0]
-            guard merger.end >= time, !seen.contains(row), let event = MergerSummary(merger, records)?.event,
+            // Earlier releases didn't store the end, and a later change to their mergers is no news.
+            guard let end = merger.endedAt, end >= time, let event = MergerSummary(merger, records)?.event,
                 let first: MergerRecord = await version(1, RegisterKeys.key(merger: merger.id), isPatient: isPatient)
             else { continue }
             // Several nodes write to a merger after its end. All must agree on the sender, so that is the node that
             // started it.
             var provenance = first.provenance
-            provenance.time = merger.end
+            provenance.time = end
             var known: Set<ContactAddress> = []
             let notices = (addresses(of: merger.scope.source) + addresses(of: merger.scope.target))
                 .filter { known.insert($0).inserted }

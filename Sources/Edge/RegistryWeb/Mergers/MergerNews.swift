@@ -10,7 +10,8 @@ enum MergerNews {
     /// The running and recent mergers of the visitor's carrier.
     static func recent(_ request: PageRequest) async -> [Model] {
         guard let caller = request.caller, let ocn = caller.carrier else { return [] }
-        return await request.records.mergers(of: ocn, caller: caller)
+        // Mergers are indexed by their start. This allows for one that ran as long as it then stays news.
+        return await request.records.mergers(of: ocn, caller: caller, startedAfter: request.now.adding(days: -2 * days))
             .filter { $0.state == .running || $0.time > request.now.adding(days: -days) }
             .prefix(recentLimit).map { model($0, request.site) }
     }
