@@ -57,6 +57,7 @@ struct ErasurePageTests {
     func unclearName() async throws {
         let web = try await WebFixture()
         for reference in ["B-1", "B-2"] { _ = try await remove("Bolt", reference: reference, web) }
+        _ = try await remove("Acme Labs", reference: "L-1", web)
         for (name, problem) in [
             ("Bolt", "Several removed"), ("Cord", "No removed customer is"), ("Acme", "must be removed"),
         ] {

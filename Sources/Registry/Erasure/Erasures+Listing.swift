@@ -12,6 +12,7 @@ extension Erasures {
     public func removedCustomers(
         for caller: Caller,
         reading budget: Int = .max,
+        stopsAtFirst: Bool = false,
         where isWanted: (CustomerRecord) -> Bool = { _ in true }
     ) async -> (customers: [CustomerRecord], isComplete: Bool) {
         guard denial(of: caller, for: caller.carrier) == nil else { return ([], true) }
@@ -23,6 +24,7 @@ extension Erasures {
             guard count <= budget else { break }
             found += page.compactMap { CustomerRecord(content: $0.accepted.version.content) }
                 .filter { $0.isRemoved && !$0.isErased && isWanted($0) }
+            if stopsAtFirst, let first = found.first { return ([first], false) }
         }
         return (found.sorted { $0.updatedAt > $1.updatedAt }, count <= budget)
     }

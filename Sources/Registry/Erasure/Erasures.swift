@@ -144,7 +144,7 @@ public final class Erasures: Sendable {
     /// Finds a customer by ID or by the caller's reference. A removed customer comes before one that reuses its reference.
     private func find(_ name: CustomerName, caller: Caller) async -> CustomerID? {
         if case .reference(let reference) = name, caller.carrier != nil {
-            let removed = await removedCustomers(for: caller) { $0.reference == reference }
+            let removed = await removedCustomers(for: caller, stopsAtFirst: true) { $0.reference == reference }
             if let found = removed.customers.first { return found.id }
         }
         return await customers.find(name, caller: caller)

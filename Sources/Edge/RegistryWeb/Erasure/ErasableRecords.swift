@@ -29,22 +29,27 @@ struct ErasableRecords {
         ]
     }
 
-    /// Finds a customer by ID, reference or name. A removed customer comes before a current one with the same name.
+    /// Finds a customer by ID, reference or whole name. A removed customer comes before a current one with the same name.
     func customer(named text: String) async throws -> CustomerName {
         if let id = CustomerID(text) { return .id(id) }
-        let removed = await erasures.removedCustomers(for: try request.person()).customers
+        let (removed, isComplete) = await erasures.removedCustomers(for: try request.person(), reading: Self.budget)
+        var explanation = Explanation.field("record", "")
+        guard isComplete else {
+            explanation.title = "There are too many customers to search by name or reference."
+            explanation.detail = "Enter the customer's ID."
+            throw explanation
+        }
         let referenced = removed.filter { $0.reference == text }
-        // A current customer's reference must not select a removed customer whose name starts with it.
+        // A current customer's reference must not select a removed customer whose name is the same text.
         if referenced.isEmpty,
             let id = await request.site.customers.find(.reference(text), caller: try request.person())
         {
             return .id(id)
         }
-        let matches = referenced.isEmpty ? PickerText.matches(of: text, in: removed, name: \.name) : referenced
+        let matches = referenced.isEmpty ? removed.filter({ PickerText.isSame($0.name, text) }) : referenced
         if matches.count == 1 { return .id(matches[0].id) }
         // The registry explains why a current customer can't be erased yet.
         if matches.isEmpty, let current = try? await request.customer(named: text) { return current }
-        var explanation = Explanation.field("record", "")
         let typed = "“\(text.prefix(100))”"
         explanation.title =
             matches.isEmpty ? "No removed customer is named \(typed)." : "Several removed customers match \(typed)."

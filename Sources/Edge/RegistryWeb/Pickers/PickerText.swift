@@ -18,7 +18,13 @@ enum PickerText {
     static func matches<Record>(of text: String, in records: [Record], name: (Record) -> String) -> [Record] {
         let wanted = words(text)
         guard !wanted.isEmpty else { return [] }
-        let whole = records.filter { words(name($0)).joined() == wanted.joined() }
+        let whole = records.filter { isSame(name($0), text) }
         return whole.isEmpty ? records.filter { words(name($0)).starts(with: wanted) } : whole
+    }
+
+    /// Whether two names have the same letters and digits, and have any.
+    static func isSame(_ one: String, _ other: String) -> Bool {
+        let letters: String = words(one).joined()
+        return !letters.isEmpty && letters == words(other).joined()
     }
 }
