@@ -16,9 +16,10 @@ struct Initiators {
     func find(for versions: [NumberRecord], reader: Caller) async -> [Provenance?] {
         var found = [Provenance?](repeating: nil, count: versions.count)
         var byOrder: [Identifier: [Int]] = [:]
+        var reversals: [ReversalSubject: [Approved]] = [:]
         for (index, version) in versions.enumerated() where version.provenance.isByNode {
             switch version.provenance.operation {
-            case .reversePort: found[index] = await approval(ofReversing: version)
+            case .reversePort: found[index] = await approval(ofReversing: version, &reversals)
             case .requestPort, .approvePort, .rejectPort, .cancelPort:
                 if let order = version.port?.order { byOrder[order, default: []].append(index) }
             default: break
@@ -38,19 +39,33 @@ struct Initiators {
         return found.map { $0.flatMap { $0.isByNode ? nil : records.visible($0, to: reader) } }
     }
 
-    private func approval(ofReversing version: NumberRecord) async -> Provenance? {
+    private typealias Approved = (reversal: PortReversalRecord, approval: Provenance)
+
+    /// `known` keeps what has been looked up, because all numbers of a reversed order share one reversal.
+    private func approval(ofReversing version: NumberRecord, _ known: inout [ReversalSubject: [Approved]]) async
+        -> Provenance?
+    {
         guard let port = CompletedPort(version.port) else { return nil }
-        var approval: Provenance?
         for case let subject? in [.number(version.number), port.order.map(ReversalSubject.order)] {
-            for reversal in await PortReversals.reversals(about: subject, in: records).map(\.record)
-            where approval == nil && reversal.port == port && reversal.numbers.contains(version.number) {
-                await forEachEarlyVersion(of: RegisterKeys.key(portReversal: reversal.id)) {
-                    (step: PortReversalRecord) in
-                    if approval == nil, step.state == .approved { approval = step.provenance }
-                }
+            if known[subject] == nil { known[subject] = await approvedReversals(about: subject) }
+            let found = known[subject]?.first {
+                $0.reversal.port == port && $0.reversal.numbers.contains(version.number)
             }
+            if let found { return found.approval }
         }
-        return approval
+        return nil
+    }
+
+    private func approvedReversals(about subject: ReversalSubject) async -> [Approved] {
+        var approved: [Approved] = []
+        for reversal in await PortReversals.reversals(about: subject, in: records).map(\.record) {
+            var approval: Provenance?
+            await forEachEarlyVersion(of: RegisterKeys.key(portReversal: reversal.id)) { (step: PortReversalRecord) in
+                if approval == nil, step.state == .approved { approval = step.provenance }
+            }
+            if let approval { approved.append((reversal: reversal, approval: approval)) }
+        }
+        return approved
     }
 
     private func forEachEarlyVersion<Record: StoredRecord>(of key: RegisterKey, _ body: (Record) -> Void) async {
