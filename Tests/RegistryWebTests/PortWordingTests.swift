@@ -155,6 +155,17 @@ struct PortWordingTests {
         #expect(record.port?.details.answer == nil)
     }
 
+    @Test("The remarks on a dispute end when it expires")
+    func expiredDispute() async throws {
+        try await request()
+        let dispute = RegistryFixture.request("dispute", web.core.verizonCaller)
+        let answer = await registry.ports.move(of: WebFixture.number, .dispute(.general), remarks: "Call us", dispute)
+        let record = try WebFixture.value(answer).record
+        #expect(record.port?.details.answer == "Call us")
+        let port = try #require(record.settled(at: web.core.clock.now.adding(days: 31)).port)
+        #expect(port.state == .expired && port.details.answer == nil)
+    }
+
     @Test("The clerk, the customer and the subscriber read the same deadline")
     func deadline() async throws {
         try await request()

@@ -244,8 +244,7 @@ public struct MovePort: Sendable {
             postpone(&port, at: time)
         }
         if case .resubmit = step, let details { port.details = details.completed(from: port.details) }
-        // Remarks explain a cause, and end with it.
-        port.details.answer = step.cause == nil ? nil : remarks
+        if step.cause != nil { port.details.answer = remarks }
         record.port = port
         if let gainingRecord {
             record.gainingRoutingNumber = gainingRecord.routing.routingNumber(for: number)

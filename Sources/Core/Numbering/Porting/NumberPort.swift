@@ -111,7 +111,11 @@ public struct NumberPort: Hashable, Sendable {
     mutating func move(to state: PortState, at time: Timestamp, by party: PortParty?) {
         cancelledIn = state == .cancelled ? self.state : nil
         if self.state == .rejected, let cause { formerCause = cause }
-        if state != .conflict, state != .rejected { cause = nil }
+        if state != .conflict, state != .rejected {
+            // Remarks explain a cause, and end with it.
+            cause = nil
+            details.answer = nil
+        }
         self.state = state
         isDismissed = false
         changedAt = time

@@ -146,7 +146,8 @@ extension ErasureRule.Subject {
         switch self {
         case .formerSubscribers:
             "Former subscribers: caller name, location, contacts, billing fields, notes, tags, reference and customer"
-        case .portDetails: "Finished ports: subscriber name, account number, postal code and authorization date"
+        case .portDetails:
+            "Finished ports: subscriber name, account number, postal code, authorization date, link to documents and remarks"
         case .customer: "The customer's name, reference and contact"
         case .portOrder: "The order's subscriber name, account number, postal code, reference and remarks"
         case .account: "Account names, passwords, passkeys and identity provider links"

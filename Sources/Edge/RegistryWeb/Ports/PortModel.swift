@@ -40,7 +40,7 @@ struct PortModel {
         if port.showsDetails(to: request.caller) {
             if let order = port.order { model["orderPath"] = "/port-orders/" + order.uuid }
             model["csr"] = PortDetailsModel.facts(port.details)
-            model["answer"] = port.cause == nil ? "" : port.details.answer ?? ""
+            model["answer"] = port.details.answer ?? ""
         }
         if port.order == nil, PageRoute.admits(request.caller, .operation(.listPorts)) {
             model["deskPath"] = SinglePortPages.path(record.number)
