@@ -105,7 +105,7 @@ struct PortModel {
 
     /// The time to show for an upcoming step.
     private func shown(_ time: Timestamp) -> Timestamp {
-        port.order != nil && time == port.dueAt ? time : zone.lastMinute(before: time)
+        PortWords.shown(time, orderDueAt: port.order == nil ? nil : port.dueAt, zone)
     }
 
     private func clock(_ time: Timestamp) -> String { site.clock(shown(time), zone) }

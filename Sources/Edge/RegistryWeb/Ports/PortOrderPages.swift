@@ -100,7 +100,9 @@ struct PortOrderPages: Sendable {
             do {
                 let order = try await portOrders.show(id, caller: request.person()).value(request.site).record
                 let numbers = try Self.picked(request, mayBeAll: verb == "approve" || verb == "move")
-                let remarks = request.form["remarks"].flatMap { $0.isEmpty ? nil : String($0.prefix(500)) }
+                let remarks = request.form["remarks"].flatMap {
+                    $0.isEmpty ? nil : String($0.prefix(PortDetails.remarksLength))
+                }
                 let zone = portOrders.zone(of: order)
                 let answer = await portOrders.change(
                     id,

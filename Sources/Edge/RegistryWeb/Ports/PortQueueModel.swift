@@ -56,7 +56,7 @@ struct PortQueueModel {
     private mutating func row(_ entry: PortEntry) -> Model {
         let zone = zone(of: entry)
         func shown(_ time: Timestamp) -> Timestamp {
-            entry.isOrder && time == entry.dueAt ? time : zone.lastMinute(before: time)
+            PortWords.shown(time, orderDueAt: entry.isOrder ? entry.dueAt : nil, zone)
         }
         let first = entry.numbers.first.map { site.configuration.national($0) } ?? ""
         let size = PortOrderModel.count(entry.count, of: entry.numbers.count)

@@ -79,12 +79,17 @@ package enum PortWords {
         return cause.map { Self.cause($0) } ?? "Stopped by the subscriber or customer"
     }
 
+    /// The time to show for a port's deadline or due date. A port order's due date is shown exactly as it was chosen.
+    static func shown(_ time: Timestamp, orderDueAt: Timestamp?, _ zone: CivilZone) -> Timestamp {
+        time == orderDueAt ? time : zone.lastMinute(before: time)
+    }
+
     /// What has become of a number's port, as a sentence for the user who just acted on it.
     static func result(of port: NumberPort, _ number: TelephoneNumber, _ site: Site) -> String {
         let (name, gaining) = (site.configuration.national(number), site.company(port.gaining))
         let losing = port.losing.map(site.company) ?? "The current carrier"
         let zone = site.ports.calendar(of: number).zone
-        let due = site.clock(port.order == nil ? zone.lastMinute(before: port.dueAt) : port.dueAt, zone)
+        let due = site.clock(shown(port.dueAt, orderDueAt: port.order == nil ? nil : port.dueAt, zone), zone)
         let text =
             switch port.state {
             case .completed: "\(name) is now with \(gaining)"
