@@ -21,12 +21,12 @@ public struct LoggedError: Error {}
 /// Services start from left to right and stop in reverse order. As a result, no new request arrives while the replica
 /// finishes the requests in progress, and the store closes last.
 public struct NodeService {
-    /// The latest release, followed by a plus sign and the commit if the build is newer.
+    /// The release that this code leads to. Until that is tagged, a plus sign and the commit follow.
     ///
     /// `scripts/build` adds the commit ID at link time, so a new commit needs no recompilation. A plain `swift build`
     /// omits the commit ID.
     public static let version: String = {
-        let release = "0.3.0"
+        let release = "0.4.0"
         guard let build = dlsym(nil, "e164_build") else { return release }
         return release + String(cString: build.assumingMemoryBound(to: CChar.self))
     }()
