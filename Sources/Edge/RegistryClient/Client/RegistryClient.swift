@@ -133,7 +133,8 @@ public final class RegistryClient: Sendable {
         let isSlow = request.attemptTimeout.map { $0 > configuration.attemptTimeout } ?? false
         if isSlow, configuration.nodes.count > 1, !order.withLock({ $0.responsive.contains(node) }) {
             switch await attempt(v1.cluster.health.request(()), at: node, within: deadline - clock.now) {
-            case .answered: break
+            case .answered where clock.now < deadline: break
+            case .answered: return .notSent(reason: "not tried before the timeout")
             case .lost(let reason), .notSent(let reason): return .notSent(reason: reason)
             }
         }
