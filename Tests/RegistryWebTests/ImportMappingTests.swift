@@ -62,6 +62,14 @@ struct ImportMappingTests {
         #expect(try await web.ask(.get, "/v1/numbers?customer=A-1", headers: key).text.contains("\"landline\""))
     }
 
+    @Test("A caller that may not list a carrier's customers can't find them by name")
+    func hiddenNames() async throws {
+        let key: HTTPFields = [.authorization: "Bearer " + web.core.administratorToken, .contentType: "text/csv"]
+        let file = "number,ocn,customer\n2122200900,9104,Acme Corp"
+        let report = try await web.ask(.post, "/v1/numbers/import", body: file, headers: key).text
+        #expect(report.contains("is not the ID or reference of a customer"))
+    }
+
     @Test("Jobs tells an interrupted import from a running and a finished one")
     func interrupted() async throws {
         let jobs = { try await web.ask(.get, "/jobs", as: .carrier).text }

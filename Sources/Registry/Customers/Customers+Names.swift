@@ -30,7 +30,7 @@ extension Customers {
     ) async throws(FieldError) -> NumberChanges {
         guard let name = changes.customer else { return changes }
         do throws(FieldError) {
-            return changes.naming(try await id(of: name, at: ocn, matchesNames: true))
+            return changes.naming(try await id(of: name, at: ocn, for: request.caller))
         } catch {
             guard numbers.contains(where: { isRetry(request, on: $0) }) else { throw error }
             return changes.naming(nil)
@@ -46,8 +46,8 @@ extension Customers {
 
     /// Returns the ID of an existing customer. A reference takes precedence over a name.
     ///
-    /// Names are easy to guess, so set `matchesNames` only if the caller may list the customers of `ocn`.
-    func id(of name: CustomerName, at ocn: OCN?, matchesNames: Bool = false) async throws(FieldError) -> CustomerID {
+    /// Names are easy to guess, so they count only for a `caller` that may list the customers of `ocn`.
+    func id(of name: CustomerName, at ocn: OCN?, for caller: Caller? = nil) async throws(FieldError) -> CustomerID {
         switch name {
         case .id(let id):
             // A lagging node can accept a customer that was just removed, which leaves its ID on a number or account
@@ -66,6 +66,9 @@ extension Customers {
             // client that moves references between customers should use IDs.
             let found = await ids(by: reference, ocn)
             guard let id = found.first else {
+                let matchesNames =
+                    caller != nil
+                    && records.denial(of: .manageCustomers, caller: caller, resource: .init(ocn: ocn)) == nil
                 let named = matchesNames ? await ids(named: reference, ocn) : []
                 if named.count == 1 { return named[0] }
                 guard named.isEmpty else {
@@ -81,14 +84,15 @@ extension Customers {
 
     /// Resolves many customer names to IDs, looking up each name only once.
     func ids(
-        of names: some Sequence<(CustomerName?, OCN?)>
+        of names: some Sequence<(CustomerName?, OCN?)>,
+        for caller: Caller
     ) async -> [CarriersCustomer: Result<CustomerID, FieldError>] {
         var ids: [CarriersCustomer: Result<CustomerID, FieldError>] = [:]
         for case (let name?, let ocn) in names {
             let customer = CarriersCustomer(name: name, ocn: ocn)
             guard ids[customer] == nil else { continue }
             do throws(FieldError) {
-                ids[customer] = .success(try await id(of: name, at: ocn, matchesNames: true))
+                ids[customer] = .success(try await id(of: name, at: ocn, for: caller))
             } catch {
                 ids[customer] = .failure(error)
             }

@@ -41,7 +41,8 @@ extension Orders {
             rows.compactMap(\.changes.alternativeProvider)
         )
         let customers = await numbers.customers.ids(
-            of: rows.lazy.map { ($0.changes.customer, request.caller.customerDirectory(for: $0.ocn)) }
+            of: rows.lazy.map { ($0.changes.customer, request.caller.customerDirectory(for: $0.ocn)) },
+            for: request.caller
         )
         let context = records.context(request)
         var report = ImportReport()
