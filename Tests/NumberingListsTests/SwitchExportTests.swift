@@ -73,6 +73,22 @@ struct SwitchExportTests {
         #expect(try Self.listed("tel:+12385550100;ext=100\ntel:+12385550101") == ["12385550100", "12385550101"])
     }
 
+    @Test("What only resembles a switch's export is read as any other file")
+    func lookalikes() throws {
+        #expect(try Self.listed("DID,Destination Type\n2385550100,Outbound") == ["12385550100"])
+        #expect(try NumberTexts.read("2385550100\n_+33 1 23 45 67 89", limit: 9).count == 2)
+        #expect(try Self.imported("Country Code,Area Code,Subscriber Number\nGB,20,79460000") == ["invalid"])
+        #expect(throws: ListProblem.self) { try Self.imported("Circuit,Billed Number\n2385550100,2385550777") }
+    }
+
+    @Test("Two-letter statuses next to a rate center are not taken for states")
+    func shortStatuses() throws {
+        let file = "TN,Rate Center,State\n2385550100,CARY,AS\n2385550101,CARY,AV"
+        let mapping = try ColumnMapping(columns: [], states: ["AS=assigned", "AV=skip"])
+        let table = try ListTable<NumberList>(Array(file.utf8), mapping: mapping)
+        #expect(try table.records.map { try table.list.entry($0) != nil } == [true, false])
+    }
+
     @Test("A country code in a column of its own is not dropped")
     func countryCode() throws {
         for file in ["cc,ac,sn\n44,20,79460000", "destination_prefix,destination_number\n44,2079460000"] {

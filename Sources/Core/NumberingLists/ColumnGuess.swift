@@ -11,6 +11,14 @@ struct ColumnGuess {
     private let rows: ArraySlice<CSVRecord>
     private let given: ColumnMapping
 
+    /// The states and provinces, without `AS`, which is also the industry's status for an assigned number.
+    private static let regions = Set(
+        """
+        AB AK AL AR AZ BC CA CO CT DC DE FL GA GU HI IA ID IL IN KS KY LA MA MB MD ME MI MN MO MP MS MT NB NC ND NE NH \
+        NJ NL NM NS NT NU NV NY OH OK ON OR PA PE PR QC RI SC SD SK TN TX UT VA VI VT WA WI WV WY YT
+        """.split(separator: " ").map(String.init)
+    )
+
     /// The user's mapping together with the guesses.
     var mapping: ColumnMapping {
         given.adding(guesses: fields.map { (names[$0.key], ColumnPlaces.plainName($0.value)) })
@@ -26,7 +34,7 @@ struct ColumnGuess {
         // Next to a city, `State` is part of the address.
         if names.contains(where: { $0 == "city" || $0 == "ratecenter" }),
             let place = open.first(where: { names[$0] == StatusColumn.ownName }), !cells(place).isEmpty,
-            cells(place).allSatisfy({ $0.utf8.count == 2 })
+            cells(place).allSatisfy({ Self.regions.contains($0.uppercased()) && given.state(for: $0) == nil })
         {
             fields[place] = ColumnMapping.ignore
         }
@@ -73,7 +81,12 @@ struct ColumnGuess {
             rows.contains { place < $0.fields.count && Self.isTelephoneNumber($0.fields[place]) }
         }
         guard found.count == 1, found != usual, !NumberColumns.firstNames.contains(names[found[0]]) else { return nil }
-        return found[0]
+        // `Primary Phone` may be a contact's number, next to the numbers under a heading that we don't know.
+        let hasRival = open.contains { place in
+            place != found[0] && !NumberHeading.isUnrelated(names[place]) && names[place] != NumberHeading.destination
+                && isMostly(place, Self.isTelephoneNumber)
+        }
+        return hasRival ? nil : found[0]
     }
 
     private func suits(_ field: NumberField, _ place: Int) -> Bool {
@@ -86,8 +99,7 @@ struct ColumnGuess {
             // A PBX says `SIP` about its devices and routes too.
             return !name.hasAny(of: ["tech", "protocol", "calltype"]) && isMostly(place) { LineType(listed: $0) != nil }
         case .locationZIP: return name.hasAny(of: ["zip", "postal", "postcode"]) && isMostly(place, isValid)
-        case .customer:
-            return ["cust", "client"].contains(where: name.hasPrefix) && (name == "client" || name.hasAny(of: ["name"]))
+        case .customer: return ["client", "clientname", "custname", "customername"].contains(name)
         case .cnam: return name.hasAny(of: ["cnam", "callername", "calleridname"]) && isMostly(place, isCallerName)
         default: return ["note", "comment", "comments", "remark", "remarks"].contains(name)
         }

@@ -100,6 +100,7 @@ enum DialPlanText: Equatable {
 
     /// A pattern that doesn't even fix an area code is about nobody's numbers in particular.
     private static func kind(ofPattern text: Substring) -> DialPlanText {
-        text.split { !$0.isNumber }.contains { $0.count >= 3 } ? .pattern : .catchAll
+        let hasAreaCode = text.split { !$0.isNumber }.contains { $0.count >= 3 }
+        return hasAreaCode || text.count(where: \.isNumber) >= 7 ? .pattern : .catchAll
     }
 }

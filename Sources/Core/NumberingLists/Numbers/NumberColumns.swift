@@ -9,7 +9,7 @@ public struct NumberColumns: Hashable, Sendable {
     private let count: Int?
     private var parts: NumberParts?
     /// The column in which FusionPBX says whether a route is inbound or outbound.
-    private let direction: Int?
+    private var direction: Int?
     /// Columns such as `To` and `Quantity` next to a plain number column. They may or may not describe a range.
     private let doubtfulLast: [Int]
     private let doubtfulCount: [Int]
@@ -41,7 +41,6 @@ public struct NumberColumns: Hashable, Sendable {
     /// Finds the columns and marks them as used. Returns `nil` if the table has no number column.
     init?(_ places: inout ColumnPlaces) throws(FieldError) {
         let (lasts, counts) = (places.find(Self.lastNames), places.find(Self.countNames))
-        direction = places.find(["destinationtype"]).first
         let isFirstMapped = places.find(Self.firstNames).contains(where: places.isMapped)
         var number = isFirstMapped ? nil : try places.take(NumberList.names(.number))
         if number == nil, !(lasts + counts).isEmpty, let first = try places.take(Self.firstNames) {
@@ -55,6 +54,9 @@ public struct NumberColumns: Hashable, Sendable {
         if number == nil { number = try places.take(NumberParts.lastNames(places)) }
         guard let number else { return nil }
         first = number
+        if ColumnPlaces.plainName(places.name(number)) == NumberHeading.destination {
+            direction = places.find(["destinationtype"]).first
+        }
         parts = NumberParts(before: number, &places)
         last = lasts.contains(where: places.isMapped) ? try places.take(Self.lastNames) : nil
         count = counts.contains(where: places.isMapped) ? try places.take(Self.countNames) : nil

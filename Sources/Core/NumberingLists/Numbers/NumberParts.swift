@@ -37,8 +37,13 @@ struct NumberParts: Hashable, Sendable {
     /// Puts the leading digits before `text`, unless it already has them.
     func whole(_ text: String, in record: CSVRecord, _ places: ColumnPlaces) -> String {
         guard text.first?.isNumber == true else { return text }
-        let code = places.word(country, record).filter(\.isNumber)
+        let written = places.word(country, record)
+        let code = written.filter(\.isNumber)
         let area = middle.map { places.word($0, record) }.joined()
+        // Without its code, a number in `GB` would pass for a North American one. The mark makes it invalid.
+        if code.isEmpty, !["", "US", "USA", "CA"].contains(written.uppercased()) {
+            return "\(written)? " + area + text
+        }
         let length = text.count { $0.isNumber || $0.isLetter }
         if code.isEmpty || code == "1" { return length < 10 ? area + text : text }
         return area.isEmpty && length > 10 && text.hasPrefix(code) ? "+" + text : "+" + code + area + text
