@@ -33,15 +33,18 @@ def draft_tests(demo: Demo, person: Callable[..., Page]) -> None:
         port = ready(person("carrier", node=3).open("/ports/request")).fill(number="+16465550124", pin=PIN)
         long = ready(person("carrier", node=3).open("/orders")).fill(cnam="LONG")
         long.paste("csv", [f"+1212562{n:04}" for n in range(5_000)])
+        bulk = person("carrier", node=3).open("/numbers?areaCode=212")
+        bulk.driver.execute_script("document.querySelector('#actions [name=all]').click()")
         demo.kill(3)
         try:
-            for page in order, port, long:
+            for page in order, port, long, bulk:
                 page.shows("Node n3 is not responding")
             follow(order, demo.address(1))
             # Nodes on different hosts don't share the session's cookie.
             port.driver.delete_all_cookies()
             follow(port, demo.address(2))
             follow(long, demo.address(1))
+            follow(bulk, demo.address(1))
         finally:
             demo.revive(3)
 
@@ -52,6 +55,10 @@ def draft_tests(demo: Demo, person: Callable[..., Page]) -> None:
 
         ready(long).shows("fill in “Numbers, one per line” again")
         assert [value(long, name) for name in ("cnam", "csv")] == ["LONG", ""]
+
+        # The filter stays behind, so "All matching" would now mean every number.
+        assert bulk.driver.execute_script("return sessionStorage.getItem('draft')") is None
+        assert not bulk.find("#actions [name=all]").is_selected()
 
         draft = port.driver.execute_script("return sessionStorage.getItem('draft')")
         account = demo.account("carrier")

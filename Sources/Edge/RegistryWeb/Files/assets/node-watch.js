@@ -75,9 +75,12 @@ const nodeWatch = (() => {
 
 // Takes the form that the user is filling in along to another node. The draft travels in the link's fragment, which no
 // server sees, encrypted with the user's own key. It is only put back into the form, and never submitted.
-(() => {
+// If a draft has arrived, `carriedDraft` is a promise that resolves once the page has dealt with it.
+const carriedDraft = (() => {
   const mark = "#draft=", lifetime = 3600000, byteLimit = 48000;
-  const forms = [...document.querySelectorAll("main form[method=post]")];
+  // The link drops the list's filter and page, so a form that acts on a selection would act on other numbers there.
+  const carried = "main form[method=post]:not([data-selection])";
+  const forms = [...document.querySelectorAll(carried)];
   const action = form => form.getAttribute("action");
   const isTicked = field => ["checkbox", "radio"].includes(field.type);
   const fieldsOf = form => [...form.elements].filter(field => field.name && field.matches("input, select, textarea") && !["hidden", "file", "submit"].includes(field.type));
@@ -94,8 +97,8 @@ const nodeWatch = (() => {
   }
   if (!forms.some(form => fieldsOf(form).length)) return;
 
-  // Get the key while the node is still there. A visitor who is not logged in has none.
-  let key;
+  // A visitor who is not logged in has no key.
+  let key, started;
   const fetchKey = async () => {
     const answer = await (await fetch("/draft-key")).json();
     if (answer.key) key = await crypto.subtle.importKey("raw", fromBase64(answer.key), "AES-GCM", false, ["encrypt", "decrypt"]);
@@ -103,7 +106,6 @@ const nodeWatch = (() => {
 
   // A page that answers a form shows that form again, with what was entered.
   let edited = forms.find(form => action(form) === location.pathname);
-  document.addEventListener("input", ({ target }) => { if (target.form?.matches("main form[method=post]")) edited = target.form; });
 
   const draftOf = (form, page, hasLists) => {
     const draft = { page, action: action(form), at: Date.now(), values: [], leftOut: [] };
@@ -167,5 +169,15 @@ const nodeWatch = (() => {
   };
 
   // Without a draft, the link still leads to the same page.
-  fetchKey().then(restore).catch(() => {}).finally(() => { document.body.dataset.drafts = key ? "on" : "off"; });
+  const start = () => started ??= fetchKey().then(restore, () => { started = undefined; }).catch(() => {})
+    .finally(() => { document.body.dataset.drafts = key ? "on" : "off"; });
+
+  // Get the key as soon as there is something to carry, while the node is still there.
+  document.addEventListener("input", ({ target }) => {
+    if (!target.form?.matches(carried)) return;
+    edited = target.form;
+    start();
+  });
+  if (attempt(() => sessionStorage.getItem("draft"))) return start();
+  if (edited) start();
 })();

@@ -1,6 +1,6 @@
 // The port order form: keeps an unsent order as a draft in this browser. The PIN is never stored.
 "use strict";
-document.addEventListener("DOMContentLoaded", () => {
+document.addEventListener("DOMContentLoaded", async () => {
   const prefix = "e164 port order draft ";
   const lifetime = 7 * 86400000;
   // A browser can forbid storage, in which case there are no drafts.
@@ -27,6 +27,8 @@ document.addEventListener("DOMContentLoaded", () => {
   form.addEventListener("input", save);
   form.addEventListener("submit", () => { save(); attempt(() => sessionStorage.setItem(prefix, key)); });
 
+  // A draft from another node is newer than the one in this browser, so it gets the form first.
+  await carriedDraft;
   const draft = attempt(() => JSON.parse(localStorage.getItem(key)));
   if (!draft || fields.some(value)) return;
   if (Date.now() - draft.at > lifetime) return save();
