@@ -2,9 +2,10 @@
 
 import subprocess
 import sys
-import urllib.error
-import urllib.request
 from collections.abc import Callable
+from contextlib import closing
+from http.client import HTTPConnection
+from urllib.parse import urlsplit
 
 from browser import PATIENCE, Demo, Page, browser
 from harness import WORDS, check_page, test
@@ -66,12 +67,12 @@ def follow_checklist(page: Page, look: Callable[[str], None]) -> None:
 
 
 def status(address: str, host: str | None = None, body: bytes | None = None) -> int:
-    request = urllib.request.Request(address, body, {"Host": host} if host else {})
-    try:
-        with urllib.request.urlopen(request, timeout=PATIENCE) as response:
-            return int(response.status)
-    except urllib.error.HTTPError as error:
-        return error.code
+    # urllib asks to close the connection, for which the demo would take it for a proxy.
+    url = urlsplit(address)
+    with closing(HTTPConnection(url.netloc, timeout=PATIENCE)) as connection:
+        headers = {"Host": host or url.netloc, "Content-Type": "application/x-www-form-urlencoded"}
+        connection.request("POST" if body else "GET", url.path, body, headers)
+        return connection.getresponse().status
 
 
 def tell_story(demo: Demo, page: Page) -> None:

@@ -116,11 +116,16 @@ struct DemoTests {
         #expect(refused.status == 403 && refused.text.contains("Its password was changed"))
     }
 
-    @Test("A request through a proxy gets no one-click login", arguments: ["X-Forwarded-For", "Forwarded", "Via"])
-    func proxy(header: String) async throws {
+    @Test(
+        "A request through a proxy gets no one-click login",
+        arguments: [
+            ("X-Forwarded-For", "192.0.2.1"), ("Forwarded", "192.0.2.1"), ("Via", "192.0.2.1"), ("Connection", "close"),
+        ]
+    )
+    func proxy(header: String, value: String) async throws {
         let visitor = try await Visitor()
         let name = try #require(HTTPField.Name(header))
-        let headers: HTTPFields = [name: "192.0.2.1"]
+        let headers: HTTPFields = [name: value]
         #expect(try await !visitor.ask("/login", headers: headers).text.contains("persona"))
         #expect(try await visitor.post("/demo/login", "persona=carrier", headers: headers).status == 403)
         #expect(visitor.cookies["e164_session"] == nil)

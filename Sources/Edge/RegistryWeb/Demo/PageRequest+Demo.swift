@@ -7,18 +7,22 @@ import Registry
 import RegistryHTTP
 
 extension PageRequest {
-    /// The demo's settings, if this is a demo's node and the browser reached it directly on this machine.
+    /// The demo's settings, if this is a demo's node and the request seems to come from a browser on this machine.
     ///
     /// The node listens on loopback only. Checking the host also keeps out a site whose name was made to resolve to
-    /// this machine, and a proxy that publishes the demo.
+    /// this machine. The headers catch only the proxies that give themselves away: a tunnel, a quiet proxy or another
+    /// user of this machine looks like the demo's owner, and can log in.
     var demo: DemoConfiguration? {
         guard let demo = site.configuration.demo else { return nil }
         let isProxied = http.headers.contains { field in
             let name = field.name.canonicalName
             return name.hasPrefix("x-forwarded-") || ["forwarded", "via", "x-real-ip"].contains(name)
         }
+        // A bare nginx `proxy_pass` adds none of those. It speaks HTTP/1.0 and asks to close the connection, which no
+        // browser does. The version itself doesn't reach a route.
+        guard !isProxied, http.headers[.connection]?.lowercased() != "close" else { return nil }
         let loopback = /(localhost|127(\.[0-9]{1,3}){3}|\[::1\])(:[0-9]+)?/
-        return !isProxied && http.head.authority?.wholeMatch(of: loopback) != nil ? demo : nil
+        return http.head.authority?.wholeMatch(of: loopback) != nil ? demo : nil
     }
 
     /// In a demo, notes the step that this request took, and adds the bar to a page.

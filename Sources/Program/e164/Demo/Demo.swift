@@ -16,6 +16,8 @@ struct Demo: AsyncParsableCommand {
             server. Its console logs you in with one click and leads you through a port. Ctrl-C stops the demo and \
             keeps its data for the next run. If a node dies, restart it with `e164 demo start-node`.
 
+            Anyone who can reach the demo's ports can log in, so never publish them.
+
             Examples:
               e164 demo
               e164 demo --nodes 5 --data /tmp/five --base-port 9000
