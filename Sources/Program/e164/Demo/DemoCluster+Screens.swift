@@ -1,6 +1,7 @@
 import Commands
 import Foundation
 import Node
+import RegistryWeb
 import Server
 
 /// What the demo prints.
@@ -92,7 +93,7 @@ extension DemoCluster {
             lines += [
                 "",
                 "Ask the route server where to send a call, as a switch does. It answers even if every node is down:",
-                "", "  " + DemoRouteServer.digCommand(DemoLoader.subscribersNumber, dnsPort: ports.dns),
+                "", "  " + DemoConfiguration.digCommand(DemoLoader.subscribersNumber, dnsPort: ports.dns),
             ]
         }
         return lines.joined(separator: "\n")
