@@ -9,7 +9,10 @@ struct DemoDataTests {
         'port order list' 'block requests list'; do e164 $list --as $ocn --quiet | wc -l; done; done | xargs
         """
 
-    @Test("An older demo gains the samples and logins, and loading them again adds nothing", .timeLimit(.minutes(5)))
+    @Test(
+        "An interrupted demo gains the samples and logins, and loading them again adds nothing",
+        .timeLimit(.minutes(5))
+    )
     func resuming() async throws {
         var demo = try TestDemo(["--nodes", "1", "--plain"])
         let shell = try TestShell(in: demo.directory, basePort: demo.basePort)
@@ -27,12 +30,32 @@ struct DemoDataTests {
             demo = try TestDemo(resuming: demo)
             try await demo.waitUntilReady()
             #expect(try shell.run(Self.census).output.contains("4 2 1 1 3 1 1 0"), "\(demo.output)")
+            #expect(!demo.output.contains("sample data is missing"), "\(demo.output)")
         }
         #expect(try shell.run("grep -v '\"pid\"' e164-demo/demo.json").output == file)
         let screen = demo.output
         #expect(screen.contains("1. Port a number with a PIN") && !screen.contains("e164_"), "\(screen)")
         #expect(try shell.run("e164 demo logins").output.contains("carrier of 073H"))
         #expect(try shell.run("stat -c %a e164-demo/personas.json").output.contains("600"))
+    }
+
+    @Test("A demo of an earlier release gains the logins, but no samples", .timeLimit(.minutes(5)))
+    func earlierRelease() async throws {
+        var demo = try TestDemo(["--nodes", "1", "--plain"])
+        let shell = try TestShell(in: demo.directory, basePort: demo.basePort)
+        defer {
+            demo.stopAndRemove()
+            shell.end()
+        }
+        try await demo.waitUntilReady()
+        demo.stop()
+        _ = try shell.run("rm e164-demo/takes-samples")
+        demo = try TestDemo(resuming: demo)
+        try await demo.waitUntilReady()
+        #expect(try shell.run(Self.census).output.contains("0 0 0 0 0 0 0 0"), "\(demo.output)")
+        #expect(try shell.run("test -e e164-demo/logins").status == 0, "\(demo.output)")
+        let personas = try shell.run("cat e164-demo/personas.json").output
+        #expect(personas.contains("073H") && !personas.contains("customer") && !personas.contains("1716240"))
     }
 
     @Test(

@@ -2,6 +2,7 @@ import Commands
 import Foundation
 import Node
 import RegistryClient
+import RegistryContract
 import Server
 
 /// Loading the demo's data.
@@ -46,14 +47,19 @@ extension DemoCluster {
             }
             await loader.client.shutdown()
         }
-        if withSamples, !hasSamples { try await loadSamples(personas, file: file) }
+        if withSamples, !hasLogins { try await loadSamples(personas, file: file) }
         try await DemoRouteServer.createKey(for: self, file: file)
         try file.save(in: directory)
     }
 
+    /// A demo of an earlier release holds its user's own work, which the samples must not change.
+    var takesSamples: Bool { FileManager.default.fileExists(atPath: directory + "/takes-samples") }
+
     var hasSamples: Bool { FileManager.default.fileExists(atPath: directory + "/sample-data") }
 
-    /// Loads the sample work, and the personas that `demo.json` doesn't list.
+    var hasLogins: Bool { hasSamples || FileManager.default.fileExists(atPath: directory + "/logins") }
+
+    /// Loads the sample work if the demo takes it, and the personas that `demo.json` doesn't list.
     private func loadSamples(_ personas: [PersonaFile.Persona], file: DemoFile) async throws {
         let nodes = file.nodes.map(\.api)
         let loader = try DemoLoader(nodes: nodes, key: file.apiKeys.systemAdministrator)
@@ -61,14 +67,18 @@ extension DemoCluster {
         for carrier in file.carriers {
             carriers[carrier.ocn] = try DemoLoader(nodes: nodes, key: carrier.apiKey).client
         }
-        Terminal.say("Loading sample data ...")
+        Terminal.say(takesSamples ? "Loading sample data ..." : "Adding logins ...")
         do {
-            let customer = try await DemoSamples(administrator: loader.client, carriers: carriers).load()
+            let samples = DemoSamples(administrator: loader.client, carriers: carriers)
+            let customer: String? = try await takesSamples ? samples.load() : nil
             let listed = (file.accounts ?? []).map(\.login)
             for persona in personas where !listed.contains(persona.login) {
-                try await DemoLoader.unlessRefused { try await loader.makeAccount(persona, customer: customer) }
+                // The user may have changed the password of an account that an interrupted run created.
+                try await DemoLoader.unlessDone(or: [.wrongCredentials]) {
+                    try await loader.makeAccount(persona, customer: customer)
+                }
             }
-            try Self.writePrivately(Data(), to: directory + "/sample-data")
+            try Self.writePrivately(Data(), to: directory + (takesSamples ? "/sample-data" : "/logins"))
         } catch {
             Terminal.say("Some sample data is missing, and the demo will load it the next time it starts: \(error)")
         }

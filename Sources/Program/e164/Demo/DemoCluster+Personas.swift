@@ -26,7 +26,9 @@ extension DemoCluster {
     func choosePersonas() throws -> [PersonaFile.Persona] {
         let listed = try listedAccounts()
         let earlier = PersonaFile.load(personasPath)?.personas ?? []
-        return Self.cast.map { name, label, role, ocn, login in
+        // The customer's login belongs to one of the sample customers.
+        let cast = Self.cast.filter { $0.role != .customer || takesSamples || hasSamples }
+        return cast.map { name, label, role, ocn, login in
             let known = listed.first { $0.login == login }?.password ?? earlier.first { $0.login == login }?.password
             let random = Identifier(high: .random(in: 0 ... .max), low: .random(in: 0 ... .max))
             let password = known ?? String(random.base32.suffix(16).lowercased())
@@ -44,11 +46,11 @@ extension DemoCluster {
     /// Writes the file that the nodes read, with the personas that will have an account.
     func offer(_ personas: [PersonaFile.Persona], withSamples: Bool) throws {
         let listed = try listedAccounts().map(\.login)
-        let hasAll = withSamples || hasSamples
+        let hasAll = withSamples || hasLogins
         let dnsPort = try DemoRouteServer.ports(of: self).dns
         let file = PersonaFile(
             personas: personas.filter { hasAll || listed.contains($0.login) },
-            block: hasAll ? DemoSamples.visitorsBlock : nil,
+            block: hasSamples || (withSamples && takesSamples) ? DemoSamples.visitorsBlock : nil,
             dnsPort: [dnsPort, dnsPort + 1].allSatisfy(LocalPort.isFree) ? dnsPort : nil
         )
         let encoder = JSONEncoder()

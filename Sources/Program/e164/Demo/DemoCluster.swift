@@ -10,7 +10,9 @@ import Synchronization
 ///     DIR/first-key        the system administrator's API key, created with the cluster
 ///     DIR/first-account    that account's email address and password, one per line
 ///     DIR/personas.json    see `PersonaFile`
-///     DIR/sample-data      an empty file that exists once all of `DemoSamples` is loaded
+///     DIR/takes-samples    an empty file that is created with the cluster; demos of earlier releases have none
+///     DIR/sample-data      an empty file that exists once all of `DemoSamples` and every login is loaded
+///     DIR/logins           an empty file that exists once a demo that takes no samples has its logins
 ///     DIR/cluster/         the output of `e164 cluster create`; each node's log is next to its configuration
 ///     DIR/route-server/    see `DemoRouteServer`
 final class DemoCluster: Sendable {
@@ -58,11 +60,12 @@ final class DemoCluster: Sendable {
             // Discard anything left by an interrupted attempt.
             try? FileManager.default.removeItem(atPath: clusterDirectory)
             let created = try ClusterFiles.create(in: clusterDirectory, plan)
-            let secrets = [
+            let files = [
+                ("takes-samples", ""),
                 ("first-key", created.firstKey),
                 ("first-account", created.firstAccount.mail + "\n" + created.firstAccount.password),
             ]
-            for (name, text) in secrets { try Self.writePrivately(Data(text.utf8), to: directory + "/" + name) }
+            for (name, text) in files { try Self.writePrivately(Data(text.utf8), to: directory + "/" + name) }
         } catch let error as ConfigurationError {
             throw DemoError(error.description)
         }

@@ -15,7 +15,7 @@ extension DemoLoader {
     /// `customer` is the ID of the customer that a persona in that role works for.
     func makeAccount(_ persona: PersonaFile.Persona, customer: String? = nil) async throws {
         guard let role = Role(rawValue: persona.role), role != .subscriber else {
-            try await DemoLoader.unlessRefused {
+            try await DemoLoader.unlessDone {
                 _ = try await client.v1.numbers.allocate(persona.login) { $0[text: \.ocn] = persona.ocn }
             }
             return try await setPassword(persona.password, of: .number(persona.login))
@@ -27,7 +27,7 @@ extension DemoLoader {
             case .customer: "Office manager"
             default: persona.label
             }
-        try await DemoLoader.unlessRefused {
+        try await DemoLoader.unlessDone {
             _ = try await client.v1.accounts.create {
                 $0[text: \.mail] = persona.login
                 $0.fields.name = name
@@ -78,13 +78,25 @@ extension DemoLoader {
         }
     }
 
-    /// Runs `make` and ignores a refusal, which means that an interrupted run already did the work, or that the user
-    /// of a resumed demo has changed those records.
-    static func unlessRefused(_ make: () async throws -> Void) async throws {
+    /// The refusals that mean that an interrupted run already did the work.
+    private static let repeats: [ProblemCode] = [
+        // Creating an account, and allocating or reserving a number
+        .exists, .taken, .reserved,
+        // Releasing or suspending a number
+        .aging, .notAssigned, .state,
+        // Requesting, approving or handing over a port
+        .portPending, .portState, .notHolder,
+    ]
+
+    /// Runs `make`, and ignores the refusals of a repeated run and those in `others`.
+    static func unlessDone(or others: [ProblemCode] = [], _ make: () async throws -> Void) async throws {
         do {
             try await make()
         } catch let error as ClientError {
-            guard let status = error.problem?.status, (400..<429).contains(status) else { throw error }
+            guard let problem = error.problem, let code = ProblemCode(rawValue: problem.code) else { throw error }
+            // A port that has completed since the interrupted run is refused as a port to the number's own carrier.
+            let isPorted = code == .field && problem.detail?.hasSuffix("must not be the current carrier") == true
+            guard isPorted || repeats.contains(code) || others.contains(code) else { throw error }
         }
     }
 }

@@ -139,16 +139,15 @@ struct DemoSamples {
     /// Sends requests as a carrier.
     private func act(as ocn: String, _ send: (RegistryClient) async throws -> Void) async throws {
         guard let client = carriers[ocn] else { return }
-        try await DemoLoader.unlessRefused { try await send(client) }
+        try await DemoLoader.unlessDone { try await send(client) }
     }
 
     private func grant(_ blocks: [String], lrn: String, to ocn: String) async throws {
         for block in blocks {
-            try await DemoLoader.unlessRefused {
-                _ = try await administrator.v1.blocks.grant {
-                    $0[text: \.block] = block
-                    $0[text: \.ocn] = ocn
-                }
+            // Granting a block to its holder again succeeds.
+            _ = try await administrator.v1.blocks.grant {
+                $0[text: \.block] = block
+                $0[text: \.ocn] = ocn
             }
         }
         // An LRN for one area code leaves the routes of all other numbers as they are.
