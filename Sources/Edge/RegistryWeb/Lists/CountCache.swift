@@ -3,11 +3,14 @@ import Synchronization
 
 /// Caches reports and totals that scan too many numbers to be counted for each page view.
 ///
-/// When a value is stale, the next request counts again while other requests still get the cached copy. Pages show the
-/// value's age.
-final class CountCache<Key: Hashable & Sendable, Value: Sendable>: Sendable {
+/// When a value is stale, the next request counts again while other requests still get the cached copy. If there is no
+/// copy yet, they wait for that one count. Pages show the value's age.
+package final class CountCache<Key: Hashable & Sendable, Value: Sendable>: Sendable {
+    private typealias Count = Task<Value, any Error>
+
     private struct Entry {
-        let value: Value
+        /// The last count that finished, or the first one while it runs.
+        let count: Count
         let countedAt: Timestamp
         var isBeingCounted = false
     }
@@ -19,25 +22,37 @@ final class CountCache<Key: Hashable & Sendable, Value: Sendable>: Sendable {
 
     private let entries = Mutex<[Key: Entry]>([:])
 
+    package init() {}
+
     /// Returns the cached value, or counts it.
-    func value(_ key: Key, now: Timestamp, count: () async throws -> Value) async throws -> Value {
-        let kept: Entry? = entries.withLock { entries in
-            guard let entry = entries[key] else { return nil }
-            let isFresh = now < entry.countedAt.adding(milliseconds: Self.lifetime)
-            if isFresh || entry.isBeingCounted { return entry }
-            entries[key]?.isBeingCounted = true
-            return nil
+    package func value(
+        _ key: Key,
+        now: Timestamp,
+        count: @escaping @Sendable () async throws -> Value
+    ) async throws -> Value {
+        let (task, isNew) = entries.withLock { entries -> (Count, Bool) in
+            if let entry = entries[key] {
+                let isFresh = now < entry.countedAt.adding(milliseconds: Self.lifetime)
+                if isFresh || entry.isBeingCounted { return (entry.count, false) }
+            } else if entries.count >= Self.capacity {
+                let oldest = entries.min { $0.value.countedAt < $1.value.countedAt }
+                if let oldest { entries[oldest.key] = nil }
+            }
+            // The count has its own task, so that it goes on for the others if this request is canceled.
+            let task: Count = Task { try await count() }
+            entries[key, default: Entry(count: task, countedAt: now)].isBeingCounted = true
+            return (task, true)
         }
-        if let kept { return kept.value }
+        guard isNew else { return try await task.value }
         do {
-            let value = try await count()
+            let value = try await task.value
             entries.withLock { entries in
-                if entries.count >= Self.capacity, entries[key] == nil { entries.removeAll() }
-                entries[key] = Entry(value: value, countedAt: now)
+                // An entry that was evicted meanwhile stays out, which keeps the cache within its capacity.
+                if entries[key] != nil { entries[key] = Entry(count: task, countedAt: now) }
             }
             return value
         } catch {
-            entries.withLock { $0[key]?.isBeingCounted = false }
+            entries.withLock { entries in entries[key] = nil }
             throw error
         }
     }
