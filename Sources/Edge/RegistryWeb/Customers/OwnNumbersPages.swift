@@ -10,8 +10,6 @@ struct OwnNumbersPages: Sendable {
     let ports: Ports
     let orderPages: OrderPages
 
-    private let totals = NumberTotals()
-
     private static let operations: [Order.Operation] = [.lock, .unlock]
 
     var routes: [PageRoute] {
@@ -102,7 +100,7 @@ struct OwnNumbersPages: Sendable {
             request,
             isReversible: query.text == nil,
             read: HoldingsPages(numbers: numbers).reader(query, caller, request.site),
-            count: { try await totals.total(query, request) }
+            count: { try await request.site.numberTotals.total(query, request) }
         )
     }
 

@@ -166,10 +166,13 @@ extension Explanation {
 }
 
 extension ListTotal {
+    /// The count, rounded down if counting stopped somewhere beyond the limit.
+    var shownCount: Int { isExact || count <= Self.limit ? count : (count - 1) / Self.limit * Self.limit }
+
     /// Such as `115 numbers`, `At least 500 numbers` or `More than 10,000 numbers`.
     func words(_ noun: String) -> String {
         if isExact { return CountWords.counted(count, noun) }
-        if count > Self.limit { return "More than " + CountWords.counted((count - 1) / Self.limit * Self.limit, noun) }
+        if count > Self.limit { return "More than " + CountWords.counted(shownCount, noun) }
         return count == 0 ? "Not counted" : "At least " + CountWords.counted(count, noun)
     }
 }

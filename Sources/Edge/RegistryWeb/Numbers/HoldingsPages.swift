@@ -7,8 +7,6 @@ import Registry
 struct HoldingsPages: Sendable {
     let numbers: Numbers
 
-    private let totals = NumberTotals()
-
     var routes: [PageRoute] {
         [
             PageRoute(.get, "/numbers", .operation(.listHoldings)) { request in
@@ -61,7 +59,7 @@ struct HoldingsPages: Sendable {
                 request,
                 isReversible: filters.text == nil,
                 read: reader(filters, caller, request.site),
-                count: { try await totals.total(filters, request) }
+                count: { try await request.site.numberTotals.total(filters, request) }
             )
             model["list"] = list
             model["rows"] = entries.map { entry -> Model in

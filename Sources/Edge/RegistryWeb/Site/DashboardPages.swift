@@ -60,7 +60,7 @@ struct DashboardPages: Sendable {
     /// The size of the caller's inventory, or of the whole registry.
     private func totals(_ caller: Caller, _ request: PageRequest) async -> [Model] {
         var totals: [(name: String, href: String, total: ListTotal)] = []
-        if case .done(let total, _) = await numbers.count(HoldingsQuery(limit: 1), caller: caller) {
+        if let total = try? await request.site.numberTotals.total(HoldingsQuery(limit: 1), request) {
             totals.append(("Numbers", "/numbers", total))
         }
         totals.append(("Blocks", "/blocks", await blocks.count(BlockQuery(ocn: caller.carrier, limit: 1))))
@@ -72,7 +72,7 @@ struct DashboardPages: Sendable {
             )
         }
         return totals.map { name, href, total in
-            let figure = CountWords.grouped(min(total.count, total.isExact ? .max : ListTotal.limit))
+            let figure = CountWords.grouped(total.shownCount)
             return ["name": name, "href": href, "id": name.lowercased(), "figure": figure + (total.isExact ? "" : "+")]
         }
     }

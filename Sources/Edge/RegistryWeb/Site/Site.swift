@@ -33,6 +33,7 @@ package final class Site: Sendable {
     let assets: AssetStore
     let streams: StreamGuard
     let largeForms = LargeForms()
+    let numberTotals = NumberTotals()
 
     init(registry: Registry, configuration: WebConfiguration, logger: Logger) throws {
         records = registry.records
