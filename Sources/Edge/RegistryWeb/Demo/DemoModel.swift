@@ -156,7 +156,7 @@ struct DemoModel {
     /// Returns `nil` once there is nothing left to say.
     private var ending: Model? {
         guard story.demo.cast != nil else {
-            return ["title": "No sample data", "text": "To port a number, start a new demo with its sample data."]
+            return ["title": "No sample data", "text": "To port a number, start a new demo with --fresh."]
         }
         guard isOnExperiment || !story.stopped.isEmpty else { return nil }
         let result = path == "/experiment/race" ? "The result of the race is below. " : ""
