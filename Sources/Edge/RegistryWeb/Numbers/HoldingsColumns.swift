@@ -10,13 +10,13 @@ struct HoldingsColumns {
 
     /// The columns that are hidden at first. Their cells are plain text and follow all others.
     static let additional: [NumberField] = [
-        .tags, .routingNumber, .lock, .locationZIP, .businessClass, .altSPID, .portedFrom, .notes,
+        .tags, .routingNumber, .lock, .locationZIP, .businessClass, .altSPID, .portedFrom, .notes, .version,
     ]
 
     init(_ request: PageRequest) {
         let owner: [NumberField] =
             request.caller?.role.isForAllCarriers ?? false ? [.assignee] : [.customer, .reference]
-        let standard: [NumberField] = [.state, .cnam, .location] + owner + [.type, .updatedAt, .version]
+        let standard: [NumberField] = [.state, .cnam, .location] + owner + [.type, .updatedAt]
         let chosen = request.query.all(Self.parameter)
         offered = standard + Self.additional
         shown = chosen.isEmpty ? standard : offered.filter { chosen.contains($0.name) }

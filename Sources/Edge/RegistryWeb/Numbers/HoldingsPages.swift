@@ -90,7 +90,7 @@ struct HoldingsPages: Sendable {
         let (site, caller, now) = (request.site, request.caller, request.now)
         func column(_ field: NumberField) -> Table.Column {
             let title = HoldingsColumns.title(field)
-            if field == .version { return Table.Column(title: title, style: "right") }
+            if field == .version { return Table.Column(title: title) }
             return Table.Column(key: field.name, title: title) { entry in
                 guard field == .customer else { return text(field, entry, site, caller, now) ?? "" }
                 guard let id = entry.record.customer, let caller else { return "" }

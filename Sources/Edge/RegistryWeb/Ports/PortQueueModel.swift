@@ -77,8 +77,7 @@ struct PortQueueModel {
         if let deadline = entry.deadline {
             row["deadline"] =
                 [
-                    "what": deadlineName(of: entry), "day": zone.day(shown(deadline)),
-                    "clock": site.clock(shown(deadline), zone),
+                    "what": deadlineName(of: entry), "clock": site.clock(shown(deadline), zone),
                     "isNear": entry.task != nil && deadline < request.now.adding(days: 1),
                 ] as Model
         }
