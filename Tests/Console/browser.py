@@ -170,7 +170,7 @@ class Page:
         for name, value in values.items():
             # What is sent comes before what only filters.
             fields = [f for f in self.all(f"main form[method='post'] [name='{name}']") + self.all(f"main [name='{name}']")
-                      if f.is_displayed()]
+                      if f.is_displayed() and self.driver.execute_script("return arguments[0].checkVisibility()", f)]
             assert fields, f"no field {name} at {self.path}"
             if fields[0].tag_name == "select":
                 fields[0].find_element(By.CSS_SELECTOR, f"option[value='{value}']").click()
