@@ -4,12 +4,12 @@ from browser import Demo, Page, browser
 from story import follow, port_a_number
 
 BILLING = [
-    "Billing TN,Display Name,Service,Account",
-    "716-240-1801,FRONT DESK,POTS,",
-    "716-240-1802,SALES,SIP,",
-    "716-240-1803,ON CALL,Wireless,",
-    "716-240-18,WAREHOUSE,POTS,",
-    "716-240-1,FAX,POTS,",
+    "Billing TN,Caller Name,Service",
+    "716-240-1801,FRONT DESK,POTS",
+    "716-240-1802,SALES,SIP",
+    "716-240-1803,ON CALL,Wireless",
+    "716-240-18,WAREHOUSE,POTS",
+    "716-240-1,FAX,POTS",
 ]
 
 
@@ -44,8 +44,10 @@ def take_pictures(program, folder):
             page.open("/find?areaCode=212&contains=PIZ").wait(lambda: page.all(".map-land"), "no map")
             take("find")
             page.open("/import").paste("csv", BILLING).press("Preview changes")
-            take("import", 900)
-            act_as("administrator").open("/experiment").press("Start race")
-            take("experiment", 1100)
+            take("import", 860)
+            act_as("administrator").open("/experiment").click(page.all("button[name=cut]")[-1]).press("Start race")
+            # The README's picture starts with the result, so that the whole diagram fits.
+            driver.execute_script("while (outcome.previousElementSibling) outcome.previousElementSibling.remove()")
+            take("experiment", 1000)
     finally:
         demo.stop()
