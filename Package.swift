@@ -356,7 +356,7 @@ let program: [Target] = [
         dependencies: [
             "RouteServer",
             "Bench", "Commands", "Server", "Node", "RegistryClient", "RegistryContract", "Formats", "Simulation",
-            "Numbering", "RegistryWeb",
+            "Numbering",
             argumentParser, logging,
         ],
         path: "Sources/Program/e164",

@@ -55,11 +55,5 @@ public struct DemoConfiguration: Sendable {
         cast = Cast(subscriber: subscriber, losing: losing, gaining: gaining, registrar: ocn, block: block)
     }
 
-    /// The command that looks up a number, such as +12125550199, at the demo's route server.
-    package static func digCommand(_ number: String, dnsPort: Int) -> String {
-        let name = number.dropFirst().reversed().map { "\($0)." }.joined()
-        return "dig @127.0.0.1 -p \(dnsPort) +short NAPTR \(name)e164.arpa"
-    }
-
     var administrator: Persona? { personas.first { $0.role == .systemAdministrator } }
 }

@@ -129,11 +129,11 @@ struct DemoPages: Sendable {
             ["carrier": ocn.map(request.site.carrier) ?? "No carrier", "lrn": lrn?.description ?? ""]
         }
         let route = numberRoutes.route(of: number)
-        let dig = story.demo.dnsPort.map { DemoConfiguration.digCommand(number.description, dnsPort: $0) } ?? ""
+        let name = number.description.dropFirst().reversed().map { "\($0)." }.joined() + "e164.arpa"
         let model: Model = [
             "number": request.site.numberModel(number), "isPorted": story.isPorted,
             "before": side(cast.registrar, story.progress.firstLRN), "after": side(route.carrier, route.lrn),
-            "dig": dig,
+            "dig": story.demo.dnsPort.map { "dig @127.0.0.1 -p \($0) +short NAPTR \(name)" } ?? "",
             "curl": "curl " + request.seen("/v1/numbers/\(number)/route"),
         ]
         return request.page("demo-route", title: "Where calls go", model)

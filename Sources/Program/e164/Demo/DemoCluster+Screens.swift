@@ -1,7 +1,6 @@
 import Commands
 import Foundation
 import Node
-import RegistryWeb
 import Server
 
 /// What the demo prints.
@@ -93,7 +92,7 @@ extension DemoCluster {
             lines += [
                 "",
                 "Ask the route server where to send a call, as a switch does. It answers even if every node is down:",
-                "", "  " + DemoConfiguration.digCommand(DemoLoader.subscribersNumber, dnsPort: ports.dns),
+                "", "  " + DemoRouteServer.digCommand(DemoLoader.subscribersNumber, dnsPort: ports.dns),
             ]
         }
         return lines.joined(separator: "\n")

@@ -105,6 +105,12 @@ struct DemoRouteServer {
         return nil
     }
 
+    /// The command that looks up a number, such as +12125550199, at a route server.
+    static func digCommand(_ number: String, dnsPort: Int) -> String {
+        let name = number.dropFirst().reversed().map { "\($0)." }.joined()
+        return "dig @127.0.0.1 -p \(dnsPort) +short NAPTR \(name)e164.arpa"
+    }
+
     /// Stops the route server, and kills it if it is still running after 15 seconds.
     func stop() {
         try? FileManager.default.removeItem(atPath: pidPath)
