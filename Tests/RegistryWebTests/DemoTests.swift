@@ -16,11 +16,13 @@ struct DemoTests {
     /// A browser that keeps its cookies, in front of a demo's node.
     private final class Visitor {
         let app: Application<SiteResponder>
+        let web: WebFixture
         var cookies: [String: String] = [:]
 
         /// The second carrier's persona has no account, like one whose password was changed.
         init(hasSamples: Bool = true) async throws {
             let web = try await WebFixture()
+            self.web = web
             func persona(_ name: String, _ role: Role, _ ocn: String?, _ login: LogInName? = nil) throws
                 -> DemoConfiguration.Persona
             {
@@ -147,6 +149,17 @@ struct DemoTests {
         #expect(try await visitor.ask("/help").text.contains("Step 4 of 6"))
         #expect(try await visitor.post("/demo/restart").location == "/demo/number")
         #expect(try await visitor.ask("/help").text.contains("Step 1 of 6"))
+    }
+
+    @Test("The checklist moves on once there is a PIN, even if the node's own copy lags")
+    func lagging() async throws {
+        let visitor = try await Visitor()
+        _ = try await visitor.post("/demo/number", "number=%2B12122205001")
+        let registers = visitor.web.core.registers
+        let withoutPIN = registers.store
+        _ = try await visitor.post("/numbers/+12122205001/pin")
+        registers.fallBehind(to: withoutPIN)
+        #expect(try await visitor.ask("/help").text.contains("Step 3 of 6"))
     }
 
     @Test("Without sample data or enough nodes, the checklist says what is missing")

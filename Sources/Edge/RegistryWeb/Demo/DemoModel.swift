@@ -119,10 +119,12 @@ struct DemoModel {
         guard let step = story.next else { return ending }
         let isLoggedIn = story.persona(for: step).map { request.isLoggedIn(as: story.login(of: $0)) } ?? true
         let isThere = isLoggedIn && path == story.address(of: step).prefix { $0 != "?" }
+        // Nobody can hurry a port that waits for its due date.
+        let isWaiting = step == .port && story.pendingPort.map { $0.state != .requested } == true
         return [
             "title": "Step \(position(of: step)) of \(DemoStory.Step.allCases.count): \(title(of: step))",
             "step": step.rawValue, "text": isThere ? instruction(for: step) : invitation(to: step),
-            "action": isThere ? "" : action(of: step), "canStartOver": step == .port,
+            "action": isThere || isWaiting ? "" : action(of: step), "canStartOver": step == .port,
         ]
     }
 

@@ -124,11 +124,12 @@ struct DemoPages: Sendable {
     // MARK: - The route
 
     private func showRoute(_ request: PageRequest, _ story: DemoStory) async throws -> Response {
-        guard let cast = story.demo.cast, let number = story.record?.number else { return request.redirect("/") }
+        guard let cast = story.demo.cast, let record = story.record else { return request.redirect("/") }
+        let number = record.number
         func side(_ ocn: OCN?, _ lrn: TelephoneNumber?) -> Model {
             ["carrier": ocn.map(request.site.carrier) ?? "No carrier", "lrn": lrn?.description ?? ""]
         }
-        let route = numberRoutes.route(of: number)
+        let route = numberRoutes.route(of: record)
         let name = number.description.dropFirst().reversed().map { "\($0)." }.joined() + "e164.arpa"
         let model: Model = [
             "number": request.site.numberModel(number), "isPorted": story.isPorted,

@@ -26,24 +26,24 @@ struct DemoStory: Sendable {
     init?(_ request: PageRequest) async {
         guard let demo = request.demo else { return nil }
         let progress = DemoProgress(request)
-        var record: NumberRecord?
-        if let number = progress.number,
-            case .done(.held(let entry), _) = await request.site.numbers.show(
-                number,
-                consistency: .local,
-                caller: Self.reader
-            ),
-            entry.record.effectiveState(at: request.now) == .assigned
-        {
-            record = entry.record
-        }
+        record = await Self.record(of: progress.number, request)
         let pulse = await request.site.changes.pulse(limit: 1)
         self.demo = demo
         self.progress = progress
-        self.record = record
         nodes = pulse.nodes.map(\.id).sorted()
         stopped = pulse.nodes.filter { !$0.isReachable }.map(\.id).sorted()
         now = request.now
+    }
+
+    private static func record(of number: TelephoneNumber?, _ request: PageRequest) async -> NumberRecord? {
+        guard let number else { return nil }
+        // The local copy can lack the change that this very request made. The experiment may have just disconnected
+        // this node, though, and then a quorum read would only wait for its timeout.
+        let asksQuorum = request.records.status.isQuorumReachable && !request.http.uri.path.hasPrefix("/experiment")
+        let consistency: Consistency = asksQuorum ? .linearizable : .local
+        let answer = await request.site.numbers.show(number, consistency: consistency, caller: reader)
+        guard case .done(.held(let entry), _) = answer else { return nil }
+        return entry.record.effectiveState(at: request.now) == .assigned ? entry.record : nil
     }
 
     /// The first step that can still be taken, or `nil` at the end.
