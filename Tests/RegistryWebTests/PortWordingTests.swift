@@ -133,6 +133,9 @@ struct PortWordingTests {
         let forms = PageForm.all(in: text, at: order)
         var values = try #require(forms.first { $0.action == "\(order)/\(verb)" && $0.values["all"] == "1" }).values
         values["cause"] = "not-authorised"
+        let asking = values.merging(["confirm": "Sure?"]) { $1 }
+        let question = try await web.post("\(order)/\(verb)", as: .systemAdministrator, asking)
+        #expect(question.text.contains("These numbers stay where they are: \(WebFixture.number)"))
         let reply = try await web.post("\(order)/\(verb)", as: .systemAdministrator, values)
         #expect(reply.notice == (verb == "reject" ? "The order was rejected." : "The order was canceled."))
     }
@@ -149,7 +152,7 @@ struct PortWordingTests {
             #expect(try await !page(path, as: visitor).contains("Call us"))
         }
         let queue = try await page("/ports?ocn=073H", as: .systemAdministrator)
-        #expect(queue.contains(/Resubmit by<\/span> <small>\w{3}, \w{3} \d+, /))
+        #expect(queue.contains(#/Resubmit by</span> <small>\w{3}, \w{3} \d+,/#))
         let again = RegistryFixture.request("again", web.core.telnyxCaller)
         let record = try WebFixture.value(await registry.ports.move(of: WebFixture.number, .resubmit, again)).record
         #expect(record.port?.details.answer == nil)

@@ -21,10 +21,18 @@ struct LossWords {
                 let label =
                     (entries.count > 1 ? entry.record.capitalizedFirst + ", " : "") + FieldWords.label(loss.field)
                 let (old, new) = values(of: loss)
+                if let sentence = Self.sentence(aboutPort: loss) { return sentence }
                 guard loss.old != nil else { return "\(label): \(new.isEmpty ? "removed" : "replaced")" }
                 return new.isEmpty ? "\(label): “\(old)” is removed" : "\(label): “\(old)” becomes “\(new)”"
             }
         }
+    }
+
+    /// What a port or a port order loses. The usual words would suggest that the numbers themselves are removed.
+    private static func sentence(aboutPort loss: ChangePreview.Change) -> String? {
+        if loss.field == "numbers", let numbers = loss.old { return "These numbers stay where they are: \(numbers)" }
+        guard loss.field == "port", let state = loss.new.flatMap(PortState.init(rawValue:)) else { return nil }
+        return "The port will be \(PortWords.state(state).lowercased())"
     }
 
     /// A change's old and new value, which are empty if there is none.
