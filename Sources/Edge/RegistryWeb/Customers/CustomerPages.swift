@@ -206,7 +206,7 @@ struct CustomerPages: Sendable {
         guard ["contact", "mail", "telephone"].contains(where: form.isEdited) else { return draft }
         guard let name = form["contact"] else {
             guard form["mail"] == nil, form["telephone"] == nil else {
-                throw Explanation.field("contact", "is required when you enter an email or phone number")
+                throw Explanation.field("contact", "must be a person's name if you enter an email or phone")
             }
             draft.contact = .some(nil)
             return draft

@@ -44,6 +44,12 @@ enum HistoryModel {
         return model
     }
 
+    /// An account's address as it is, and an API key by the ID that the list of keys shows.
+    static func name(ofActor actor: String) -> String {
+        let prefix = APIKeyRecord.actorPrefix
+        return actor.hasPrefix(prefix) ? "API key " + actor.dropFirst(prefix.count) : actor
+    }
+
     /// Who did what, and when. `initiator` is the user's action that a node carried out, if any.
     static func event(_ provenance: Provenance, initiator: Provenance?, outcome: PortOutcome?, _ site: Site) -> Model {
         let author = initiator ?? provenance
@@ -52,7 +58,7 @@ enum HistoryModel {
         let carrier = author.actor.hasPrefix("OCN ") ? OCN(author.actor.dropping(prefix: "OCN ")) : nil
         var model: Model = [
             "operation": outcome?.eventName ?? provenance.operation.eventName,
-            "actor": isOwn ? "the registry" : carrier.map(site.carrier) ?? author.actor,
+            "actor": isOwn ? "the registry" : carrier.map(site.carrier) ?? name(ofActor: author.actor),
             "role": isOwn || author.actor == author.role.words ? "" : author.role.words,
             "node": "n\(provenance.node)", "time": site.timeModel(provenance.time),
             "requestID": provenance.requestID.text,

@@ -50,7 +50,8 @@ struct JobPages: Sendable {
             "name": title(job), "path": job.isBackground ? "/orders/" + job.id.text.percentEncoded : "",
             "status": status(job, now: site.records.now), "class": isUnfinished ? "tag-warn" : isDone ? "tag-ok" : "",
             "result": result(job),
-            "rejected": job.rejected == 0 ? "" : CountWords.grouped(job.rejected), "actor": job.actor,
+            "rejected": job.rejected == 0 ? "" : CountWords.grouped(job.rejected),
+            "actor": HistoryModel.name(ofActor: job.actor),
             "started": site.timeModel(job.createdAt),
         ]
     }
