@@ -48,6 +48,6 @@ def take_pictures(program, folder):
             act_as("administrator").open("/experiment").click(page.all("button[name=cut]")[-1]).press("Start race")
             # The README's picture starts with the result, so that the whole diagram fits.
             driver.execute_script("while (outcome.previousElementSibling) outcome.previousElementSibling.remove()")
-            take("experiment", 1000)
+            take("experiment", 920)
     finally:
         demo.stop()
