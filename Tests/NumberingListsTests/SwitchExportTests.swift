@@ -77,7 +77,7 @@ struct SwitchExportTests {
     func lookalikes() throws {
         #expect(try Self.listed("DID,Destination Type\n2385550100,Outbound") == ["12385550100"])
         #expect(throws: NumberTexts.Problem.self) { try Self.listed("2385550100\n_+33 1 23 45 67 89") }
-        #expect(try Self.imported("Country Code,Area Code,Subscriber Number\nGB,20,79460000") == ["invalid"])
+        #expect(try Self.imported("cc,ac,sn\nGB,20,79460000") == ["invalid"])
         #expect(throws: ListProblem.self) { try Self.imported("Circuit,Billed Number\n2385550100,2385550777") }
     }
 
