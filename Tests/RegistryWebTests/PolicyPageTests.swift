@@ -40,8 +40,7 @@ struct PolicyPageTests {
         let settings = ["porting.chosenPINs": "true", "logIn.passkeysFor": "auditor"]
         try #require(try await web.post("/policy", as: .systemAdministrator, settings).status == 303)
         let page = try await web.ask(.get, "/policy", as: .systemAdministrator).text
-        for part in PolicySetting.all.map(\.label) + ["<h2>Porting</h2>", "role=\"switch\"", "No limit", "OCN manager"]
-        {
+        for part in PolicySetting.all.map(\.label) + ["<h2>Porting</h2>", "form-switch", "No limit", "OCN manager"] {
             #expect(page.contains(part), "\(part)")
         }
         var fields = try untouched(page)
