@@ -9,7 +9,6 @@ struct DemoPages: Sendable {
     let sessions: Sessions
     let accounts: Accounts
     let freeNumbers: FreeNumbers
-    let numberRoutes: Routes
 
     /// How many numbers a visitor can choose from.
     private static let choices = 6
@@ -117,7 +116,7 @@ struct DemoPages: Sendable {
             return try await offerNumbers(request, story, problem: error)
         }
         var response = try await logIn(cast.subscriber, .number(number), request, target: "/numbers/\(number)")
-        request.save(DemoProgress(number: number, firstLRN: numberRoutes.route(of: number).lrn), in: &response)
+        request.save(DemoProgress(number: number, firstLRN: request.site.routes.route(of: number).lrn), in: &response)
         return response
     }
 
@@ -129,7 +128,7 @@ struct DemoPages: Sendable {
         func side(_ ocn: OCN?, _ lrn: TelephoneNumber?) -> Model {
             ["carrier": ocn.map(request.site.carrier) ?? "No carrier", "lrn": lrn?.description ?? ""]
         }
-        let route = numberRoutes.route(of: record)
+        let route = request.site.routes.route(of: record)
         let name = number.description.dropFirst().reversed().map { "\($0)." }.joined() + "e164.arpa"
         let model: Model = [
             "number": request.site.numberModel(number), "isPorted": story.isPorted,

@@ -122,8 +122,7 @@ public enum RegistryWeb {
         let demo = DemoPages(
             sessions: registry.sessions,
             accounts: registry.accounts,
-            freeNumbers: registry.freeNumbers,
-            numberRoutes: registry.routes
+            freeNumbers: registry.freeNumbers
         )
         return pages + AssetPages(site: site).routes + (site.configuration.demo == nil ? [] : demo.routes)
     }
