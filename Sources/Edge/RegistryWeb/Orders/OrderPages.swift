@@ -203,7 +203,7 @@ struct OrderPages: Sendable {
         case .rejected(let refusal):
             (outcome, kind) = ("rejected", "tag-bad")
             let explanation = Explanation(refusal, site: site)
-            model["detail"] = explanation.title + (explanation.detail.isEmpty ? "" : " " + explanation.detail)
+            model["detail"] = explanation.sentence
         case .released: (outcome, kind) = ("released", "tag-warn")
         case .skipped: (outcome, kind) = ("skipped", "tag-warn")
         case .unknown: (outcome, kind) = ("outcome unknown", "tag-warn")

@@ -31,9 +31,8 @@ struct RejectionModel {
             reason = "\(label) \(rule)."
             particulars = label + (error.value.isEmpty ? "" : " “\(error.value)”") + " \(error.rule)."
         case .rejected(let refusal):
-            let explanation = Explanation(refusal, site: site)
             reason = Problem(refused: refusal).code.title + "."
-            particulars = explanation.title + (explanation.detail.isEmpty ? "" : " " + explanation.detail)
+            particulars = Explanation(refusal, site: site).sentence
         case .unknown: reason = "Outcome unknown. Import the row again."
         case .unavailable: reason = "This node could not process the row. Import the row again."
         }
