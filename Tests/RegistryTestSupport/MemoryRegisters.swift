@@ -352,7 +352,7 @@ public final class MemoryRegisters: Registers {
         scanned(prefix: prefix, after: after, limit: limit)
     }
 
-    fileprivate func scanned(prefix: String, after: RegisterKey?, limit: Int) -> [ScannedRegister] {
+    func scanned(prefix: String, after: RegisterKey?, limit: Int) -> [ScannedRegister] {
         state.withLock { $0.scans[prefix, default: 0] += 1 }
         let store = localStore
         let rows = store.keys.rows(prefix: Array(prefix.utf8), after: after.map { Array($0.text.utf8) }, limit: limit)
@@ -381,18 +381,18 @@ public final class MemoryRegisters: Registers {
         search(MemoryView(node: self))
     }
 
-    fileprivate func lastRows(ofIndex: Bool, prefix: [UInt8], before end: [UInt8], limit: Int) -> [[UInt8]] {
+    func lastRows(ofIndex: Bool, prefix: [UInt8], before end: [UInt8], limit: Int) -> [[UInt8]] {
         let rows = (ofIndex ? localStore.index : localStore.keys).rows(prefix: prefix, from: prefix)
         return rows.prefix { $0.lexicographicallyPrecedes(end) }.suffix(limit).reversed()
     }
 
-    fileprivate var hasErasures: Bool {
+    var hasErasures: Bool {
         localStore.registers.contains { key, versions in
             versions.last.flatMap { RegistryIndex.erasureRow(of: key, $0) } != nil
         }
     }
 
-    fileprivate func index(prefix: [UInt8], from first: [UInt8]) -> MemoryRows {
+    func index(prefix: [UInt8], from first: [UInt8]) -> MemoryRows {
         MemoryRows(localStore.index.rows(prefix: prefix, from: first))
     }
 
@@ -464,28 +464,4 @@ public final class MemoryRegisters: Registers {
     public func observe(kinds: Set<Character>, _ handler: @escaping @Sendable (RegisterKey, Accepted) -> Void) {
         state.withLock { $0.observers.append((node, kinds, handler)) }
     }
-}
-
-/// The view of the in-memory registers that searches use.
-private struct MemoryView: LocalView {
-    let node: MemoryRegisters
-
-    func registers(_ keys: [RegisterKey]) -> [Accepted?] { keys.map(node.local) }
-
-    func scan(prefix: String, after: RegisterKey?, limit: Int) -> [ScannedRegister] {
-        node.scanned(prefix: prefix, after: after, limit: limit)
-    }
-
-    func index(prefix: [UInt8], from first: [UInt8]) -> any IndexRows { node.index(prefix: prefix, from: first) }
-
-    func indexRows(prefix: [UInt8], before end: [UInt8], limit: Int) -> [[UInt8]] {
-        node.lastRows(ofIndex: true, prefix: prefix, before: end, limit: limit)
-    }
-
-    func registerKeys(prefix: [UInt8], before end: [UInt8], limit: Int) -> [RegisterKey] {
-        node.lastRows(ofIndex: false, prefix: prefix, before: end, limit: limit)
-            .map { RegisterKey(String(decoding: $0, as: UTF8.self)) }
-    }
-
-    var hasErasures: Bool { node.hasErasures }
 }

@@ -11,6 +11,9 @@ struct RecordCodecTests {
         let bytes = RecordCodec.encode(record)
         #expect(try RecordCodec.decodeNumber(bytes) == record)
         #expect(try RecordCodec.decodeListing(bytes) == NumberListing(record))
+        let routing = try bytes.withUnsafeBytes { try RecordCodec.decodeRouting($0) }
+        #expect(routing.number == record.number && routing.hasOpenPort == record.portState.isOpen)
+        #expect(routing.destination == RouteProfile(record, order: nil).destination)
         #expect(try rewrittenByTwin(WireNumber.self, bytes) == bytes)
     }
 

@@ -12,6 +12,12 @@ public protocol LocalView {
     /// Behaves like `Registers.scan`.
     func scan(prefix: String, after: RegisterKey?, limit: Int) -> [ScannedRegister]
 
+    /// Calls `body` with the version number and content of the registers that `scan` would return, without copying them.
+    ///
+    /// - Returns: The key to continue after, or `nil` at the end.
+    func skim(prefix: String, after: RegisterKey, limit: Int, _ body: (UInt64, UnsafeRawBufferPointer) -> Void)
+        -> RegisterKey?
+
     /// Returns the index rows that begin with `prefix`, starting at the first one that is not less than `first`. Like
     /// all index rows, the returned rows are hints and may be stale.
     func index(prefix: [UInt8], from first: [UInt8]) -> any IndexRows

@@ -19,11 +19,13 @@ final class NewerData: Sendable {
     /// Decodes a record that routes depend on.
     func read<Record: StoredRecord>(_ version: Version?, as type: Record.Type) -> Record? {
         guard let version else { return nil }
-        guard let record = Record(content: version.content) else {
-            flag.store(true, ordering: .relaxed)
-            return nil
-        }
-        return record
+        return noting(Record(content: version.content))
+    }
+
+    /// Returns what was decoded from a record that routes depend on, which is `nil` if the record is unreadable.
+    func noting<Decoded>(_ decoded: Decoded?) -> Decoded? {
+        if decoded == nil { flag.store(true, ordering: .relaxed) }
+        return decoded
     }
 
     /// Checks a version, if it has one of the `tableKinds`.

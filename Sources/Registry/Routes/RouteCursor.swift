@@ -4,8 +4,8 @@ import Replication
 public struct RouteCursor: Hashable, Sendable, CustomStringConvertible {
     /// The place in the stores' logs. During a snapshot, the pending position is where following begins.
     var log = ChangeCursor()
-    /// The last key that the snapshot delivered, or a prefix that it is about to scan. `nil` after the snapshot.
-    var key: RegisterKey?
+    /// The rest of the snapshot, or `nil` after it.
+    var snapshot: RouteSnapshot?
 
     /// The cursor of a route server that has no data.
     public init() {}
@@ -18,11 +18,12 @@ public struct RouteCursor: Hashable, Sendable, CustomStringConvertible {
         else { return nil }
         self.log = log
         guard let rest = end.map({ text[$0...].dropFirst() }), !rest.isEmpty else { return }
-        guard let key = Array(rest.utf8).withUnsafeBytes({ RegisterKey(checking: $0) }) else { return nil }
-        self.key = key
+        guard RegisterKey(checking: String(rest)) != nil else { return nil }
+        // A snapshot that release 0.3.0 began starts over.
+        snapshot = RouteSnapshot(String(rest)) ?? RouteSnapshot()
     }
 
-    public var description: String { log.pending == nil ? log.description : "\(log)~\(key?.text ?? "")" }
+    public var description: String { log.pending == nil ? log.description : "\(log)~\(snapshot?.description ?? "")" }
 
     /// Records that the reader has received a page of a store's log, from after `position` through `next`.
     package mutating func advance(from position: UInt64, to next: UInt64, in feed: FeedPage, of store: StoreID) {

@@ -18,28 +18,38 @@ struct RoutePageBuilder {
         self.newerData = newerData
     }
 
-    /// Adds a record, unless routing does not depend on it.
+    /// Adds up to `limit` records of a snapshot's section, and returns what is left of it.
+    mutating func add(_ section: RouteSnapshot.Rest, limit: Int) -> RouteSnapshot.Rest? {
+        let (view, kind) = (view, RegisterKeys.kind(of: section.key))
+        let last = view.skim(prefix: section.prefix, after: section.key, limit: limit) { add(kind, version: $0, $1) }
+        return last.map { RouteSnapshot.Rest(prefix: section.prefix, key: $0) }
+    }
+
+    /// Adds a changed record, unless routing does not depend on it.
     mutating func add(_ register: ScannedRegister) {
         let version = register.accepted.version
-        switch RegisterKeys.kind(of: register.key) {
-        case .number: addNumber(version)
+        guard RegisterKeys.portOrder(register.key) == nil else {
+            if let order = newerData.read(version, as: PortOrderRecord.self) { add(order) }
+            return
+        }
+        version.content.withUnsafeBytes { add(RegisterKeys.kind(of: register.key), version: version.number, $0) }
+    }
+
+    private mutating func add(_ kind: RegisterKind?, version: UInt64, _ content: UnsafeRawBufferPointer) {
+        switch kind {
+        case .number: addNumber(version: version, content)
         case .block:
-            guard let block = newerData.read(version, as: BlockRecord.self) else { return }
-            page.blocks.append(.init(block.prefix, version: version.number, route: BlockRoute(block)))
+            guard let block = read(content, as: BlockRecord.self) else { return }
+            page.blocks.append(.init(block.prefix, version: version, route: BlockRoute(block)))
         case .areaCode:
-            guard let area = newerData.read(version, as: AreaCodeRecord.self) else { return }
-            let isOpen = area.status == .open
-            page.areas.append(.init(area.areaCode, version: version.number, isOpen: isOpen, place: area.place))
+            guard let area = read(content, as: AreaCodeRecord.self) else { return }
+            page.areas.append(.init(area.areaCode, version: version, isOpen: area.status == .open, place: area.place))
         case .ocn:
-            guard let carrier = newerData.read(version, as: OCNRecord.self) else { return }
+            guard let carrier = read(content, as: OCNRecord.self) else { return }
             page.carriers.append(
-                .init(carrier.ocn, version: version.number, company: carrier.company, routing: carrier.routing)
+                .init(carrier.ocn, version: version, company: carrier.company, routing: carrier.routing)
             )
-        default:
-            guard RegisterKeys.portOrder(register.key) != nil,
-                let order = newerData.read(version, as: PortOrderRecord.self)
-            else { return }
-            add(order)
+        default: break
         }
     }
 
@@ -49,20 +59,34 @@ struct RoutePageBuilder {
         let numbers = order.numbers
         guard let first = numbers.first, case .moves = order.fate(of: first) else { return }
         orders[order.id] = order
-        for case let accepted? in view.registers(numbers.map { RegisterKeys.key($0) }) { addNumber(accepted.version) }
+        for case let accepted? in view.registers(numbers.map { RegisterKeys.key($0) }) {
+            accepted.version.content.withUnsafeBytes { addNumber(version: accepted.version.number, $0) }
+        }
     }
 
-    private mutating func addNumber(_ version: Version) {
-        guard let record = newerData.read(version, as: NumberRecord.self) else { return }
+    private mutating func addNumber(version: UInt64, _ content: UnsafeRawBufferPointer) {
+        guard let routing = newerData.noting(try? RecordCodec.decodeRouting(content)) else { return }
+        guard routing.hasOpenPort else {
+            return add(routing.number, version: version * 2, RouteProfile(routing.destination))
+        }
+        guard let record = read(content, as: NumberRecord.self) else { return }
         let order = record.boundOrder.flatMap { self.order($0) }
         let profile = RouteProfile(record, order: order)
+        let isDecided = order != nil && profile.port != nil
+        add(record.number, version: version * 2 + (isDecided ? 1 : 0), profile)
+    }
+
+    private mutating func add(_ number: TelephoneNumber, version: UInt64, _ profile: RouteProfile) {
         let index = profileIndexes[profile] ?? page.profiles.count
         if index == page.profiles.count {
             profileIndexes[profile] = index
             page.profiles.append(profile)
         }
-        let isDecided = order != nil && profile.port != nil
-        page.numbers.append(.init(record.number, version: version.number * 2 + (isDecided ? 1 : 0), profile: index))
+        page.numbers.append(.init(number, version: version, profile: index))
+    }
+
+    private func read<Record: StoredRecord>(_ content: UnsafeRawBufferPointer, as type: Record.Type) -> Record? {
+        newerData.noting(Record(content: Array(content)))
     }
 
     private mutating func order(_ id: Identifier) -> PortOrderRecord? {
@@ -71,5 +95,17 @@ struct RoutePageBuilder {
         let order = newerData.read(version, as: PortOrderRecord.self)
         orders[id] = .some(order)
         return order
+    }
+}
+
+extension RoutePage {
+    /// Adds the items of another page.
+    mutating func append(_ other: RoutePage) {
+        let offset = profiles.count
+        areas += other.areas
+        carriers += other.carriers
+        blocks += other.blocks
+        profiles += other.profiles
+        numbers += other.numbers.lazy.map { Number($0.number, version: $0.version, profile: $0.profile + offset) }
     }
 }

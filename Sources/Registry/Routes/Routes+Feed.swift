@@ -5,13 +5,11 @@ import Wire
 /// The route feed, which route servers follow.
 ///
 /// A reader that has no position in this node's replication log gets a snapshot: the node notes its position, and scans
-/// the records in key order. The reader then follows the log from that position, so a change made during the scan may
+/// the records. The reader then follows the log from that position, so a change made during the scan may
 /// be delivered twice but is never missed.
 extension Routes {
-    /// The key prefixes that a snapshot scans, in order.
-    private static let snapshotPrefixes: [String] = [RegisterKind.areaCode, .ocn, .block, .number].map(
-        RegisterKeys.prefix
-    )
+    /// How many sections of a snapshot are scanned at once. Each keeps a processor busy.
+    private static let scanCount = 2
 
     /// How often a waiting request looks for changes.
     private static let pollInterval = Duration.milliseconds(20)
@@ -44,15 +42,15 @@ extension Routes {
         let stores = Set(status.membership.members.map(\.store) + [status.store])
         var cursor = cursor
         cursor.log = cursor.log.limited(to: stores)
-        if cursor.log.pending?.store != status.store { (cursor.log.pending, cursor.key) = (nil, nil) }
+        if cursor.log.pending?.store != status.store { (cursor.log.pending, cursor.snapshot) = (nil, nil) }
         return cursor
     }
 
     /// Returns the next page and advances the cursor, or returns `nil` if a snapshot cannot begin yet.
     private func read(_ cursor: inout RouteCursor) async -> RoutePage? {
         let status = records.status
-        if let progress = cursor.log.pending, let key = cursor.key {
-            return await scan(after: key, progress, &cursor)
+        if let start = cursor.log.pending, let snapshot = cursor.snapshot {
+            return await scan(snapshot, start, &cursor)
         }
         if let position = cursor.log[status.store] {
             let feed = await records.registers.changes(after: position, limit: records.limits.routeChanges)
@@ -64,28 +62,43 @@ extension Routes {
         let start = status.settledThrough
         let stored = start == 0 ? 0 : await records.registers.changes(after: start - 1, limit: 1).next
         guard stored >= start else { return nil }
-        let progress = ChangeCursor.Pending(store: status.store, position: start)
-        cursor.log.pending = progress
-        return await scan(after: RegisterKey(Self.snapshotPrefixes[0]), progress, &cursor)
+        return await scan(RouteSnapshot(), ChangeCursor.Pending(store: status.store, position: start), &cursor)
     }
 
+    /// Returns the next page of a snapshot that began at `start` in the log.
     private func scan(
-        after key: RegisterKey,
-        _ progress: ChangeCursor.Pending,
+        _ snapshot: RouteSnapshot,
+        _ start: ChangeCursor.Pending,
         _ cursor: inout RouteCursor
     ) async -> RoutePage {
-        let prefixes = Self.snapshotPrefixes.drop { !key.text.hasPrefix($0) }
-        let (limit, newerData) = (records.limits.routeSnapshotRecords, records.newerData)
-        var (page, last): (RoutePage, RegisterKey?) = await records.registers.reading { view in
-            var builder = RoutePageBuilder(view, newerData)
-            let registers = prefixes.first.map { view.scan(prefix: $0, after: key, limit: limit) } ?? []
-            for register in registers { builder.add(register) }
-            return (builder.page, registers.count < limit ? nil : registers.last?.key)
+        let (limit, newerData, registers) = (records.limits.routeSnapshotRecords, records.newerData, records.registers)
+        var (page, snapshot) = (RoutePage(), snapshot)
+        while page.isEmpty, !snapshot.sections.isEmpty {
+            let scans = snapshot.sections.prefix(Self.scanCount).map { section in
+                Task {
+                    await registers.reading { view in
+                        var builder = RoutePageBuilder(view, newerData)
+                        return (rest: builder.add(section, limit: limit), page: builder.page)
+                    }
+                }
+            }
+            var unfinished: [RouteSnapshot.Rest] = []
+            for scan in scans {
+                let found = await scan.value
+                page.append(found.page)
+                if let rest = found.rest { unfinished.append(rest) }
+            }
+            snapshot.sections.replaceSubrange(..<scans.count, with: unfinished)
         }
-        last = last ?? prefixes.dropFirst().first.map { RegisterKey($0) }
-        cursor.key = last
-        if last == nil { cursor.log = cursor.log.at(progress.position, of: progress.store) }
-        page.hasMore = true
+        guard snapshot.sections.isEmpty else {
+            (cursor.log.pending, cursor.snapshot, page.hasMore) = (start, snapshot, true)
+            return page
+        }
+        // The last page includes the first changes. A request of their own would wait if there were none.
+        (cursor.log, cursor.snapshot) = (cursor.log.at(start.position, of: start.store), nil)
+        let changes = await read(&cursor)
+        if let changes { page.append(changes) }
+        page.hasMore = changes?.hasMore ?? true
         return page
     }
 

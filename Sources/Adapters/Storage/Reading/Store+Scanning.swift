@@ -48,11 +48,8 @@ extension Store {
             let settledThrough = applied.settledThrough
             let rows = RowIterator(database, .register, from: range.first, to: range.end)
             while rows.isValid {
-                guard let key = RegisterKey(checking: rows.key) else {
-                    throw MalformedRow(what: "register key")
-                }
                 let register = ScannedRegister(
-                    key: key,
+                    key: try Self.registerKey(rows.key),
                     row: try RegisterRow(rows.value),
                     settledThrough: settledThrough,
                     store: self
@@ -75,6 +72,37 @@ extension Store {
             return found.count < limit ? .next : .stop
         }
         return found
+    }
+
+    /// Calls `body` with the number and content of each chosen version in a range, in key order. This method suits a
+    /// pass over the whole store: it copies nothing, and evicts nothing from the cache.
+    ///
+    /// - Returns: The last key examined, or `nil` if the range has fewer than `limit` registers.
+    public func skim(_ range: KeyRange, limit: Int, _ body: (UInt64, UnsafeRawBufferPointer) -> Void) -> RegisterKey? {
+        guard !range.isEmpty else { return nil }
+        return reading { database in
+            let settledThrough = applied.settledThrough
+            let rows = RowIterator(database, .register, from: range.first, to: range.end, isPassing: true)
+            var left = limit
+            while rows.isValid {
+                let row = try RegisterRow(rows.value)
+                if row.feedSequence <= settledThrough {
+                    body(row.number, row.content)
+                } else if let version = try chosenVersion(Self.registerKey(rows.key), database)?.version {
+                    version.content.withUnsafeBytes { body(version.number, $0) }
+                }
+                left -= 1
+                if left == 0 { return try Self.registerKey(rows.key) }
+                rows.next()
+            }
+            try rows.check()
+            return nil
+        }
+    }
+
+    private static func registerKey(_ bytes: UnsafeRawBufferPointer) throws(MalformedRow) -> RegisterKey {
+        guard let key = RegisterKey(checking: bytes) else { throw MalformedRow(what: "register key") }
+        return key
     }
 
     /// Returns up to `limit` index rows that begin with `prefix`, in byte order. To get the next page, pass the last

@@ -31,18 +31,44 @@ public struct OwnRoute: Hashable, Sendable {
     /// The result does not depend on whether a reservation or aging period has expired, because reserved, aging and
     /// available numbers all have no route of their own.
     public init?(_ record: NumberRecord) {
-        switch record.state {
+        self.init(
+            state: record.state,
+            ocn: record.ocn,
+            routingNumber: record.routingNumber,
+            originalOCN: record.originalOCN,
+            portedTo: record.portState == .completed ? record.port?.gaining : nil,
+            gainingRoutingNumber: record.gainingRoutingNumber,
+            type: record.type
+        )
+    }
+
+    /// Derives the route from a record's fields. `portedTo` is the gaining carrier of its port, if that has completed.
+    package init?(
+        state: NumberState,
+        ocn: OCN?,
+        routingNumber: TelephoneNumber?,
+        originalOCN: OCN?,
+        portedTo: OCN?,
+        gainingRoutingNumber: TelephoneNumber?,
+        type: LineType?
+    ) {
+        switch state {
         case .assigned, .suspended, .intermediate, .administrative: break
         case .available, .reserved, .aging, .quarantined: return nil
         }
-        guard let ocn = record.ocn else { return nil }
-        let isGained = record.port?.state == .completed && record.port?.gaining == ocn
+        guard let ocn else { return nil }
         self.init(
             ocn: ocn,
-            routingNumber: record.routingNumber,
-            originalOCN: record.originalOCN,
-            portRoutingNumber: isGained ? record.gainingRoutingNumber : nil,
-            type: record.type
+            routingNumber: routingNumber,
+            originalOCN: originalOCN,
+            portRoutingNumber: portedTo == ocn ? gainingRoutingNumber : nil,
+            type: type
         )
+    }
+
+    /// A snapshot hashes every number's route, and each word that is combined costs a round of the hash function.
+    public func hash(into hasher: inout Hasher) {
+        hasher.combine(UInt64(ocn.packed) << 32 | UInt64(originalOCN?.packed ?? 0))
+        hasher.combine((routingNumber?.value ?? 0) &* 31 &+ (portRoutingNumber?.value ?? 0))
     }
 }

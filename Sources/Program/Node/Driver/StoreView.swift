@@ -16,6 +16,12 @@ struct StoreView: LocalView {
         store.scanChosen(prefix: prefix, after: after, limit: limit).map(ScannedRegister.init)
     }
 
+    func skim(prefix: String, after: RegisterKey, limit: Int, _ body: (UInt64, UnsafeRawBufferPointer) -> Void)
+        -> RegisterKey?
+    {
+        store.skim(KeyRange(prefix: prefix).after(after), limit: limit, body)
+    }
+
     func index(prefix: [UInt8], from first: [UInt8]) -> any IndexRows { store.index(prefix: prefix, from: first) }
 
     func indexRows(prefix: [UInt8], before end: [UInt8], limit: Int) -> [[UInt8]] {
