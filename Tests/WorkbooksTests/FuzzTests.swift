@@ -97,7 +97,7 @@ private struct Fuzzer {
         case "xlsx": return archive(Sample.xlsxParts([("name='A'", Self.sheet), ("name='B'", "")], format: code))
         case "ods": return archive([("content.xml", Self.table)])
         case "zip": return damaged(Sample.zip([("list.csv", Self.csv)]))
-        case "gzip": return damaged(Gzip.member(damaged(Array(Self.csv.utf8))))
+        case "gzip": return damaged(Gzip.member(damaged(Array(Self.csv.utf8))[...]))
         default: return damaged(Array((format == "json" ? Self.json : Self.csv).utf8))
         }
     }

@@ -12,8 +12,8 @@ public struct RegistryChange: Sendable {
     /// Whether the reader may see the actor and the request ID of the change.
     public let showsActor: Bool
 
-    /// What changed.
-    public enum Content: Sendable {
+    /// What changed. The records are boxed, because copying one takes longer than decoding it.
+    public indirect enum Content: Sendable {
         case number(Versioned<NumberRecord>)
         case block(Versioned<BlockRecord>)
         case areaCode(Versioned<AreaCodeRecord>)

@@ -19,7 +19,7 @@ struct SnapshotController: Controller {
     var routes: [Route] { [Route(API.v1.changes.snapshot, latest)] }
 
     /// The number of records per chunk. Each chunk is compressed separately.
-    private static let pieceSize = 1_000
+    private static let pieceSize = 500
 
     private func latest(_ call: APIRequest, _ query: Model<API.SnapshotQuery>) async throws(Problem) -> Reply<
         API.Unparsed
@@ -31,31 +31,24 @@ struct SnapshotController: Controller {
         let start = try await changes.list(from: .latest, limit: 1, caller: caller).get()
         let body = Hummingbird.ResponseBody { output in
             if let heading = format.heading(start) { try await output.write(Self.packed(heading)) }
-            var place = Changes.Start.beginning
             var lineCount = 0
             var pauses = 0
+            var page = try await self.page(from: .beginning, format, caller)
             while true {
-                let answer = await changes.list(
-                    from: place,
-                    kinds: format.kinds,
-                    limit: Self.pieceSize,
-                    caller: caller
-                )
-                // If a read fails, abort the download. The client can detect that the file is incomplete.
-                guard case .done(let page, _) = answer else { throw SnapshotEnded() }
-                let text = text(of: page, format, caller, lineCount: &lineCount)
-                if text.readableBytes > 0 { try await output.write(Self.packed(text)) }
-                if !page.hasMore {
-                    if page.position >= start.position { break }
+                let isLast = !page.hasMore && page.position >= start.position
+                if !isLast, !page.hasMore {
                     // The cursor can be ahead of this node's disk, and the feed will not repeat what lies in between.
                     pauses += 1
                     guard pauses <= 500 else { throw SnapshotEnded() }
                     try await Task.sleep(for: .milliseconds(20))
                 }
-                // Check for cancellation explicitly. Writing would also detect it, but many pages may produce no
-                // output.
-                try Task.checkCancellation()
-                place = .cursor(page.next)
+                // The next page is read while this one is written and compressed.
+                let place = Changes.Start.cursor(page.next)
+                async let next = isLast ? nil : self.page(from: place, format, caller)
+                let text = text(of: page, format, caller, lineCount: &lineCount)
+                if !text.isEmpty { try await output.write(Self.packed(text)) }
+                guard let following = try await next else { break }
+                page = following
             }
             try await output.finish(nil)
         }
@@ -67,6 +60,19 @@ struct SnapshotController: Controller {
         return Reply(raw: Response(status: .ok, headers: headers, body: body))
     }
 
+    /// Throws if the read fails, which aborts the download, so that the client can tell that the file is incomplete.
+    private func page(
+        from place: Changes.Start,
+        _ format: API.SnapshotQuery.Format,
+        _ caller: Caller
+    ) async throws -> ChangePage {
+        // Writing would also detect a cancellation, but many pages may produce no output.
+        try Task.checkCancellation()
+        let answer = await changes.list(from: place, kinds: format.kinds, limit: Self.pieceSize, caller: caller)
+        guard case .done(let page, _) = answer else { throw SnapshotEnded() }
+        return page
+    }
+
     /// The error thrown when the node cannot continue reading a snapshot, for example because it is shutting down.
     private struct SnapshotEnded: Error {}
 
@@ -76,31 +82,29 @@ struct SnapshotController: Controller {
         _ format: API.SnapshotQuery.Format,
         _ caller: Caller,
         lineCount: inout Int
-    ) -> ByteBuffer {
+    ) -> ArraySlice<UInt8> {
         switch format {
         case .ndjson:
-            var lines = JSONWriter(capacity: page.changes.count * 800)
+            var lines = JSONWriter(capacity: page.changes.count * 1_024)
             for change in page.changes {
                 writer.write(change, to: &lines, caller: caller, now: page.asOf)
                 lines.endLine()
             }
-            return lines.buffer
+            return lines.output
         case .npac:
-            var lines = ByteBuffer()
+            var lines: ArraySlice<UInt8> = []
             for case .number(let entry) in page.changes.map(\.content) {
                 guard let exception = callRoutes.exception(for: entry.record.number),
                     let line = NPACRecord(exception, id: lineCount + 1)
                 else { continue }
                 lineCount += 1
-                lines.writeString(line.text)
+                lines += line.text.utf8
             }
             return lines
         }
     }
 
-    private static func packed(_ text: ByteBuffer) -> ByteBuffer {
-        ByteBuffer(bytes: Gzip.member(Array(text.readableBytesView)))
-    }
+    private static func packed(_ text: ArraySlice<UInt8>) -> ByteBuffer { ByteBuffer(bytes: Gzip.member(text)) }
 }
 
 extension API.SnapshotQuery.Format {
@@ -112,13 +116,13 @@ extension API.SnapshotQuery.Format {
         }
     }
 
-    fileprivate func heading(_ start: ChangePage) -> ByteBuffer? {
+    fileprivate func heading(_ start: ChangePage) -> ArraySlice<UInt8>? {
         guard self == .ndjson else { return nil }
         let header = Model<API.SnapshotHeader> {
             $0.cursor = start.next.description
             $0.asOf = start.asOf
         }
-        return ByteBuffer(bytes: header.json.bytes + [0x0A])
+        return header.json.bytes[...] + [0x0A]
     }
 }
 

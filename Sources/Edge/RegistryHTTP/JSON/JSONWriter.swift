@@ -17,7 +17,10 @@ public struct JSONWriter: Sendable {
     }
 
     /// The output so far.
-    public var buffer: ByteBuffer { ByteBuffer(bytes: bytes[..<count]) }
+    public var output: ArraySlice<UInt8> { bytes[..<count] }
+
+    /// A copy of the output so far.
+    public var buffer: ByteBuffer { ByteBuffer(bytes: output) }
 
     // MARK: - Structure
 
@@ -75,7 +78,12 @@ public struct JSONWriter: Sendable {
     }
 
     public mutating func value(_ value: JSONValue) {
-        value.bytes.withUnsafeBufferPointer { put("", $0) }
+        self.value(json: value.bytes)
+    }
+
+    /// Writes a value that is already encoded.
+    public mutating func value(json: [UInt8]) {
+        json.withUnsafeBufferPointer { put("", $0) }
     }
 
     // MARK: - Members
@@ -139,26 +147,33 @@ public struct JSONWriter: Sendable {
     }
 
     /// Appends three pieces of output in order, preceded by a comma if one is needed.
+    @inline(__always)
     private mutating func put(
         _ start: StaticString,
         _ middle: UnsafeBufferPointer<UInt8> = UnsafeBufferPointer(start: nil, count: 0),
         _ end: StaticString = ""
     ) {
         let needed = count + 1 + start.utf8CodeUnitCount + middle.count + end.utf8CodeUnitCount
-        if needed > bytes.count { bytes.append(contentsOf: [UInt8](repeating: 0, count: needed)) }
-        var place = count
-        bytes.withUnsafeMutableBufferPointer { [needsComma] room in
-            func put(_ byte: UInt8) {
-                room[place] = byte
-                place += 1
+        if needed > bytes.count { grow(by: needed) }
+        count = bytes.withUnsafeMutableBufferPointer { [count, needsComma] room in
+            var place = count
+            func put(_ piece: UnsafeBufferPointer<UInt8>) {
+                guard let source = piece.baseAddress, !piece.isEmpty else { return }
+                room.baseAddress?.advanced(by: place).update(from: source, count: piece.count)
+                place &+= piece.count
             }
-            if needsComma { put(UInt8(ascii: ",")) }
-            for byte in Self.bytes(of: start) { put(byte) }
-            for byte in middle { put(byte) }
-            for byte in Self.bytes(of: end) { put(byte) }
+            if needsComma { put(Self.bytes(of: ",")) }
+            put(Self.bytes(of: start))
+            put(middle)
+            put(Self.bytes(of: end))
+            return place
         }
-        count = place
         needsComma = true
+    }
+
+    @inline(never)
+    private mutating func grow(by count: Int) {
+        bytes += repeatElement(0, count: count)
     }
 
     private static func bytes(of text: StaticString) -> UnsafeBufferPointer<UInt8> {
