@@ -7,11 +7,11 @@ import PhoneNumbers
 @Suite("The fast path for canonical +1 numbers")
 struct CanonicalNumberTests {
     /// The slow path uses libphonenumber.
-    @Test("Both paths agree on every canonical number", arguments: 0..<50 as Range<UInt64>)
-    func agreesWithSlowTwin(seed: UInt64) {
+    @Test("Both paths agree on every number", arguments: 0..<50 as Range<UInt64>, ["+1", "1", ""])
+    func agreesWithSlowTwin(seed: UInt64, prefix: String) {
         var random = SplitMix64(seed: seed)
         for _ in 0..<200 {
-            let text = "+1" + String(Int.random(in: 0...9_999_999_999, using: &random) + 10_000_000_000).dropFirst()
+            let text = prefix + String(Int.random(in: 0...9_999_999_999, using: &random) + 10_000_000_000).dropFirst()
             let fast = Result { () throws(PhoneNumberError) in try PhoneNumberParser.parse(text) }
             let slow = Result { () throws(PhoneNumberError) in
                 try PhoneNumberParser.parseAnyNotation(text, defaultRegion: "US")
@@ -30,7 +30,7 @@ struct CanonicalNumberTests {
     }
 
     @Test(
-        "Every other form goes through libphonenumber",
+        "No other form is canonical",
         arguments: [
             "12125550123", "+1212555012", "+1212555012a", "+1 212555012", "+22125550123", "+121255501234",
             "+121255501\u{0663}",

@@ -9,12 +9,12 @@ public enum PhoneNumberParser {
     /// and any other notation that `NumberText` supports.
     ///
     /// `defaultRegion` is the ISO 3166 code of the country to assume for a number without "+". Parsing the canonical
-    /// form "+1XXXXXXXXXX" takes well under 1 µs, and other forms take about 20 µs.
+    /// form "+1XXXXXXXXXX" or its bare digits takes well under 1 µs, and other forms take about 20 µs.
     public static func parse(
         _ text: String,
         defaultRegion: String = "US"
     ) throws(PhoneNumberError) -> TelephoneNumber {
-        if let number = canonicalNANPNumber(text) {
+        if let number = canonicalNANPNumber(text) ?? (defaultRegion == "US" ? dialedNANPNumber(text) : nil) {
             return number
         }
         return try parseAnyNotation(text, defaultRegion: defaultRegion)
@@ -24,6 +24,12 @@ public enum PhoneNumberParser {
     package static func canonicalNANPNumber(_ text: String) -> TelephoneNumber? {
         guard text.utf8.count == 12, text.utf8.starts(with: "+1".utf8) else { return nil }
         return TelephoneNumber(e164: text)
+    }
+
+    /// The fast path for what switches send: the ten digits of a +1 number, with or without the 1.
+    private static func dialedNANPNumber(_ text: String) -> TelephoneNumber? {
+        let number = TelephoneNumber(digits: text.utf8.count == 10 ? "1" + text : text)
+        return number?.nanp?.areaCode ?? 0 >= 200 ? number : nil
     }
 
     /// The slow path, which handles every notation.

@@ -49,6 +49,7 @@ public enum RouteService {
         let calls = RouteCalls(table: table, status: status)
         try await StreamListener(networks: configuration.networks, connectionLimit: 512, timeout: .seconds(60))
             .bind(to: address) {
+                try $0.addHandler(PlainRequests(calls: calls))
                 // Every request is answered before the next one is read, so pipelined requests need no queue.
                 try $0.configureHTTPServerPipeline(withPipeliningAssistance: false)
                 try $0.addHandler(HTTPConnection(calls: calls))

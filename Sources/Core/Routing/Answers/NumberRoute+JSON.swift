@@ -3,17 +3,34 @@ public import Numbering
 
 /// The bodies of the HTTP route calls, which nodes and route servers share.
 extension NumberRoute {
-    public var json: JSONValue {
-        [
-            "number": .string(number.description), "ocn": text(ocn?.description), "isPorted": .bool(isPorted),
-            "routingNumber": text(routingNumber?.description), "routedBy": text(routedBy?.rawValue),
-            "blockHolder": text(blockHolder?.description), "lrn": text(lrn?.description),
-        ]
+    /// The response to a lookup. None of its values needs escaping.
+    public var json: [UInt8] {
+        var bytes: [UInt8] = []
+        bytes.reserveCapacity(192)
+        func put(_ name: StaticString, _ text: String? = nil) {
+            name.withUTF8Buffer { bytes += $0 }
+            if var text { text.withUTF8 { bytes += $0 } }
+        }
+        func member(_ name: StaticString, _ text: String?) {
+            put(name)
+            guard let text else { return put("null") }
+            put("\"", text)
+            put("\"")
+        }
+        member(#"{"number":"#, number.description)
+        member(#","ocn":"#, ocn?.description)
+        put(isPorted ? #","isPorted":true"# : #","isPorted":false"#)
+        member(#","routingNumber":"#, routingNumber?.description)
+        member(#","routedBy":"#, routedBy?.rawValue)
+        member(#","blockHolder":"#, blockHolder?.description)
+        member(#","lrn":"#, lrn?.description)
+        put("}")
+        return bytes
     }
 
     /// Returns the response to a bulk lookup.
-    public static func json(of routes: [NumberRoute], asOf: Timestamp) -> JSONValue {
-        ["items": .array(routes.map(\.json)), "asOf": .string(asOf.description)]
+    public static func json(of routes: [NumberRoute], asOf: Timestamp) -> [UInt8] {
+        Array(#"{"items":["#.utf8) + routes.map(\.json).joined(separator: ",".utf8) + #"],"asOf":"\#(asOf)"}"#.utf8
     }
 
     /// Returns the route in the format of commercial LRN lookup services, which Yeti's resolver reads, or `nil` if the
@@ -38,6 +55,4 @@ extension NumberRoute {
             "JURISDICTION": "INDETERMINATE", "LEC": .string(company(carrier) ?? ""), "LINETYPE": .string(lineType),
         ]
     }
-
-    private func text(_ value: String?) -> JSONValue { value.map { .string($0) } ?? .null }
 }

@@ -18,7 +18,7 @@ struct RouteController: Controller {
 
     private func show(_ call: APIRequest) async throws(Problem) -> Reply<API.NumberRoute> {
         let entry = try entry(try call.number(), call.caller)
-        return .written { $0.value(entry.route.json) }
+        return .written { $0.value(json: entry.route.json) }
     }
 
     private func list(_ call: APIRequest, _ body: Model<API.RouteList>) async throws(Problem) -> Reply<API.NumberRoutes>
@@ -30,7 +30,7 @@ struct RouteController: Controller {
         for text in texts {
             routes.append(try entry(try configuration.number(toLookUp: text), caller).route)
         }
-        return .written { $0.value(NumberRoute.json(of: routes, asOf: asOf)) }
+        return .written { $0.value(json: NumberRoute.json(of: routes, asOf: asOf)) }
     }
 
     private func showForYeti(

@@ -33,7 +33,7 @@ final class HTTPConnection: ChannelInboundHandler {
             if body.count > Self.bodyLimit { write(.problem(.bodyTooLarge), to: head, keepsAlive: false, context) }
         case .end:
             guard let head else { return }
-            write(calls.respond(to: head, body: body), to: head, keepsAlive: head.isKeepAlive, context)
+            write(calls.respond(to: head.method, head.uri, body: body), to: head, keepsAlive: head.isKeepAlive, context)
         }
     }
 

@@ -49,17 +49,18 @@ struct RouteCalls: Sendable {
     let table: SharedTable
     let status: RouteServerStatus
 
-    func respond(to head: HTTPRequestHead, body: [UInt8]) -> Response {
+    /// `target` is the request's path and query.
+    func respond(to method: HTTPMethod, _ target: String, body: [UInt8]) -> Response {
         status.httpRequests.add(1, ordering: .relaxed)
-        let path = head.uri.prefix { $0 != "?" }
-        let parts = path.split(separator: "/")
+        let method = method == .HEAD ? .GET : method
         do throws(Response) {
-            switch (head.method == .HEAD ? .GET : head.method, path) {
-            case (.GET, _) where parts.count == 4 && path.hasPrefix("/v1/numbers/") && parts[3] == "route":
-                let number = try Self.number(parts[2].removingPercentEncoding ?? String(parts[2]))
+            if method == .GET, let text = Self.numberText(in: target) {
+                let number = try Self.number(text)
                 return try answer { table, now in table.entry(of: number, at: now).route.json }
+            }
+            switch (method, target.prefix { $0 != "?" }) {
             case (.POST, "/v1/routes"): return try list(body)
-            case (.GET, "/api/2.2/lrn"): return try showForYeti(head.uri)
+            case (.GET, "/api/2.2/lrn"): return try showForYeti(target)
             case (.GET, "/v1/health"):
                 let health = status.health
                 return Response(status: health.isHealthy ? .ok : .serviceUnavailable, body: health.body.bytes)
@@ -100,16 +101,30 @@ struct RouteCalls: Sendable {
         let number = try Self.number(String(text.prefix(1)) + text.dropFirst().map { $0 == "+" ? " " : $0 })
         return try answer { table, now in
             let entry = table.entry(of: number, at: now)
-            return entry.route.yetiJSON(type: entry.type, state: table.place(of: number), company: table.company)
+            return entry.route.yetiJSON(type: entry.type, state: table.place(of: number), company: table.company)?.bytes
         }
     }
 
     /// Answers from the table. `body` returns `nil` if the number has no route.
-    private func answer(_ body: (RouteTable, Timestamp) -> JSONValue?) throws(Response) -> Response {
+    private func answer(_ body: (RouteTable, Timestamp) -> [UInt8]?) throws(Response) -> Response {
         let now = table.now
         guard let found = table.read({ table in table.map { body($0, now) } }) else { throw .problem(.notReady) }
         guard let found else { throw .problem(.notAssigned) }
-        return Response(body: found.bytes)
+        return Response(body: found)
+    }
+
+    /// Returns the number in a target such as `/v1/numbers/+12125550123/route`, or `nil` for any other path.
+    private static func numberText(in target: String) -> String? {
+        var target = target
+        let text: String? = target.withUTF8 { bytes in
+            var path = bytes.prefix { $0 != UInt8(ascii: "?") }
+            if path.last == UInt8(ascii: "/") { path.removeLast() }
+            guard path.count > 18, path.starts(with: "/v1/numbers/".utf8), path.suffix(6).elementsEqual("/route".utf8)
+            else { return nil }
+            let number = UnsafeBufferPointer(rebasing: path.dropFirst(12).dropLast(6))
+            return number.contains(UInt8(ascii: "/")) ? nil : String(decoding: number, as: UTF8.self)
+        }
+        return text.map { $0.utf8.contains(UInt8(ascii: "%")) ? $0.removingPercentEncoding ?? $0 : $0 }
     }
 
     /// Parses a number in any common format. A trailing extension is ignored, as on a node.

@@ -34,7 +34,7 @@ final class StreamListener: Sendable {
             .childChannelInitializer { channel in
                 channel.eventLoop.makeCompletedFuture {
                     let pipeline = channel.pipeline.syncOperations
-                    try pipeline.addHandlers(IdleStateHandler(writeTimeout: self.timeout), ConnectionPacer())
+                    try pipeline.addHandler(ConnectionPacer(timeout: self.timeout))
                     try configure(pipeline)
                 }
             }
@@ -76,11 +76,29 @@ private final class Admission: ChannelInboundHandler {
 }
 
 /// Closes an idle connection, and stops reading from a client that does not read its responses.
+///
+/// NIO's `IdleStateHandler` would cost a promise for every response.
 private final class ConnectionPacer: ChannelDuplexHandler {
     typealias InboundIn = ByteBuffer
     typealias OutboundIn = ByteBuffer
 
+    private let timeout: TimeAmount
+    private var lastResponse = NIODeadline.now()
+    private var timer: Scheduled<Void>?
     private var isReadPending = false
+
+    init(timeout: TimeAmount) {
+        self.timeout = timeout
+    }
+
+    func handlerAdded(context: ChannelHandlerContext) { closeIfIdle(context) }
+
+    func handlerRemoved(context: ChannelHandlerContext) { timer.take()?.cancel() }
+
+    func flush(context: ChannelHandlerContext) {
+        lastResponse = .now()
+        context.flush()
+    }
 
     func read(context: ChannelHandlerContext) {
         isReadPending = !context.channel.isWritable
@@ -92,8 +110,9 @@ private final class ConnectionPacer: ChannelDuplexHandler {
         context.fireChannelWritabilityChanged()
     }
 
-    func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
-        guard event is IdleStateHandler.IdleStateEvent else { return context.fireUserInboundEventTriggered(event) }
-        context.close(promise: nil)
+    private func closeIfIdle(_ context: ChannelHandlerContext) {
+        let deadline = lastResponse + timeout
+        guard .now() < deadline else { return context.close(promise: nil) }
+        timer = context.eventLoop.assumeIsolated().scheduleTask(deadline: deadline) { self.closeIfIdle(context) }
     }
 }
