@@ -64,6 +64,34 @@ struct ENUMTests {
         )
     }
 
+    @Test(
+        "Only an address that takes calls is published as E2U+sip",
+        arguments: [
+            ("sip", true), ("sips", true), ("voice:sip", true), ("pstn:sip", true), ("e2u+sip", true),
+            ("video:sip+voice:sip", true), ("voicemsg:sip", false), ("videomsg:sips", false), ("unifmsg:sip", false),
+            ("im", false), ("pres", false), ("sms:sip", false), ("voicemsg:sip+videomsg:sip", false),
+        ]
+    )
+    func services(service: String, isPublished: Bool) throws {
+        let ways = [ReachabilityEntry(service: service, uri: "sip:a@a.example")]
+        #expect(ENUMRecords.contents(try route(to: nil, isPorted: true), ways).count == (isPublished ? 1 : 0))
+    }
+
+    @Test("Entries that give the same record are served once")
+    func identicalRecords() throws {
+        let ways = [
+            ReachabilityEntry(service: "sip", uri: "sip:a@a.example"),
+            ReachabilityEntry(service: "sip", uri: "sip:a@a.example", preference: 11),
+            ReachabilityEntry(service: "voice:sip", uri: "sip:a@a.example?subject=x"),
+        ]
+        #expect(
+            ENUMRecords.contents(try route(to: nil, isPorted: true), ways) == [
+                #"100 10 "u" "E2U+sip" "!^.*$!sip:a@a.example!" ."#,
+                #"100 11 "u" "E2U+sip" "!^.*$!sip:a@a.example!" ."#,
+            ]
+        )
+    }
+
     @Test("A stored address is served without the text that a switch would run or dial")
     func commands() throws {
         let stored = [ReachabilityEntry(service: "sip", uri: "sip:${version()},1&2@a.example")]
@@ -109,12 +137,14 @@ struct ENUMTests {
     }
 
     @Test(
-        "Numbers in use have records, their ancestor names exist, and no other names do",
+        "Numbers in use have records, names that can start a number exist, and no other names do",
         arguments: [
             ("e164.arpa.", ["SOA", "NS"]), ("3.2.1.0.5.5.5.2.1.2.1.e164.arpa.", ["NAPTR"]),
             ("4.2.1.0.5.5.5.2.1.2.1.e164.arpa.", []), ("1.e164.arpa.", ["ENT"]), ("5.5.5.2.1.2.1.e164.arpa.", ["ENT"]),
-            ("3.1.e164.arpa.", []), ("5.5.5.3.1.3.1.e164.arpa.", []), ("*.1.e164.arpa.", []),
+            ("3.1.e164.arpa.", ["ENT"]), ("5.5.5.3.1.3.1.e164.arpa.", ["ENT"]), ("*.1.e164.arpa.", []),
             ("3.3.2.1.0.5.5.5.2.1.2.1.e164.arpa.", []), ("0.2.4.4.e164.arpa.", ["ENT"]),
+            (String(repeating: "3.", count: 14) + "e164.arpa.", ["ENT"]),
+            (String(repeating: "3.", count: 15) + "e164.arpa.", []),
         ]
     )
     func lookUp(name: String, expected: [String]) throws {
@@ -187,9 +217,5 @@ private struct SampleDirectory: ENUMDirectory {
         record.routingNumber = routingNumber.flatMap { TelephoneNumber(e164: $0) }
         let route = NumberRoute(of: number, record: isKnown ? record : nil, blocks: [], at: .epoch) { _ in nil }
         return (route, [])
-    }
-
-    func hasNumbers(beginningWith digits: TelephoneNumber) -> Bool {
-        ["1212", "4420"].contains { $0.hasPrefix(digits.digits) || digits.digits.hasPrefix($0) }
     }
 }

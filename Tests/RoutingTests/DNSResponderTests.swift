@@ -116,7 +116,7 @@ struct DNSResponderTests {
         "Other names and types get the right code and records",
         arguments: [
             ("2.0.0.1.8.3.7.2.1.2.1.e164.arpa", 35, 3, [6]), ("7.3.7.2.1.2.1.e164.arpa", 35, 0, [6]),
-            ("3.1.e164.arpa", 35, 3, [6]), ("www.e164.arpa", 1, 3, [6]), (ported, 1, 0, [6]), (ported, 255, 0, [35]),
+            ("3.1.e164.arpa", 35, 0, [6]), ("www.e164.arpa", 1, 3, [6]), (ported, 1, 0, [6]), (ported, 255, 0, [35]),
             ("e164.arpa", 2, 0, [2]), ("e164.arpa", 255, 0, [6, 2]), ("e164.arpa", 252, 5, []),
             ("e164.arpa", 251, 5, []),
             ("example.net", 35, 5, []), ("xe164.arpa", 35, 5, []), ("", 2, 5, []),
@@ -125,6 +125,20 @@ struct DNSResponderTests {
     func codes(name: String, type: UInt8, code: Int, types: [Int]) throws {
         let response = try ask(Self.query(name, type: type))
         #expect(response.code == code && response.types == types && response.isAuthoritative == (code != 5))
+    }
+
+    @Test("No name above a number is denied, whether its area code is closed or unknown")
+    func ancestors() throws {
+        var closing = RoutePage()
+        closing.areas = [.init(AreaCode(nanp: 212), version: 2, isOpen: false, place: "NY")]
+        table.apply(closing)
+        for digits in ["12127371001", "12127374002", "442079460958"] {
+            for length in 1...digits.count {
+                let name = digits.prefix(length).reversed().map { "\($0)." }.joined() + "e164.arpa"
+                let response = try ask(Self.query(name))
+                #expect(response.code == 0 && response.types == [length == digits.count ? 35 : 6], "\(name)")
+            }
+        }
     }
 
     @Test("An address from the file or the feed of an earlier release is escaped when it is served")
@@ -188,6 +202,23 @@ struct DNSResponderTests {
         update[2] = 5 << 3
         #expect(try ask(update).code == 4)
         #expect(respond(respond(query)) == [] && respond(Array(query[..<11])) == [])
+    }
+
+    @Test("A query with an OPT record gets one back, even if the query is malformed")
+    func malformedWithEDNS() throws {
+        let query = Self.query(Self.ported, payload: 512)
+        let (question, option) = (Array(query[12...].dropLast(16)), Array(query.suffix(16)))
+        var noQuestion = Array(query[..<12]) + option
+        noQuestion[5] = 0
+        var twoQuestions = Array(query[..<12]) + question + [0xC0, 12, 0, 1, 0, 1] + option
+        twoQuestions[5] = 2
+        for bytes in [noQuestion, twoQuestions, Array(query.dropLast())] {
+            let response = try ask(bytes)
+            #expect(response.code == 1 && response.types == [41])
+        }
+        noQuestion[2] = 2 << 3
+        let status = try ask(noQuestion)
+        #expect(status.code == 4 && status.types == [41])
     }
 
     @Test("Any bytes get no response or a well-formed one that fits", arguments: UInt64(1)...4)

@@ -42,7 +42,7 @@ struct RouteTableTests {
             #expect(table.route(number) == expected.route(number))
         }
         #expect(table.company(of: Sample.ocn("073H")) == "Telnyx LLC")
-        #expect(table.hasNumbers(beginningWith: Sample.number("+121")))
+        #expect(table.place(of: Sample.number("+12127371001")) == "NY")
     }
 
     @Test("A number keeps changing after its version no longer fits in an entry")

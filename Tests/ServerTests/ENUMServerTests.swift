@@ -17,8 +17,6 @@ struct ENUMServerTests {
         func entry(of number: TelephoneNumber) -> (route: NumberRoute, reachability: [ReachabilityEntry]) {
             (NumberRoute(of: number, record: nil, blocks: [], at: .epoch) { _ in nil }, [])
         }
-
-        func hasNumbers(beginningWith digits: TelephoneNumber) -> Bool { false }
     }
 
     @Test("The server replaces a stale socket, and answers line by line however the input is split")

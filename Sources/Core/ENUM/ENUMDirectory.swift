@@ -7,7 +7,4 @@ public protocol ENUMDirectory: Sendable {
 
     /// Returns a number's route and its reachability entries.
     func entry(of number: TelephoneNumber) -> (route: NumberRoute, reachability: [ReachabilityEntry])
-
-    /// Whether any number that starts with these digits may be in use.
-    func hasNumbers(beginningWith digits: TelephoneNumber) -> Bool
 }

@@ -5,24 +5,25 @@ public import Numbering
 public enum ENUMName: Sendable {
     /// The name does not exist.
     case absent
-    /// The name has no records, but names below it may. If a prefix were reported as nonexistent, resolvers would not
-    /// query the names below it.
+    /// The name has no records, but names below it may.
     case prefix
     /// The name is a number that has a route.
     case number
 
-    /// Classifies the digits of an ENUM name. `isRouted` returns whether the digits are a complete number that has a
-    /// route, and `hasNumbers` returns whether any number that starts with the digits may be in use.
+    /// Classifies the digits of an ENUM name. `isRouted` returns whether the digits are a number that has a route.
+    ///
+    /// Digits that are short enough to start a number always exist, because NXDOMAIN denies every name below it (RFC
+    /// 8020). Area codes can't narrow that down: numbers keep their routes after their area code is closed.
     @inlinable
-    public init(_ digits: TelephoneNumber, isRouted: () -> Bool, hasNumbers: () -> Bool) {
+    public init(_ digits: TelephoneNumber, isRouted: () -> Bool) {
         if digits.nanp != nil {
             self = isRouted() ? .number : .absent
         } else if digits.hasCountryCodeOne {
             // NANP numbers have eleven digits, so a shorter name is a prefix and needs no lookup.
-            self = digits.digitCount < 11 && hasNumbers() ? .prefix : .absent
+            self = digits.digitCount < 11 ? .prefix : .absent
         } else {
             // Outside the NANP, number lengths vary, so these digits may also be a prefix of other numbers.
-            self = isRouted() ? .number : hasNumbers() ? .prefix : .absent
+            self = isRouted() ? .number : digits.digitCount < TelephoneNumber.maximumDigitCount ? .prefix : .absent
         }
     }
 }

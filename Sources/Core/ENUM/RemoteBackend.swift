@@ -85,8 +85,6 @@ public struct RemoteBackend: Sendable {
                 guard entry.route.routedBy != nil else { return false }
                 contents = ENUMRecords.contents(entry.route, entry.reachability)
                 return true
-            } hasNumbers: {
-                directory.hasNumbers(beginningWith: number)
             }
             guard !contents.isEmpty else { return name == .absent ? [] : Self.nonTerminal }
             return contents.map { Record(type: "NAPTR", content: $0, lifetime: ENUMAuthority.numberLifetime) }

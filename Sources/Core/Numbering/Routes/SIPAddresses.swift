@@ -10,18 +10,24 @@ public enum SIPAddresses {
 
     private static let headLength = 6
 
-    /// Packs the SIP addresses. Other reachability entries are left out, because the packed addresses are published in
-    /// DNS. The addresses are escaped here, so that every reader of the route feed gets them in a safe form.
+    /// The ENUM services that take calls, without their subtypes. An entry without a service has its URI's scheme.
+    private static let callServices: Set<Substring> = ["sip", "sips", "voice", "pstn"]
+
+    /// Packs the SIP addresses that take calls, each once. Other reachability entries, such as voicemail, are left
+    /// out, because the packed addresses are published in DNS as `E2U+sip`. The addresses are escaped here, so that
+    /// every reader of the route feed gets them in a safe form.
     public static func pack(_ reachability: [ReachabilityEntry], of number: TelephoneNumber) -> [UInt8] {
-        var bytes: [UInt8] = []
-        for entry in reachability where entry.isSIP {
+        var addresses: [[UInt8]] = []
+        for entry in reachability where entry.isSIP && takesCalls(entry.service) {
             let uri = marked(SwitchURI.escaped(entry.uri), digits: Array(number.digits.utf8))
+            var bytes: [UInt8] = []
             for value in [entry.order, entry.preference, UInt16(clamping: uri.count)] {
                 bytes += [UInt8(truncatingIfNeeded: value), UInt8(value >> 8)]
             }
             bytes += uri.prefix(Int(UInt16.max))
+            if !addresses.contains(bytes) { addresses.append(bytes) }
         }
-        return bytes
+        return Array(addresses.joined())
     }
 
     /// Calls `body` with each packed address. Iteration stops if an address is truncated.
@@ -38,6 +44,11 @@ public enum SIPAddresses {
             body(value(at: place), value(at: place + 2), uri)
             place = end
         }
+    }
+
+    /// `services` is a list such as `voice:sip+video:sip`. Source: RFC 6116, section 3.4.3.
+    private static func takesCalls(_ services: String) -> Bool {
+        services.split(separator: "+").contains { callServices.contains($0.prefix { $0 != ":" }) }
     }
 
     private static func marked(_ uri: [UInt8], digits: [UInt8]) -> [UInt8] {

@@ -16,30 +16,36 @@ struct DNSQuery {
     }
 
     /// The offset at which the question ends.
-    let questionEnd: Int
-    let type: UInt16
-    let recordClass: UInt16
+    private(set) var questionEnd = Self.headerLength
+    private(set) var type: UInt16 = 0
+    private(set) var recordClass: UInt16 = 0
+    /// Set even if the message is malformed elsewhere, because an error response without an OPT record would tell the
+    /// client that the server has no EDNS. Source: RFC 6891, section 7.
     private(set) var edns: EDNS?
+    /// Whether the message has one question and well-formed records. If not, only `edns` has a meaning.
+    private(set) var isWellFormed = false
 
     /// The length of the name as `writeName` writes it.
     var nameLength: Int { questionEnd - Self.headerLength - 5 }
 
-    /// Parses a message that has a whole header. Returns `nil` unless it has one question and well-formed records.
-    init?(_ message: UnsafeRawBufferPointer) {
-        guard message.integer(at: 4) == 1,
-            let nameEnd = Self.endOfName(at: Self.headerLength, in: message, allowsPointer: false),
-            nameEnd + 4 <= message.count
-        else { return nil }
-        questionEnd = nameEnd + 4
-        type = message.integer(at: nameEnd)
-        recordClass = message.integer(at: nameEnd + 2)
+    /// Parses a message that has a whole header.
+    init(_ message: UnsafeRawBufferPointer) {
+        let questionCount = message.integer(at: 4)
+        for index in 0..<questionCount {
+            guard let fields = Self.endOfName(at: questionEnd, in: message, allowsPointer: index > 0),
+                fields + 4 <= message.count
+            else { return }
+            questionEnd = fields + 4
+            type = message.integer(at: fields)
+            recordClass = message.integer(at: fields + 2)
+        }
         let firstAdditional = Int(message.integer(at: 6)) + Int(message.integer(at: 8))
         var place = questionEnd
         for index in 0..<(firstAdditional + Int(message.integer(at: 10))) {
             guard let fields = Self.endOfName(at: place, in: message, allowsPointer: true), fields + 10 <= message.count
-            else { return nil }
+            else { return }
             if message.integer(at: fields) == Self.optionType {
-                guard edns == nil, index >= firstAdditional, fields == place + 1 else { return nil }
+                guard edns == nil, index >= firstAdditional, fields == place + 1 else { return }
                 edns = EDNS(
                     payloadSize: Int(message.integer(at: fields + 2)),
                     version: message[fields + 5],
@@ -48,7 +54,7 @@ struct DNSQuery {
             }
             place = fields + 10 + Int(message.integer(at: fields + 8))
         }
-        guard place == message.count else { return nil }
+        isWellFormed = questionCount == 1 && place == message.count
     }
 
     /// Writes the question's name as text with a trailing dot. The root's text is empty.

@@ -77,8 +77,11 @@ public struct DNSResponder: Sendable {
         writer.put(UInt16(0))
         writer.put(UInt64(0))
         let isStandard = message[2] & 0x78 == 0
-        guard let query = DNSQuery(message) else {
-            writer.set(Self.flags(answering: message, isStandard ? .formatError : .notImplemented), at: 2)
+        let query = DNSQuery(message)
+        guard query.isWellFormed else {
+            let code: Code = isStandard ? .formatError : .notImplemented
+            writer.set(Self.flags(answering: message, code), at: 2)
+            if let edns = query.edns { Self.putOption(edns, code, &writer) }
             return (writer.count, .malformed)
         }
         writer.put(UnsafeRawBufferPointer(rebasing: message[DNSQuery.headerLength..<query.questionEnd]))
@@ -187,11 +190,7 @@ public struct DNSResponder: Sendable {
         _ writer: inout DNSWriter
     ) -> Outcome {
         let entry = table.entry(of: digits, at: now)
-        let name = ENUMName(digits) {
-            entry.route.routedBy != nil
-        } hasNumbers: {
-            table.hasNumbers(beginningWith: digits)
-        }
+        let name = ENUMName(digits) { entry.route.routedBy != nil }
         var outcome = Outcome(code: name == .absent ? .nameError : .noError)
         guard name == .number, type == RecordType.naptr || type == RecordType.any else { return outcome }
         ENUMRecords.forEach(entry.route, addresses: entry.addresses) { order, preference, service, rule in

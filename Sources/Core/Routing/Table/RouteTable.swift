@@ -44,7 +44,6 @@ public final class RouteTable {
     /// Keyed by the packed OCN.
     private(set) var carriers = IntegerMap<UnsafeMutablePointer<RoutePage.Carrier>>()
     private(set) var areas: [AreaCode: RoutePage.Area] = [:]
-    private var openAreas = OpenAreas([])
 
     public init(cluster: String) {
         self.cluster = cluster
@@ -83,9 +82,6 @@ public final class RouteTable {
         return Entry(route: route, type: destination?.route?.type, addresses: addresses)
     }
 
-    /// Whether the digits are a prefix of an open area code, or start with one.
-    public func hasNumbers(beginningWith digits: TelephoneNumber) -> Bool { openAreas.contains(digits) }
-
     public func company(of ocn: OCN) -> String? { carriers[UInt64(ocn.packed)]?.pointee.company }
 
     /// Returns the state or province of a number's area code.
@@ -99,7 +95,6 @@ public final class RouteTable {
     /// change that another node delivered.
     public func apply(_ page: RoutePage) {
         for area in page.areas where area.version > areas[area.code]?.version ?? 0 { areas[area.code] = area }
-        if !page.areas.isEmpty { openAreas = OpenAreas(areas.values.filter(\.isOpen).map(\.code)) }
         for carrier in page.carriers { apply(carrier) }
         for block in page.blocks { apply(block) }
         let ids = page.profiles.map { profiles.add($0) }

@@ -192,7 +192,7 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
         public var socket: String
         /// The DNS zone. The default is `e164.arpa`.
         public var zone: String?
-        /// The zone's name server. Defaults to `ns` in the zone.
+        /// The zone's name server. The default is `localhost`.
         public var nameServer: String?
         /// The file that holds the zone's private key. Without it, the zone is not signed.
         public var dnssecKey: String?

@@ -23,7 +23,7 @@ struct ENUMSettings {
             throw ConfigurationError("'enum.zone' must be a domain such as e164.arpa or 1.e164.arpa")
         }
         self.zone = zone
-        guard let server = ENUMZone(names.nameServer ?? "ns." + zone.name) else {
+        guard let server = ENUMZone(names.nameServer ?? ENUMAuthority.defaultNameServer) else {
             throw ConfigurationError("'enum.nameServer' must be a hostname such as ns1.example.net")
         }
         nameServer = server.name

@@ -28,6 +28,4 @@ private struct RouteDirectory: ENUMDirectory {
         let entry = routes.entry(of: number)
         return (entry.route, entry.reachability)
     }
-
-    func hasNumbers(beginningWith digits: TelephoneNumber) -> Bool { routes.hasNumbers(beginningWith: digits) }
 }

@@ -65,7 +65,7 @@ struct RouteServerCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "The hostname in the DNS zone's NS record. [default: the zone name prefixed with ns.]",
+            "The hostname in the DNS zone's NS record, which should be outside the zone. [default: localhost]",
             valueName: "hostname"
         )
     )
