@@ -128,14 +128,7 @@ public final class Numbers: Sendable {
         caller: Caller?,
         from origin: @autoclosure () -> RequestOrigin? = nil
     ) async -> Answer<NumberStatus> {
-        if caller == nil, let origin = origin(),
-            let until = anonymousLookups.refuse(origin.address ?? "", records.limits.anonymousLookups, at: records.now)
-        {
-            return .rejected(.rateLimited(until: until))
-        }
-        if let denial = records.denial(of: .showNumber, caller: caller, resource: .init(number: number)) {
-            return .rejected(denial)
-        }
+        if let refusal = refusal(toShow: number, caller, origin()) { return .rejected(refusal) }
         let key = RegisterKeys.key(number)
         let answer: Answer<Versioned<NumberRecord>?> =
             switch consistency {
@@ -159,6 +152,29 @@ public final class Numbers: Sendable {
         case .rejected, .unknown, .unavailable, .unreadable:
             return answer.withoutValue() ?? .unreadable
         }
+    }
+
+    /// Returns the name that called parties see, or `nil` if there is none. A call is waiting, so this reads the local
+    /// replica as a route lookup does, and a port that is due takes effect even if no node has recorded it yet.
+    public func callerName(of number: TelephoneNumber, caller: Caller?, from origin: RequestOrigin?) -> Answer<String?>
+    {
+        if let refusal = refusal(toShow: number, caller, origin) { return .rejected(refusal) }
+        let record = orderBook.localNumber(RegisterKeys.key(number), at: records.now)
+        // The name is for display, so not even the number's carrier gets a former subscriber's name.
+        return .done(record?.deliveredCNAM(for: nil), isReplay: false)
+    }
+
+    private func refusal(
+        toShow number: TelephoneNumber,
+        _ caller: Caller?,
+        _ origin: @autoclosure () -> RequestOrigin?
+    ) -> Refusal? {
+        if caller == nil, let origin = origin(),
+            let until = anonymousLookups.refuse(origin.address ?? "", records.limits.anonymousLookups, at: records.now)
+        {
+            return .rateLimited(until: until)
+        }
+        return records.denial(of: .showNumber, caller: caller, resource: .init(number: number))
     }
 
     private func available(

@@ -26,6 +26,10 @@ public struct NumberEndpoints: EndpointGroup {
         .get, "/v1/numbers/{number}/lock", "Show the locks as plain text", .returnsVersion,
         access: .optional, media: ["text/plain"], problems: readProblems
     )
+    public let callerName = Endpoint<String, API.CallerNameQuery, API.Unparsed>(
+        .get, "/v1/numbers/{number}/cnam", "Show the caller name as plain text", .returnsVersion,
+        access: .optional, media: ["text/plain"], problems: readProblems
+    )
     public let history = API.HistoryEndpoint(
         .get, "/v1/numbers/{number}/history", "List a number's history", problems: [.number, .notAssigned]
     )

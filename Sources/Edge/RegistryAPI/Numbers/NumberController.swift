@@ -14,7 +14,8 @@ struct NumberController: Controller {
         return [
             Route(api.show, show), Route(uncheckedBody: api.update, update),
             Route(uncheckedBody: api.allocate, allocate), Route(api.history, history), Route(api.field, field),
-            Route(api.locks) { (call, query) throws(Problem) in try await show(.lock, call, query) },
+            Route(api.locks) { (call, query) throws(Problem) in try await show(.lock, call, query.consistency) },
+            Route(api.callerName, callerName),
         ]
     }
 
@@ -58,18 +59,26 @@ struct NumberController: Controller {
         guard let field = NumberField(anySpelling: try call.parameter("field")) else {
             throw Problem(.noSuchResource, "Numbers have no field with this name.")
         }
-        return try await show(field, call, query)
+        return try await show(field, call, query.consistency)
+    }
+
+    private func callerName(
+        _ call: APIRequest,
+        _ query: Model<API.CallerNameQuery>
+    ) async throws(Problem) -> Reply<API.Unparsed> {
+        guard query.format != nil else { return try await show(.cnam, call, query.consistency) }
+        return Reply(raw: .text(try CallerNameLookUp(registry: registry).name(for: call)))
     }
 
     private func show(
         _ field: NumberField,
         _ call: APIRequest,
-        _ query: Model<API.NumberFieldQuery>
+        _ consistency: Consistency?
     ) async throws(Problem) -> Reply<API.Unparsed> {
         guard field.access != .secret else {
             throw Problem(.forbidden, "The \(field.name) field is secret and is never returned.")
         }
-        switch try await status(call, query.consistency) {
+        switch try await status(call, consistency) {
         case .held(let entry):
             guard field.isVisible(to: call.caller, in: entry.record) else {
                 // A former subscriber's caller name is returned as empty, as it is in the full record.

@@ -22,8 +22,9 @@ public struct ExchangeMiddleware: RouterMiddleware {
         } catch {
             response = Self.problem(error, request: request, context: context).response()
         }
-        response.headers[.requestID] = context.id
         let route = context.endpointPath ?? ""
+        if response.status.code >= 400 { CallerNameLookUp.silence(&response, to: request, route: route) }
+        response.headers[.requestID] = context.id
         metrics.count(request.method, route: route, status: response.status.code, duration: .now - start)
         context.logger.debug(
             "Request answered",
