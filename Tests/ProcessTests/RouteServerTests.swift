@@ -21,8 +21,15 @@ struct RouteServerTests {
         for number in ordered { try await world.require("/v1/numbers/\(number)/allocate", #"{"ocn": "9104"}"#) }
         let order = #"{"ocn": "5274", "numbers": \#(ordered), "dueAt": "\#(RouteWorld.time(in: 66))"}"#
         try await world.require("/v1/port-orders/\(try await world.require("/v1/port-orders", order))/approve")
+        // Two area codes that close and reopen: one with a number and a block, and one outside +1.
+        let (areaCodes, inAreas) = (["303", "44-20"], ["+13037360001", "+442079460958"])
+        try await world.require("/v1/area-codes", #"{"areaCode": "44-20", "status": "open"}"#)
+        for number in inAreas { try await world.require("/v1/numbers/\(number)/allocate", #"{"ocn": "9104"}"#) }
+        try await world.require("/v1/blocks", #"{"block": "1303737", "ocn": "9104"}"#)
+        world.watched += inAreas + ["+13037370001", "+442079460959"]
 
         for round in 0..<12 {
+            if round % 4 == 0 { try await world.setStatus(round == 4 ? "open" : "closed", ofAreaCodes: areaCodes) }
             for _ in 0..<25 { try await world.change() }
             let node = world.pick([await world.followedNode(), await world.followedNode(), world.pick([1, 2, 3])])
             let (killsServer, killsNode, freezesNode) = (round % 2 == 1, round % 3 == 0, round % 6 == 2)
@@ -42,6 +49,7 @@ struct RouteServerTests {
             server.rules(of: ordered[0]) == ["tel:\(ordered[0]);npdi;rn=+19175550000"]
         }
         try await world.expectSameAnswers("after the port order")
+        for number in inAreas { #expect(server.rules(of: number)?.first?.hasPrefix("tel:\(number);npdi") == true) }
         let kinds: Set = [
             "allocation", "release", "port", "scheduled port", "number LRN", "SIP address", "block transfer",
         ]
@@ -112,6 +120,37 @@ struct RouteServerTests {
         #expect(world.server.rules(of: "+12127360999") == ["code 3"])
         let route = await world.server.call("/v1/numbers/(212)%20736-0999/route").body
         #expect(route.hasSuffix(#""routedBy":null,"blockHolder":"9104","lrn":null}"#))
+    }
+
+    @Test("A route server names a name server outside its zone, and explains a taken port", .timeLimit(.minutes(3)))
+    func setUp() async throws {
+        let cluster = try TestCluster(count: 1)
+        defer { cluster.stopAllAndRemove() }
+        let server = try await RouteWorld(cluster, seed: 1).server
+        try await cluster.wait("the route server") { server.log.contains("route server is ready") }
+        #expect(server.response(about: "+1").firstRange(of: Array("\u{9}localhost\0".utf8)) != nil)
+        let second = try await TestRouteServer(cluster, options: ["--dns", "127.0.0.1:\(server.dnsPort)"])
+        try second.start()
+        try await cluster.wait("the error") { second.log.contains("choose another with --dns") }
+    }
+
+    @Test("A node finds the caller name for a caller ID in any form that a PBX sends", .timeLimit(.minutes(3)))
+    func callerIDs() async throws {
+        let cluster = try TestCluster(count: 1)
+        defer { cluster.stopAllAndRemove() }
+        let world = try await RouteWorld(cluster, seed: 1)
+        try await world.require("/v1/area-codes", #"{"areaCode": "44-20", "status": "open"}"#)
+        for number in ["+12127360001", "+442079460958"] {
+            try await world.require("/v1/numbers/\(number)/allocate", #"{"ocn": "9104", "cnam": "Front Desk"}"#)
+        }
+        let known = ["2127360001", "12127360001", "%2B12127360001", "442079460958", "%2B442079460958"]
+        for callerID in known + ["", "anonymous", "Restricted", "7360001", "n/a"] {
+            let answer = try await cluster.call(.GET, 1, "/v1/numbers/\(callerID)/cnam?format=text")
+            #expect(
+                answer.status == 200 && answer.body == (known.contains(callerID) ? "FRONT DESK" : ""),
+                "\(callerID)"
+            )
+        }
     }
 
     @Test("A route server answers only allowed networks, and limits connections and bodies", .timeLimit(.minutes(3)))

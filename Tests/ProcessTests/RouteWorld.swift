@@ -61,7 +61,8 @@ final class RouteWorld {
         let (number, block, ocn) = (pick(Self.numbers), pick(Self.blocks), pick(Self.carriers))
         let (path, carrier) = ("/v1/numbers/" + number, #"{"ocn": "\#(ocn)"}"#)
         let lrn = pick((0..<5).map { "\"+1312555000\($0)\"" } + ["null"])
-        let sip = pick(["sip:\(number)@a.example", "sips:jane@b.example", "mailto:jane@b.example"])
+        let voicemail = "10 10 voicemsg:sip sip:voicemail@b.example|sip:jane@b.example|sip:jane@b.example"
+        let sip = pick(["sip:\(number)@a.example", "sips:jane@b.example", "mailto:jane@b.example", voicemail])
         let changes: [(kind: String, method: TestCluster.Method, path: String, body: String)] = [
             ("allocation", .POST, path + "/allocate", carrier),
             ("allocation", .POST, path + "/allocate", #"{"ocn": "\#(ocn)", "type": "mobile"}"#),
@@ -90,13 +91,24 @@ final class RouteWorld {
         _ = try await cluster.call(.POST, node, path + "/port/approve", body: #"{"dueAt": "\#(Self.time(in: 1.5))"}"#)
     }
 
+    /// Opens or closes area codes, and waits until that is done. Closing needs every node.
+    func setStatus(_ status: String, ofAreaCodes codes: [String]) async throws {
+        for path in codes.map({ "/v1/area-codes/" + $0 }) {
+            try await require(path, #"{"status": "\#(status)"}"#, .PATCH)
+            try await cluster.wait("\(path) to be \(status)") {
+                try await cluster.call(.GET, liveNodes[0], path).json["status"] == status
+            }
+        }
+    }
+
     /// The node that the route server follows.
     func followedNode() async -> Int {
         let health = await server.call("/v1/health").body
         return (1...cluster.count).first { health.contains("\"node\":\"\(cluster.url($0))\"") } ?? 1
     }
 
-    /// Waits until the route server and every running node give the same answers over HTTP and ENUM.
+    /// Waits until the route server and every running node give the same answers over HTTP and ENUM, and deny no
+    /// name above one that has an answer.
     func expectSameAnswers(_ occasion: String, location: SourceLocation = #_sourceLocation) async throws {
         var difference: String?
         try? await cluster.wait("the same answers") {
@@ -118,15 +130,23 @@ final class RouteWorld {
             }
         }
         let node = liveNodes[0]
+        let backend = "\(cluster.directory)/node-\(node)/enum.sock"
+        var prefixes: Set<String> = []
         for (index, number) in numbers.enumerated() {
             let rules = server.rules(of: number, overTCP: index % 3 == 0)
-            let expected = TestRouteServer.rules(of: number, backend: "\(cluster.directory)/node-\(node)/enum.sock")
+            let expected = TestRouteServer.rules(of: number, backend: backend)
             guard rules != nil, rules == expected else { return "\(number): \(rules ?? []) is not \(expected ?? [])" }
-            let path = "/api/2.2/lrn?tn=" + number.dropFirst(2)
+            if rules != ["code 3"] { prefixes.formUnion((2..<number.count).map { String(number.prefix($0)) }) }
+            let path =
+                "/api/2.2/lrn?tn=" + (number.hasPrefix("+1") ? "\(number.dropFirst(2))" : "%2B\(number.dropFirst())")
             let (yeti, nodes) = (await server.call(path), try await cluster.call(.GET, node, path))
             guard yeti.status == nodes.status, yeti.status == 404 || yeti.body == nodes.body else {
                 return "\(yeti.body) is not \(nodes.body)"
             }
+        }
+        for prefix in prefixes.sorted() {
+            let answers = [server.rules(of: prefix), TestRouteServer.rules(of: prefix, backend: backend)]
+            guard answers == [[], []] else { return "\(prefix) is above a number, but gets \(answers)" }
         }
         return nil
     }

@@ -65,6 +65,13 @@ final class TestRouteServer {
     /// Returns the regexp fields of a number's NAPTR records, or the response code if it is not 0, or `nil` if there is
     /// no response.
     func rules(of number: String, overTCP: Bool = false) -> [String]? {
+        let response = response(about: number, overTCP: overTCP)
+        guard let code = response.dropFirst(3).first else { return nil }
+        return code == 0 ? Self.rules(in: response) : ["code \(code)"]
+    }
+
+    /// Returns the DNS response to a query for a number's NAPTR records, which is empty if there is none.
+    func response(about number: String, overTCP: Bool = false) -> [UInt8] {
         var query: [UInt8] = [0, 1, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0]
         query += number.utf8.dropFirst().reversed().flatMap { [1, $0] }
         query += Array("\u{4}e164\u{4}arpa".utf8) + [0, 0, 35, 0, 1]
@@ -74,9 +81,7 @@ final class TestRouteServer {
         address.sin_addr.s_addr = inet_addr("127.0.0.1")
         let request = overTCP ? [0, UInt8(query.count)] + query : query
         let response = Self.exchange(request, with: address, AF_INET, overTCP ? SOCK_STREAM : SOCK_DGRAM)
-            .dropFirst(overTCP ? 2 : 0)
-        guard let code = response.dropFirst(3).first else { return nil }
-        return code == 0 ? Self.rules(in: Array(response)) : ["code \(code)"]
+        return Array(response.dropFirst(overTCP ? 2 : 0))
     }
 
     /// Returns the same as `rules(of:)`, from a node's PowerDNS backend.
