@@ -49,6 +49,37 @@ struct FeedTests {
         #expect(node.rows.rows.count == 1 && node.pulls(from: peer) == [0, 1])
     }
 
+    @Test(
+        "After an absence, a node is caught up only once it has read a majority's logs",
+        arguments: [3, 5] as [UInt16]
+    )
+    func caughtUpAfterAbsence(voters: UInt16) {
+        var node = TestReplica(voters: voters)
+        #expect(node.status.isCaughtUp)
+        node.wait(milliseconds: 2_000)
+        #expect(!node.status.isCaughtUp)
+        // Of five nodes, this one was away too, so it has nothing new.
+        if voters == 5 { node.heartbeat(from: other, settledThrough: 0) }
+        node.heartbeat(from: peer, settledThrough: 2)
+        node.wait(milliseconds: 100)
+        #expect(node.status.isQuorumReachable && !node.status.isCaughtUp)
+        node.step(.received(.feed(store: StoreID(2), after: 0, entries: [], next: 2, head: 2), from: peer))
+        #expect(node.status.isCaughtUp)
+    }
+
+    @Test("A node that trails a peer's log for long is behind only if it lacks versions", arguments: [false, true])
+    func trailing(lacksVersions: Bool) {
+        var node = lacksVersions ? catchingUp() : TestReplica(voters: 3)
+        #expect(node.status.isCaughtUp)
+        for position in 1...6 as ClosedRange<UInt64> {
+            for source in [peer, other] { node.heartbeat(from: source, settledThrough: 9) }
+            node.wait(milliseconds: 1_000)
+            let page = PeerMessage.feed(store: StoreID(2), after: position - 1, entries: [], next: position, head: 9)
+            node.step(.received(page, from: peer))
+        }
+        #expect(node.status.isQuorumReachable && node.status.isCaughtUp == !lacksVersions)
+    }
+
     @Test("Only one page is requested while the previous one is being written")
     func pace() {
         var node = TestReplica(voters: 3)

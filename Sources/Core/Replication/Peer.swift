@@ -16,6 +16,9 @@ public struct Peer: Hashable, Sendable {
     public internal(set) var head: UInt64 = 0
     /// The position up to which this node has applied the peer's replication log.
     public internal(set) var cursor: UInt64 = 0
+    /// When this node last reached the end of the peer's replication log, or `nil` if it has not since the peer became
+    /// reachable.
+    var caughtUpAt: Moment?
     /// The latest round-trip time measured with heartbeats.
     public internal(set) var roundTripMicroseconds: UInt64?
     /// The time at which the peer sent its latest heartbeat, on the peer's monotonic clock.

@@ -24,6 +24,23 @@ extension Replica {
         isQuorumReachable && latestMembership.quorum.isVoter(configuration.node) && (openAtEntry.isEmpty || isFull)
     }
 
+    /// Whether this node has what the cluster has decided, apart from the last few seconds.
+    ///
+    /// Every decision is in the logs of a majority, so after an absence the node must read a majority's logs to their
+    /// ends. From then on it hears of decisions directly. A busy node may trail a peer's log without lacking anything,
+    /// so trailing counts only once the node has found a version missing.
+    var isCaughtUp: Bool {
+        if let source = catchingUpFrom, isReachable(source), let peer = peers[source], peer.lag > 0 {
+            guard let last = peer.caughtUpAt, now <= last.advanced(byMicroseconds: configuration.timing.catchUp) else {
+                return false
+            }
+        }
+        let read = configuration.quorum.voters.count {
+            $0 == configuration.node || (isReachable($0) && peers[$0]?.caughtUpAt != nil)
+        }
+        return read >= configuration.quorum.size
+    }
+
     mutating func sendHeartbeats() {
         for node in others {
             guard let peer = peers[node], peer.isLinked else { continue }
@@ -61,6 +78,8 @@ extension Replica {
         }
         // A quarantined store reuses log positions, so the last position that it reports is meaningless.
         if heartbeat.witness != nil { peer.head = max(peer.head, heartbeat.settledThrough) }
+        if !isReachable(node) { peer.caughtUpAt = nil }
+        if peer.lag == 0 { peer.caughtUpAt = now }
         peer.lastSentAt = heartbeat.sentAt
         peer.lastHeard = now
         peer.canStore = heartbeat.canStore
@@ -190,6 +209,7 @@ extension Replica {
                 catchingUpFrom = nil
             }
             peer.adopted = 0
+            peer.caughtUpAt = now
         }
         peers[node] = peer
         pullNextPages()

@@ -44,6 +44,8 @@ public struct ReplicaTiming: Hashable, Sendable {
     public var heartbeat: UInt64 = 200_000
     /// How long a peer may be silent before it is considered unreachable.
     public var silence: UInt64 = 1_500_000
+    /// How long a node that lacks changes may take to fetch them before it counts as behind.
+    public var catchUp: UInt64 = 5_000_000
     /// How long pending writes may make no progress before the disk is considered stalled.
     public var stall: UInt64 = 10_000_000
     /// How long to wait for a replication log page before requesting it again.

@@ -7,6 +7,8 @@ public struct ReplicaStatus: Hashable, Sendable {
     public let epoch: UInt32
     public let quorumSize: Int
     public let isQuorumReachable: Bool
+    /// Whether this node has what the cluster has decided, apart from the last few seconds.
+    public let isCaughtUp: Bool
     public let standing: Standing
     /// The reason this node cannot store changes, or `nil` if it can.
     public let storeTrouble: StoreTrouble?
@@ -49,6 +51,7 @@ extension Replica {
             epoch: configuration.epoch,
             quorumSize: configuration.quorum.size,
             isQuorumReachable: isOpen,
+            isCaughtUp: isCaughtUp,
             standing: standing,
             storeTrouble: storeTrouble,
             storingVoters: storingVoters,

@@ -19,6 +19,8 @@ public struct Pulse: Sendable {
     /// All voters in ascending order, and whether this node can reach each of them.
     public let nodes: [(id: UInt16, isReachable: Bool)]
     public let isQuorumReachable: Bool
+    /// Whether this node keeps up with the cluster. If not, `latest` may lack recent decisions.
+    public let isCurrent: Bool
     /// A running count of decisions. The difference between the counts in two pulses is the number of decisions made in
     /// between.
     public let decided: UInt64
@@ -54,6 +56,7 @@ extension Changes {
         return Pulse(
             nodes: nodes.map { ($0.rawValue, reachable.contains($0)) },
             isQuorumReachable: status.isQuorumReachable,
+            isCurrent: records.readiness.isCurrent,
             decided: status.settledThrough,
             latest: Array(latest.prefix(limit)),
             asOf: now

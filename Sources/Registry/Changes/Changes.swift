@@ -33,6 +33,8 @@ public final class Changes: Sendable {
         caller: Caller
     ) async -> Answer<ChangePage> {
         if let denial = records.denial(of: .readChanges, caller: caller, resource: .common) { return .rejected(denial) }
+        // Ask before reading, because a node that catches up meanwhile would vouch for an old page.
+        let isCurrent = records.readiness.isCurrent
         let store = records.status.store
         var cursor = ChangeCursor()
         var isRestarted = false
@@ -85,6 +87,7 @@ public final class Changes: Sendable {
                 position: page.next,
                 hasMore: page.hasMore,
                 isRestarted: isRestarted,
+                isCurrent: isCurrent,
                 asOf: records.now
             ),
             isReplay: false

@@ -7,12 +7,16 @@ public struct Readiness: Hashable, Sendable {
     public let reads: Bool
     /// Whether the node can commit changes.
     public let changes: Bool
+    /// Whether the local replica keeps up with the cluster. If not, a follower can't take silence to mean that nothing
+    /// has changed, and should move to another node.
+    public let isCurrent: Bool
     /// An explanation for the operator, or `nil` if the node can serve both reads and changes.
     public let problem: String?
 
     init(_ status: ReplicaStatus, isLoaded: Bool, lastingProblem: String?) {
         reads = isLoaded && lastingProblem == nil && status.isQuorumReachable
         changes = reads && status.canChange
+        isCurrent = reads && status.isCaughtUp && status.storeTrouble == nil
         if let lastingProblem {
             problem = lastingProblem
         } else if isLoaded {
