@@ -69,6 +69,33 @@ struct ChangeTests {
         #expect(resumed.count { $0.contains("event: number") } == 1)
     }
 
+    @Test("A node that is not current says so in a page, and ends a stream", arguments: [false, true])
+    func stale(isDiskFull: Bool) async throws {
+        let api = try await APIFixture()
+        let (path, token) = ("/v1/changes?kind=number", api.core.verizonToken)
+        _ = try await api.ask(.post, "/v1/numbers/+12122200001/allocate", as: token)
+        #expect(try await api.ask(.get, path, as: token)["isCurrent"] == .bool(true))
+        if isDiskFull { api.core.registers.setDiskFull(true) } else { api.core.registers.setQuorumReachable(false) }
+        let page = try await api.ask(.get, path, as: token)
+        try #require(page["isCurrent"] == .bool(false))
+        let cursor = try #require(page["next"]?.string)
+        let stream = try await api.ask(.get, path, as: token, headers: [.accept: "text/event-stream"])
+        #expect(stream.status == 200 && stream.text.contains("event: number"))
+        #expect(stream.text.contains("\nid: \(cursor)\n\nevent: stale\ndata: {"))
+    }
+
+    @Test("A stream that starts at the end gives a cursor at once, and asks proxies not to buffer it")
+    func opening() async throws {
+        var settings = StreamSettings()
+        settings.lifetime = .zero
+        let api = try await APIFixture(streams: settings)
+        let (path, token) = ("/v1/changes?after=latest", api.core.verizonToken)
+        let stream = try await api.ask(.get, path, as: token, headers: [.accept: "text/event-stream"])
+        #expect(stream.text.contains("\nid: "))
+        let buffering = try #require(HTTPField.Name("X-Accel-Buffering"))
+        #expect(stream.headers[buffering] == "no")
+    }
+
     @Test("A stream ends after its lifetime")
     func lifetime() async throws {
         var settings = StreamSettings()

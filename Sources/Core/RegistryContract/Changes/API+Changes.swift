@@ -42,6 +42,11 @@ extension API {
         public let restarted = Member(
             "restarted", .boolean, "Whether the node could not resume from the cursor and started from the beginning."
         )
+        public let isCurrent = Member(
+            "isCurrent", optional: .boolean,
+            "False if the node is cut off, catching up or unable to store changes, so that other nodes may have more. "
+                + "Nodes that run 0.3.0 or earlier omit it."
+        )
         public let asOf = Member.asOf
     }
 
@@ -62,7 +67,7 @@ extension API {
         public let restart = Variant(FeedRestart.self)
     }
 
-    /// The notice that a stream could not resume from the cursor and will send every record again.
+    /// The data of the events `restart` and `stale`.
     public struct FeedRestart: ResponseBody {
         public static let shape = Shape(Self())
         public let asOf = Member.asOf

@@ -7,7 +7,8 @@ public struct ChangeEndpoints: EndpointGroup {
                 "text/event-stream", of: API.StreamEvent.self,
                 """
                 Server-sent events. An event's ID is a cursor, its type is the kind of change, and its data is a \
-                Change. An event of the type `restart` has a FeedRestart as its data.
+                Change. Two other types have a FeedRestart as their data: `restart` says that every record will be \
+                sent again, and `stale` that the stream ends because the node is not current.
                 """
             )
         ],

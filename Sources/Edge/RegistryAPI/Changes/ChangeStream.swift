@@ -22,21 +22,21 @@ struct ChangeStream: Sendable {
         var page = first
         // Write something immediately, so that proxies and clients see that the stream is open.
         try await output.write(ByteBuffer(string: "retry: 1000\n\n"))
-        if page.isRestarted { try await output.write(Self.restart(page)) }
-        var lastWrite = ContinuousClock.now
+        if page.isRestarted { try await output.write(Self.notice("restart", page)) }
+        // The first heartbeat is due at once. A client that asked for `latest` needs a cursor to reconnect with.
+        var nextHeartbeat = ContinuousClock.now
         while true {
-            if !page.changes.isEmpty {
-                try await output.write(events(page))
-                lastWrite = .now
+            if !page.changes.isEmpty { try await output.write(events(page)) }
+            let isStale = !page.hasMore && !page.isCurrent
+            if isStale || ContinuousClock.now >= nextHeartbeat {
+                try await output.write(Self.heartbeat(page))
+                nextHeartbeat = .now + settings.heartbeat
             }
+            // Ending the stream lets a load balancer choose another node. An error status would not do, even at the
+            // start, because a browser never reconnects after one.
+            if isStale { return try await output.write(Self.notice("stale", page)) }
             guard ContinuousClock.now < end, !Task.isShuttingDownGracefully else { return }
-            if !page.hasMore {
-                try await Task.sleep(for: settings.pause)
-                if .now - lastWrite >= settings.heartbeat {
-                    try await output.write(Self.heartbeat(page))
-                    lastWrite = .now
-                }
-            }
+            if !page.hasMore { try await Task.sleep(for: settings.pause) }
             let answer = await changes.list(
                 from: .cursor(page.next),
                 kinds: kinds,
@@ -66,9 +66,8 @@ struct ChangeStream: Sendable {
         ByteBuffer(string: ": \(page.asOf)\nid: \(page.next)\n\n")
     }
 
-    /// Returns the event that tells the client that this node cannot resume from the client's last event ID and will
-    /// send all records again.
-    private static func restart(_ page: ChangePage) -> ByteBuffer {
-        ByteBuffer(string: "event: restart\ndata: {\"asOf\":\"\(page.asOf)\"}\n\n")
+    /// Returns an event about the stream itself.
+    private static func notice(_ type: String, _ page: ChangePage) -> ByteBuffer {
+        ByteBuffer(string: "event: \(type)\ndata: {\"asOf\":\"\(page.asOf)\"}\n\n")
     }
 }

@@ -15,6 +15,8 @@ package struct StreamGuard: Sendable {
     /// response is being written.
     package struct AccessEnded: Error {}
 
+    private static let proxyBuffering = HTTPField.Name.known("X-Accel-Buffering")
+
     private let sessions: Sessions
     private let settings: StreamSettings
     private let slots: StreamSlots
@@ -50,6 +52,8 @@ package struct StreamGuard: Sendable {
         }
         let body = response.body
         var guarded = response
+        // By default, nginx holds events back until its buffer is full, and spools downloads to its disk.
+        guarded.headers[Self.proxyBuffering] = "no"
         guarded.body = ResponseBody { writer in
             defer { withExtendedLifetime(slot) {} }
             guard let access else { return try await body.write(writer) }

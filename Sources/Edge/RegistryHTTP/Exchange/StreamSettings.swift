@@ -8,6 +8,7 @@ public struct StreamSettings: Sendable {
     /// The maximum number of concurrent snapshot downloads. Compressing a snapshot keeps one CPU core busy.
     public var maximumSnapshots = 4
     /// The maximum time between writes to a stream, so that the node and the client each notice a broken connection.
+    /// It must stay below proxies' usual timeouts: 50 seconds in Debian's HAProxy, and 60 in nginx.
     public var heartbeat: Duration = .seconds(15)
     /// The polling interval while the feed is idle.
     public var pause: Duration = .milliseconds(100)
