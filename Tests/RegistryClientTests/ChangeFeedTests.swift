@@ -31,4 +31,64 @@ struct ChangeFeedTests {
         let queries = ["limit=3", "limit=2&after=c1"] + (polls ? ["limit=1&after=c2"] : [])
         #expect(node.asked.map(\.target) == queries.map { "/v1/changes?" + $0 })
     }
+
+    /// A node without changes, whose cursor is its name. An older node leaves `isCurrent` to its readiness check.
+    private static func quiet(_ name: String, isCurrent: Bool, restarts: Bool = false, isOlder: Bool = false)
+        -> FakeNode
+    {
+        FakeNode { asked, _ in
+            if asked.target.hasPrefix("/readyz") { return .init(status: isCurrent ? 200 : 503) }
+            let member = isOlder ? "" : #""isCurrent":\#(isCurrent),"#
+            let rest = #""restarted":\#(restarts),"asOf":"2026-01-31T12:00:00.000Z""#
+            return .init(body: #"{"items":[],"next":"\#(name)","hasMore":false,\#(member)\#(rest)}"#)
+        }
+    }
+
+    /// Checks the cursors of a feed's first three pages, and whether the last one says that no node is current.
+    private func follow(_ nodes: [FakeNode], after: String = "start", gives cursors: [String], isStale: Bool = false)
+        async throws
+    {
+        try await FakeNode.run(nodes) { addresses in
+            try await withClient(addresses, change: { $0.connectTimeout = .seconds(20) }) { client in
+                var pages: [Model<API.ChangePage>] = []
+                let feed = client.v1.changes.list.pages(pollingEvery: .milliseconds(1)) { $0.after = after }
+                for try await page in feed {
+                    pages.append(page)
+                    if pages.count == 3 { break }
+                }
+                #expect(pages.map(\.next) == cursors)
+                #expect(pages.contains { $0.isCurrent == false && !$0.hasMore } == isStale)
+            }
+        }
+    }
+
+    @Test("The feed takes a stale node's cursor to a current node that can continue", arguments: [false, true])
+    func moves(isOlder: Bool) async throws {
+        let nodes = [
+            Self.quiet("a", isCurrent: false, isOlder: isOlder), Self.quiet("b", isCurrent: false, isOlder: isOlder),
+            Self.quiet("c", isCurrent: true, restarts: true, isOlder: isOlder),
+            Self.quiet("d", isCurrent: true, isOlder: isOlder),
+        ]
+        try await follow(nodes, gives: ["a", "d", "d"])
+        #expect(nodes[3].asked.contains { $0.target == "/v1/changes?limit=1000&after=a" })
+    }
+
+    @Test("The feed starts over on a current node rather than stay on a stale one")
+    func restarts() async throws {
+        let nodes = [Self.quiet("a", isCurrent: false), Self.quiet("b", isCurrent: true, restarts: true)]
+        try await follow(nodes, gives: ["a", "b", "b"])
+    }
+
+    @Test("The latest change is that of a current node")
+    func latest() async throws {
+        let nodes = [Self.quiet("a", isCurrent: false), Self.quiet("b", isCurrent: true)]
+        try await follow(nodes, after: "latest", gives: ["b", "b", "b"])
+        #expect(nodes[1].asked.contains { $0.target == "/v1/changes?limit=1000&after=latest" })
+    }
+
+    @Test("If no node is current, the feed stays where it is and says so")
+    func stays() async throws {
+        let nodes = [Self.quiet("a", isCurrent: false), Self.quiet("b", isCurrent: false)]
+        try await follow(nodes, gives: ["a", "a", "a"], isStale: true)
+    }
 }

@@ -123,6 +123,11 @@ public final class RegistryClient: Sendable {
         }
     }
 
+    /// Ends the backoff of a node that has answered a request that was sent to it alone.
+    func trust(_ node: Int) {
+        order.withLock { $0.answered(node, isPreferred: true) }
+    }
+
     // MARK: - One attempt
 
     /// Makes one attempt. A frozen node accepts connections and would hold a slow request for its whole timeout, so

@@ -9,10 +9,11 @@ struct ChangesFollow: AsyncParsableCommand {
         commandName: "follow",
         abstract: "Stream changes until interrupted.",
         discussion: """
-            By default, the stream includes only changes made after the command starts. If a node stops responding, \
-            the command continues on another node and may print some changes a second time, with the same version \
-            numbers. With --format json, each line is a JSON object that includes a cursor. To resume the stream \
-            later, pass the last cursor to --after.
+            By default, the stream includes only changes made after the command starts. If a node stops responding or \
+            is not current, the command continues on another node and may print some changes a second time, with the \
+            same version numbers. If no node is current, it says so on standard error and keeps trying. With \
+            --format json, each line is a JSON object that includes a cursor. To resume the stream later, pass the \
+            last cursor to --after.
 
             Examples:
               e164 changes follow --kind number
@@ -56,7 +57,10 @@ struct ChangesFollow: AsyncParsableCommand {
         // Keep retrying through a temporary cluster outage.
         try await client.run(change: { $0.rounds = 1_000 }) { client in
             var cursor = after
+            // Also after a failure, so that the next run misses nothing.
+            defer { if cursor != "latest" { Terminal.say("To continue, use --after \(cursor)") } }
             var isFirst = true
+            var staleness = Staleness()
             let pages = client.v1.changes.list.pages(limit: count, pollingEvery: .seconds(interval)) {
                 $0.after = after
                 $0[text: \.kind] = kind
@@ -69,9 +73,9 @@ struct ChangesFollow: AsyncParsableCommand {
                     write(page.items, isFirst: isFirst)
                     isFirst = false
                 }
+                staleness.note(page)
                 cursor = page.next
             }
-            Terminal.say("To continue, use --after \(cursor)")
         }
     }
 
@@ -88,5 +92,29 @@ struct ChangesFollow: AsyncParsableCommand {
         let rows = items.map { item in ChangesCommand.columns.map { RecordPrinter.text(item[$0] ?? .null) } }
         PrintedRows(columns: ChangesCommand.columns, rows: rows, withHeader: isFirst)
             .write(as: output.format, json: .array(items))
+    }
+}
+
+/// Tells the user once when no node is current, and once when that ends.
+private struct Staleness {
+    /// Shorter spells pass in silence, such as while a node restarts or a load balancer takes one out.
+    private static let grace = Duration.seconds(3)
+
+    private var since: ContinuousClock.Instant?
+    private var isReported = false
+
+    mutating func note(_ page: Model<API.ChangePage>) {
+        if page.isCurrent != false {
+            if isReported { Terminal.say("The change feed is current again.") }
+            self = Staleness()
+        } else if !page.hasMore {
+            let start = since ?? .now
+            since = start
+            guard !isReported, ContinuousClock.now - start >= Self.grace else { return }
+            isReported = true
+            Terminal.say(
+                "No node is current, so new changes may be delayed. Still trying; check `e164 cluster status`."
+            )
+        }
     }
 }

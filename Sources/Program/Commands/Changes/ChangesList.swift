@@ -50,6 +50,9 @@ struct ChangesList: AsyncParsableCommand {
                         Terminal.say("The feed restarted from the beginning, so every record will be sent again.")
                     }
                     try body(page.items.map(\.json))
+                    if page.isCurrent == false, !page.hasMore {
+                        Terminal.say("No node is current, so recent changes may be missing from this list.")
+                    }
                     cursor = page.next
                 }
             }
