@@ -122,6 +122,7 @@ struct ClusterPages: Sendable {
             writer.beginObject()
             writer.member("asOf", pulse.asOf)
             writer.member("isQuorumReachable", status.isQuorumReachable)
+            writer.member("isCurrent", pulse.isCurrent)
             writer.member("settled", status.settledThrough)
             writer.member("unsettled", status.unsettled)
             writer.member("requests", status.requests)

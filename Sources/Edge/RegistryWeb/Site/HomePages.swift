@@ -58,6 +58,7 @@ struct HomePages: Sendable {
             writer.member("decided", pulse.decided)
             writer.member("asOf", pulse.asOf)
             writer.member("isQuorumReachable", pulse.isQuorumReachable)
+            writer.member("isCurrent", pulse.isCurrent)
             writer.name("nodes")
             writer.beginArray()
             for node in pulse.nodes {

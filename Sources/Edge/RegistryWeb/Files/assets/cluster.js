@@ -37,13 +37,8 @@ document.addEventListener("DOMContentLoaded", () => {
       place.append(svg("circle", { cx: at[i][0], cy: at[i][1], r: 19, class: member.isReachable ? "" : "bad" }), svg("text", { x: at[i][0], y: at[i][1] }, "n" + member.id));
     });
   };
-  const source = new EventSource("/cluster/events");
-  window.addEventListener("pagehide", () => source.close());
-  source.onerror = () => { text("stream-state", "This node is not responding. Retrying …"); document.getElementById("quorum-dot").className = "dot dot-bad"; };
-  source.onmessage = event => {
-    const view = JSON.parse(event.data);
+  followStream("/cluster/events", view => {
     const up = view.members.filter(member => member.isReachable).length;
-    text("stream-state", "");
     document.getElementById("quorum-dot").className = "dot dot-" + (view.isQuorumReachable ? (up === view.members.length ? "ok" : "warn") : "bad");
     text("quorum-text", view.isQuorumReachable
       ? (up === view.members.length ? "All " + up + " nodes are online" : up + " of " + view.members.length + " nodes are online: quorum available")
@@ -81,5 +76,5 @@ document.addEventListener("DOMContentLoaded", () => {
     body.replaceChildren(...view.latest.map(change => element("tr", {}, element("td", { class: "tabular" }, change.number),
       element("td", {}, stateElement(change.state)), element("td", {}, "n" + change.node), element("td", {}, timeElement(change.time)))));
     tellTimes(body);
-  };
+  }, () => { document.getElementById("quorum-dot").className = "dot dot-bad"; });
 });

@@ -417,16 +417,39 @@ const prepare = root => {
   prepareGrid(root); prepareSaving(root);
 };
 
+// Follows a live page's stream, which has an event every second, and says when what it shows is not current.
+// A browser gives up after a proxy's error page and waits forever for a frozen node, so silence opens a new stream.
+const followStream = (url, onEvent, onLost = () => {}) => {
+  const state = document.getElementById("stream-state");
+  const say = text => { if (state.textContent !== text) state.textContent = text; };
+  const lost = () => { say("This node is not responding. Retrying …"); onLost(); };
+  let source, timer;
+  const watch = () => {
+    clearTimeout(timer);
+    timer = setTimeout(() => { source.close(); lost(); open(); }, 6000);
+  };
+  const open = () => {
+    source = new EventSource(url);
+    source.onerror = lost;
+    source.onmessage = event => {
+      const view = JSON.parse(event.data);
+      say(view.isCurrent === false ? "This node is not current, so recent changes may be missing." : "");
+      watch();
+      onEvent(view);
+    };
+    watch();
+  };
+  window.addEventListener("pagehide", () => source.close());
+  open();
+};
+
 // Live activity on the home page.
 const followPulse = () => {
   const card = document.querySelector("[data-pulse]");
   if (!card || !window.EventSource) return;
   let last;
   const seen = new Set();
-  const source = new EventSource(card.dataset.pulse);
-  window.addEventListener("pagehide", () => source.close());
-  source.onmessage = event => {
-    const pulse = JSON.parse(event.data);
+  followStream(card.dataset.pulse, pulse => {
     const at = Date.parse(pulse.asOf);
     if (last && at > last.at) {
       const rate = Math.max(0, (pulse.decided - last.decided) * 1000 / (at - last.at));
@@ -447,7 +470,7 @@ const followPulse = () => {
       return row;
     }));
     tellTimes(body);
-  };
+  });
 };
 
 // Refresh available numbers every few seconds, and fade out any that were allocated.
