@@ -56,10 +56,13 @@ public final class Customers: Sendable {
         return await records.run(RegisterKeys.key(id), put.decide)
     }
 
-    /// Removes a customer that has no numbers and disables its users' accounts.
+    /// Removes a customer that has no numbers or pending port-ins, and disables its users' accounts.
     public func remove(_ id: CustomerID, _ request: RegistryRequest) async -> Answer<Versioned<CustomerRecord>> {
         if let denial = denial(of: request.caller, id) { return .rejected(denial) }
         guard await !hasNumbers(id) else { return .rejected(.hasNumbers) }
+        guard await !hasPortIn(id) else {
+            return .rejected(.notYet("customer", "gets numbers from a pending port; change the port's routing first"))
+        }
         // An account that was only just created or enabled can be missed. It reaches only this customer's numbers, of
         // which there should be none, and the carrier can still disable it.
         for account in records.tables.accounts where account.record.customer == id && !account.record.isDisabled {

@@ -21,7 +21,7 @@ extension RegistryIndex {
         }
         if let event = port.nextEventAt { rows.append(timedPorts + text(of: event.millisecondsSinceEpoch) + digits) }
         if let failure = failureRow(of: port, number) { rows.append(failure) }
-        return rows
+        return rows + routingRows(of: port, number)
     }
 
     /// Returns the row prefix for one carrier's ports, or for all carriers' ports.

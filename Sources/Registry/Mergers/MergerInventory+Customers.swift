@@ -28,6 +28,17 @@ extension MergerInventory {
         return false
     }
 
+    /// Whether a customer has a number, or gets one from a pending port, that stays with the old carrier.
+    func isStillNeeded(_ customer: CustomerID) async throws -> Bool {
+        if try await hasNumber(customer, where: { !takes($0) }) { return true }
+        return await Customers(records: records).hasPortIn(customer) { portIn in
+            switch portIn {
+            case .single(let record): !scope.covers(record.number) || !predates(record)
+            case .order(let order): !order.numbers.allSatisfy(scope.covers) || !predates(order)
+            }
+        }
+    }
+
     func customer(_ id: CustomerID) -> CustomerRecord? {
         records.local(RegisterKeys.key(id), as: CustomerRecord.self)?.record
     }

@@ -21,7 +21,9 @@ extension MergerRun {
         for part in customers.parts(of: Self.customersAtOnce) {
             try await copy(Set(part))
             var leaving: [CustomerID] = []
-            for id in part where try await !inventory.hasNumber(id, where: { _ in true }) { leaving.append(id) }
+            for id in part where try await !inventory.hasNumber(id, where: { _ in true }) {
+                if await !Customers(records: records).hasPortIn(id) { leaving.append(id) }
+            }
             let step = inventory.step
             let moves = leaving.flatMap { id in
                 users[id, default: []].map { user in

@@ -16,8 +16,11 @@ extension MergerRun {
                 isWaiting = true
                 continue
             }
-            // The numbers come first, because they can be found only through an order that still names the old carrier.
-            if fate == .moves, order.gaining == scope.source, try await !moveNumbers(in: order) { continue }
+            if fate == .moves, order.gaining == scope.source {
+                try await copy(order.routing.customers.subtracting(copied.keys))
+                // The numbers come first, because they can be found only through an order that names the old carrier.
+                guard try await moveNumbers(in: order) else { continue }
+            }
             let move = Command<PortOrderRecord>(key: RegisterKeys.key(portOrder: order.id)) { current, _ in
                 step.move(current)
             }
@@ -38,6 +41,8 @@ extension MergerRun {
 
     func movePortIns(_ page: [NumberRecord]) async throws {
         guard !page.isEmpty else { return }
+        let moving = page.filter { $0.ocn != scope.target }
+        try await copy(Set(moving.compactMap { $0.port?.routing.customer }).subtracting(copied.keys))
         merger.moved[.ports] += try await merge(page).count { $0.port?.gaining == scope.target }
         try await save()
     }

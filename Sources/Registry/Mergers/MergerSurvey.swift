@@ -106,7 +106,7 @@ extension MergerInventory {
             if record.isRemoved {
                 // The merger was interrupted between removing this record and erasing it, or didn't know of a user.
                 let isUnerased = record.provenance.operation == .mergeCarriers && !record.isErased
-                if isShared, try await hasNumber(id, where: { !takes($0) }) {
+                if isShared, try await isStillNeeded(id) {
                     survey.orphans.insert(id)
                 } else if isUnerased || isShared && withUsersLeft.contains(id) {
                     survey.customers.append(id)
@@ -117,7 +117,7 @@ extension MergerInventory {
             guard scope.isWhole || completedAt == nil else { continue }
             guard owners.contains(id) || (scope.isWhole || isShared) && predates(record) else { continue }
             try await heartbeat()
-            if !scope.isWhole || completedAt != nil, try await hasNumber(id, where: { !takes($0) }) {
+            if !scope.isWhole || completedAt != nil, try await isStillNeeded(id) {
                 guard owners.contains(id) else { continue }
                 survey.note(.splitCustomer, "\(id)")
             } else {

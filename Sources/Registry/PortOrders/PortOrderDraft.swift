@@ -17,6 +17,8 @@ public struct PortOrderDraft: Sendable {
     public var leavesOut: Bool
     /// The earlier order whose rejected, expired or stopped numbers this order requests again, if any.
     public var corrects: Identifier?
+    /// What the numbers get at the instant of the port. A correction starts from the routing of the earlier order.
+    public var routing = PortOrderRouting.Changes.none
 
     public init(
         ocn: OCN? = nil,
@@ -49,6 +51,8 @@ public struct PortOrderReport: Sendable {
     public var obstacles: [TelephoneNumber: [Refusal]]
     /// The losing carrier, or `nil` if none of the numbers has a carrier.
     public var losing: OCN?
+    /// The routing that the order has or would have, as far as the caller may see it.
+    public var routing = PortOrderRouting.none
     /// The PIN, if a correct one was provided.
     var pin: PortOrderPIN?
 }

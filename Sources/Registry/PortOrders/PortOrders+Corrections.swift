@@ -34,7 +34,7 @@ extension PortOrders {
     public func corrections(of order: PortOrderRecord, caller: Caller) async -> PortOrderCorrections {
         var corrections = await records.registers.reading { PortOrderCorrections(of: order, in: $0) }
         // A correction can have another losing carrier, which the first one must not learn about.
-        corrections.orders.removeAll { !mayRead($0, caller) }
+        corrections.orders = corrections.orders.filter { mayRead($0, caller) }.map { $0.visible(to: caller) }
         return corrections
     }
 

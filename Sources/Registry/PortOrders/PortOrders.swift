@@ -22,16 +22,34 @@ public final class PortOrders: Sendable {
     /// most of the numbers. Other carriers' numbers are reported with their carrier so that they can be ordered
     /// separately.
     public func check(_ draft: PortOrderDraft, _ request: RegistryRequest) async -> Answer<PortOrderReport> {
+        await plan(draft, request).map(\.report)
+    }
+
+    /// A draft's report, and the command that places the draft if there is a losing carrier.
+    private typealias Plan = (report: PortOrderReport, place: PlacePortOrder)
+
+    private func plan(_ draft: PortOrderDraft, _ request: RegistryRequest) async -> Answer<Plan> {
         guard let gaining = draft.ocn ?? request.caller.ocn else { return .rejected(.field(.missingOCN)) }
         _ = await records.ask(for: records.grounds(against: gaining))
         let listed = draft.numbers.map { [TelephoneNumber].sortedOnce($0) }
         let place = place(draft, listed ?? [], to: gaining, from: gaining, request)
         if let refusal = place.refusal(at: records.now) { return .rejected(refusal) }
-        if let id = draft.corrects,
-            let failure: Answer<PortOrderReport> = await original(id, gaining: gaining, request.caller).withoutValue()
-        {
-            return failure
+        var earlier: PortOrderRecord?
+        if let id = draft.corrects {
+            let answer = await original(id, gaining: gaining, request.caller)
+            guard case .done(let order, _) = answer else { return answer.withoutValue() ?? .unreadable }
+            earlier = order
         }
+        let prepared = await ports.prepared(draft.routing, to: gaining, isRetry: false, request.caller)
+        guard case .done(let routing, _) = prepared else { return prepared.withoutValue() ?? .unreadable }
+        func routed(_ numbers: [TelephoneNumber]) -> Answer<Plan> {
+            var place = self.place(draft, numbers, to: gaining, from: gaining, request)
+            place.routing = routing
+            return plan(place, correcting: earlier)
+        }
+        // Refuse a routing before reading thousands of numbers or trying a PIN, unless only the PIN knows the numbers.
+        let early = listed.map(routed)
+        if let early, early.refusal != nil { return early }
         let wanted: Answer<WantedNumbers>
         if let pin = draft.pin {
             wanted = await open(pin, listed, gaining, request)
@@ -39,8 +57,37 @@ public final class PortOrders: Sendable {
             let numbers = listed ?? []
             wanted = await latest(numbers).map { WantedNumbers(numbers: numbers, records: $0) }
         }
-        return await wanted.flatMap {
-            .done(report(of: $0, draft, to: gaining, place.gainingRecord), isReplay: false)
+        return await wanted.flatMap { wanted in
+            (early ?? routed(wanted.numbers)).map { plan in
+                var (report, place) = (
+                    self.report(of: wanted, draft, to: gaining, plan.place.gainingRecord), plan.place
+                )
+                report.routing = plan.report.routing
+                place.losing = report.losing ?? gaining
+                return (report, place)
+            }
+        }
+    }
+
+    /// Checks the routing of an order, and returns a report that has nothing else.
+    private func plan(_ place: PlacePortOrder, correcting earlier: PortOrderRecord?) -> Answer<Plan> {
+        var plan: Plan = (PortOrderReport(order: nil, numbers: [], obstacles: [:], losing: nil), place)
+        if var inherited = earlier?.routing(forCorrecting: place.numbers) {
+            let removed = ports.numbers.customers.removed(among: inherited.customers)
+            inherited.updateValues { if $0.customer.map(removed.contains) == true { $0.customer = nil } }
+            plan.place.inheritedRouting = inherited
+        }
+        guard place.routing != .none || plan.place.inheritedRouting != .none else {
+            return .done(plan, isReplay: false)
+        }
+        switch plan.place.decide(current: nil, version: 0) {
+        case .refuse(let refusal): return .rejected(refusal)
+        case .write(let order), .repeated(let order, _):
+            if !order.routing.columns.isEmpty, let refusal = order.refusalOfRouting(replacing: .none) {
+                return .rejected(refusal)
+            }
+            plan.report.routing = order.visible(to: place.context.caller).routing
+            return .done(plan, isReplay: false)
         }
     }
 
@@ -92,26 +139,23 @@ public final class PortOrders: Sendable {
         // request did.
         switch await records.latest(key, as: PortOrderRecord.self) {
         case .done(let entry?, _):
-            let again = place(draft, numbers, to: gaining, from: entry.record.losing, request)
-            return await records.run(key, again.decide).map { self.report(of: $0) }
+            let again = self.place(draft, numbers, to: gaining, from: entry.record.losing, request)
+            return await records.run(key, again.decide).map { self.report(of: $0.visible(to: request.caller)) }
         case .done(nil, _): break
         case let other: return other.withoutValue() ?? .unavailable(.noQuorum)
         }
-        var report: PortOrderReport
-        switch await check(draft, request) {
-        case .done(let checked, _): report = checked
-        case let other: return other
-        }
-        guard let losing = report.losing, report.obstacles.count < report.numbers.count,
+        let planned = await self.plan(draft, request)
+        guard case .done(let plan, _) = planned else { return planned.map(\.report) }
+        var (report, place) = plan
+        guard report.losing != nil, report.obstacles.count < report.numbers.count,
             draft.leavesOut || report.obstacles.isEmpty
         else { return .done(report, isReplay: false) }
-        var place = place(draft, report.numbers, to: gaining, from: losing, request)
         place.pin = report.pin
         for (number, obstacles) in report.obstacles {
             place.unportable[obstacles[0].code, default: []].append(number)
         }
         if case .write(let order) = place.decide(current: nil, version: 0),
-            order.content(over: nil).count > Self.byteLimit
+            order.content(over: nil).count > PortOrderRecord.byteLimit
         {
             let rule = "span too many ranges for one order; split them into several orders with the same due date"
             return .rejected(.field(FieldError(field: "numbers", value: "\(place.numbers.count)", rule: rule)))
@@ -119,14 +163,11 @@ public final class PortOrders: Sendable {
         switch await records.run(key, place.decide) {
         case .done(let entry, let isReplay):
             // Other nodes continue binding the numbers to the order if this node fails or loses its quorum.
-            report.order = (try? await bind(entry)) ?? entry
+            report.order = ((try? await bind(entry)) ?? entry).visible(to: request.caller)
             return .done(report, isReplay: isReplay)
         case let other: return other.withoutValue() ?? .unknown
         }
     }
-
-    /// The maximum size of a new order's record, which leaves room for later changes.
-    private static let byteLimit = 48 << 10
 
     static func id(of request: RegistryRequest) -> Identifier { Identifier("port order", of: request) }
 
@@ -152,6 +193,7 @@ public final class PortOrders: Sendable {
             calendar: calendar(of: numbers)
         )
         place.corrects = draft.corrects
+        place.routing = draft.routing
         // The PIN's validity is known only after the PIN has been checked.
         if draft.pin != nil { place.pin = PortOrderPIN(hash: nil, coolsUntil: .epoch) }
         place.isWholePIN = draft.pin != nil && draft.numbers == nil
@@ -159,7 +201,14 @@ public final class PortOrders: Sendable {
     }
 
     private func report(of entry: Versioned<PortOrderRecord>) -> PortOrderReport {
-        PortOrderReport(order: entry, numbers: entry.record.numbers, obstacles: [:], losing: entry.record.losing)
+        let order = entry.record
+        return PortOrderReport(
+            order: entry,
+            numbers: order.numbers,
+            obstacles: [:],
+            losing: order.losing,
+            routing: order.routing
+        )
     }
 
     /// Returns the numbers' records from a quorum read.
@@ -194,6 +243,22 @@ public final class PortOrders: Sendable {
         _ request: RegistryRequest
     ) async -> Answer<Versioned<PortOrderRecord>> {
         await ports.changeOrder(id, step, numbers: numbers, remarks: remarks, request)
+    }
+
+    /// Changes what an order's numbers get at the instant of the port.
+    public func setRouting(
+        of id: Identifier,
+        _ changes: PortOrderRouting.Changes,
+        _ request: RegistryRequest
+    ) async -> Answer<Versioned<PortOrderRecord>> {
+        await ports.setRouting(ofOrder: id, changes, request)
+    }
+
+    /// Whether the caller could change the routing of an order that was just read.
+    public func allowsRouting(of entry: Versioned<PortOrderRecord>, caller: Caller) -> Bool {
+        records.refusal(for: caller, on: entry) {
+            SetPortRouting.OfOrder(context: records.context($0), changes: .none).decide
+        } == nil
     }
 
     // MARK: - Reading

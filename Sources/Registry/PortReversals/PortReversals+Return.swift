@@ -98,8 +98,17 @@ extension PortReversals {
             let merged = try await mergers.follow(chains[group[0]], with: group.map { formers[$0] })
             for (index, record) in zip(group, merged) { formers[index] = record }
         }
+        var owners = formers.map(\.customer)
+        for (index, former) in formers.enumerated() {
+            // A port-in that was never stored on its own comes back with its routing.
+            guard let earlier = former.port, earlier.isOpen, earlier.gaining != port.gaining else { continue }
+            let order = earlier.order.flatMap(ports.orderBook.localPortOrder)
+            let routing = order?.routing.routing(of: former.number) ?? earlier.routing
+            formers[index].port?.routing = routing
+            owners[index] = routing.customer
+        }
         var customers: Set<CustomerID> = []
-        for id in Set(formers.compactMap(\.customer)) {
+        for id in Set(owners.compactMap(\.self)) {
             let customer = try await records.latest(RegisterKeys.key(id), as: CustomerRecord.self).value()
             if customer?.record.isRemoved == false { customers.insert(id) }
         }
@@ -116,7 +125,7 @@ extension PortReversals {
                 losingRecord: records.tables.ocn(port.losing)?.record,
                 former: formers[index],
                 seen: numbers[index].seen,
-                hasCustomer: formers[index].customer.map(customers.contains) ?? false
+                hasCustomer: owners[index].map(customers.contains) ?? false
             )
             reverse.lastPort = numbers[index].lastPort
             return reverse

@@ -71,6 +71,17 @@ extension Ports {
         // These steps apply only to the order as a whole.
         case .approve, .restore, .resubmit: return .rejected(.portOrdered(order))
         }
+        return await throughOrder(number, request) {
+            await self.changeOrder(order, change, numbers: [number], remarks: remarks, $0)
+        }
+    }
+
+    /// Runs a change to an order on behalf of one of its numbers, and returns that number's record.
+    func throughOrder(
+        _ number: TelephoneNumber,
+        _ request: RegistryRequest,
+        _ change: (RegistryRequest) async -> Answer<Versioned<PortOrderRecord>>
+    ) async -> Answer<Versioned<NumberRecord>> {
         var request = request
         var mismatch: Refusal?
         if request.expectedVersion != nil {
@@ -82,13 +93,16 @@ extension Ports {
         // expect version 0, which no order has. The request then fails on the order, but only after the authorization
         // and retry checks have run.
         request.expectedVersion = mismatch == nil ? nil : 0
-        let answer = await changeOrder(order, change, numbers: [number], remarks: remarks, request)
+        let answer = await change(request)
         if let mismatch, case .rejected(.versionMismatch) = answer { return .rejected(mismatch) }
         guard case .done(let changed, _) = answer else { return answer.withoutValue() ?? .unavailable(.noQuorum) }
         // A dry run does not write the port order, so the number's stored record does not reflect this action.
         return await numbers.held(number).map { entry in
             var record = entry.record.settled(at: records.now, under: changed.record).showing(changed.record)
-            if record.boundOrder == nil, entry.record.boundOrder != nil { record.port?.details = .none }
+            if record.boundOrder == nil, entry.record.boundOrder != nil {
+                record.port?.details = .none
+                record.port?.routing = .none
+            }
             return Versioned(record, version: entry.version)
         }
     }

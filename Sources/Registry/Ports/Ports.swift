@@ -60,6 +60,7 @@ public final class Ports: Sendable {
         pin: PINText?,
         isSimple: Bool = true,
         details: PortDetails = .none,
+        routing: PortRouting.Changes = .none,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<NumberRecord>> {
         guard let gaining = ocn ?? request.caller.carrier else { return .rejected(.field(.missingOCN)) }
@@ -83,6 +84,10 @@ public final class Ports: Sendable {
             calendar: calendar(of: number),
             details: details
         )
+        switch await prepared(routing, of: number, to: gaining, request) {
+        case .done(let routing, _): port.routing = routing
+        case let other: return other.withoutValue() ?? .unreadable
+        }
         guard let pin else {
             let asked = port
             return await records.run(RegisterKeys.key(number), asked.decide)
@@ -166,26 +171,32 @@ public final class Ports: Sendable {
     public func handOver(
         _ number: TelephoneNumber,
         to ocn: OCN,
+        routing: PortRouting.Changes = .none,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<NumberRecord>> {
+        let prepared = await prepared(routing, of: number, to: ocn, request)
+        guard case .done(let routing, _) = prepared else { return prepared.withoutValue() ?? .unreadable }
         let generation = records.inFlight.enter()
         defer { records.inFlight.leave(generation) }
         return await records.retryingOnStaleData(about: number) {
-            let handOver = HandOverNumber(
+            var handOver = HandOverNumber(
                 context: records.context(request),
                 number: number,
                 gaining: ocn,
                 gainingRecord: records.tables.ocn(ocn)?.record
             )
+            handOver.routing = routing
             return await records.run(RegisterKeys.key(number), handOver.decide)
         }
     }
 
-    /// Approves, rejects, disputes, cancels, restores or resubmits a port.
+    /// Approves, rejects, disputes, cancels, restores or resubmits a port. `details` and `routing` correct a port that is
+    /// resubmitted.
     public func move(
         of number: TelephoneNumber,
         _ step: MovePort.Step,
         details: PortDetails? = nil,
+        routing: PortRouting.Changes = .none,
         remarks typed: String? = nil,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<NumberRecord>> {
@@ -204,20 +215,32 @@ public final class Ports: Sendable {
         if let order = orderBook.localNumber(RegisterKeys.key(number), at: records.now)?.boundOrder {
             return await move(of: number, step, in: order, remarks: remarks, request)
         }
-        var gaining: OCN?
+        var closed: NumberPort?
         switch step {
         case .restore, .resubmit:
             switch await records.latest(RegisterKeys.key(number), as: NumberRecord.self) {
-            case .done(let entry, _): gaining = entry?.record.port?.gaining
+            case .done(let entry, _): closed = entry?.record.port
             case let other: return other.withoutValue() ?? .unreadable
             }
         case .approve, .reject, .dispute, .cancel: break
         }
-        let answer = await records.retryingOnStaleData(about: number) {
+        let gaining = closed?.gaining
+        let removed = numbers.customers.removed(among: Set([closed?.routing.customer].compactMap(\.self)))
+        let prepared = await prepared(routing, of: number, to: gaining, request)
+        guard case .done(let routing, _) = prepared else { return prepared.withoutValue() ?? .unreadable }
+        let answer: Answer<Versioned<NumberRecord>> = await records.retryingOnStaleData(about: number) {
             var move = move(of: number, step, to: gaining, request)
+            move.routing = routing
+            move.removedCustomers = removed
             move.details = details
             move.remarks = remarks
-            return await records.run(RegisterKeys.key(number), move.decide)
+            return await records.run(RegisterKeys.key(number)) {
+                [move, isDryRun = records.isDryRun] (stored: NumberRecord?, version: UInt64) in
+                var current = stored
+                // Trying out an immediate approval must not show the losing carrier what the number would get.
+                if isDryRun, let port = stored?.port { current?.port?.routing = port.routing(for: request.caller) }
+                return move.decide(current: current, version: version)
+            }
         }
         guard case .rejected(.portOrdered(let order)) = answer else { return answer }
         return await move(of: number, step, in: order, remarks: remarks, request)

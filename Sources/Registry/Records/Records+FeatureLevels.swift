@@ -38,7 +38,7 @@ extension StoredRecord {
         case let number as NumberRecord: number.contentLevel
         case let key as APIKeyRecord: key.scopes.map(\.featureLevel).reduce(key.role.featureLevel, max)
         case let account as AccountRecord: account.role.featureLevel
-        case let order as PortOrderRecord: max(.second, order.details.featureLevel)
+        case let order as PortOrderRecord: order.hasPendingRouting ? .fourth : max(.second, order.details.featureLevel)
         case let provider as IdentityProviderRecord: provider.acceptsUnverifiedEmail ? .third : .second
         case is BlockRecord, is AreaCodeRecord, is OCNRecord, is SessionRecord: .first
         case is CustomerRecord, is BlockRequestRecord, is HookRecord, is CarrierCertificate: .second
@@ -50,9 +50,10 @@ extension StoredRecord {
 
 extension NumberRecord {
     /// The first release would drop a port's order when it rewrites the port. It would also keep the LRN
-    /// when the number changes hands.
+    /// when the number changes hands. Every release before the fourth level would complete a port without its routing.
     fileprivate var contentLevel: FeatureLevel {
-        max(routingNumber != nil || port?.order != nil ? .second : .first, port?.details.featureLevel ?? .first)
+        if port?.hasPendingRouting == true { return .fourth }
+        return max(routingNumber != nil || port?.order != nil ? .second : .first, port?.details.featureLevel ?? .first)
     }
 }
 

@@ -1473,6 +1473,22 @@ nonisolated struct WirePort: @unchecked Sendable {
     set {_uniqueStorage()._isNotSimple = newValue}
   }
 
+  /// Absent once the port has completed, and if an order decides about the port.
+  var routing: WirePortRouting {
+    get {_storage._routing ?? WirePortRouting()}
+    set {_uniqueStorage()._routing = newValue}
+  }
+  /// Returns true if `routing` has been explicitly set.
+  var hasRouting: Bool {_storage._routing != nil}
+  /// Clears the value of `routing`. Subsequent reads from it will return its default value.
+  mutating func clearRouting() {_uniqueStorage()._routing = nil}
+
+  /// The port gave the number its caller name.
+  var didSetCallerName: Bool {
+    get {_storage._didSetCallerName}
+    set {_uniqueStorage()._didSetCallerName = newValue}
+  }
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   nonisolated enum State: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -1692,6 +1708,43 @@ nonisolated struct WirePort: @unchecked Sendable {
   fileprivate var _storage = _StorageClass.defaultInstance
 }
 
+/// What a number gets at the instant of its port.
+nonisolated struct WirePortRouting: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  var routingNumber: UInt64 = 0
+
+  var reachability: [WireReachability] = []
+
+  var cnam: String {
+    get {_cnam ?? String()}
+    set {_cnam = newValue}
+  }
+  /// Returns true if `cnam` has been explicitly set.
+  var hasCnam: Bool {self._cnam != nil}
+  /// Clears the value of `cnam`. Subsequent reads from it will return its default value.
+  mutating func clearCnam() {self._cnam = nil}
+
+  /// The ID of the gaining carrier's customer.
+  var customer: String {
+    get {_customer ?? String()}
+    set {_customer = newValue}
+  }
+  /// Returns true if `customer` has been explicitly set.
+  var hasCustomer: Bool {self._customer != nil}
+  /// Clears the value of `customer`. Subsequent reads from it will return its default value.
+  mutating func clearCustomer() {self._customer = nil}
+
+  var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  init() {}
+
+  fileprivate var _cnam: String? = nil
+  fileprivate var _customer: String? = nil
+}
+
 /// What the losing carrier compares with its own records.
 nonisolated struct WirePortDetails: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
@@ -1862,6 +1915,21 @@ nonisolated struct WirePortOrder: @unchecked Sendable {
     set {_uniqueStorage()._reschedulings = newValue}
   }
 
+  /// The routing of the whole order.
+  var routing: WirePortRouting {
+    get {_storage._routing ?? WirePortRouting()}
+    set {_uniqueStorage()._routing = newValue}
+  }
+  /// Returns true if `routing` has been explicitly set.
+  var hasRouting: Bool {_storage._routing != nil}
+  /// Clears the value of `routing`. Subsequent reads from it will return its default value.
+  mutating func clearRouting() {_uniqueStorage()._routing = nil}
+
+  var routingColumns: [WirePortOrder.RoutingColumn] {
+    get {_storage._routingColumns}
+    set {_uniqueStorage()._routingColumns = newValue}
+  }
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   nonisolated enum State: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -1955,6 +2023,26 @@ nonisolated struct WirePortOrder: @unchecked Sendable {
     var hash: Data = Data()
 
     var coolsUntil: UInt64 = 0
+
+    var unknownFields = SwiftProtobuf.UnknownStorage()
+
+    init() {}
+  }
+
+  /// The numbers' own values of one field of the routing, which override the order's.
+  nonisolated struct RoutingColumn: Sendable {
+    // SwiftProtobuf.Message conformance is added in an extension below. See the
+    // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+    // methods supported on all messages.
+
+    /// The first number of each run of the order's numbers that have the same value.
+    var starts: [UInt64] = []
+
+    /// For each run, the position of its value counted from 1, or 0 if it has none.
+    var choices: [UInt32] = []
+
+    /// In a URI, "|" stands for the number's last ten digits.
+    var values: [WirePortRouting] = []
 
     var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -4687,7 +4775,7 @@ nonisolated extension WirePortProtection: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Port"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}state\0\u{1}gaining\0\u{1}losing\0\u{3}has_pin\0\u{3}requested_at\0\u{3}respond_by\0\u{3}due_at\0\u{3}conflict_until\0\u{1}silence\0\u{3}approved_at\0\u{1}cause\0\u{3}was_disputed\0\u{3}changed_at\0\u{3}changed_by\0\u{3}cancelled_in\0\u{2}A\u{1}order\0\u{1}details\0\u{3}former_cause\0\u{3}is_dismissed\0\u{3}order_reschedulings\0\u{3}is_not_simple\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}state\0\u{1}gaining\0\u{1}losing\0\u{3}has_pin\0\u{3}requested_at\0\u{3}respond_by\0\u{3}due_at\0\u{3}conflict_until\0\u{1}silence\0\u{3}approved_at\0\u{1}cause\0\u{3}was_disputed\0\u{3}changed_at\0\u{3}changed_by\0\u{3}cancelled_in\0\u{2}A\u{1}order\0\u{1}details\0\u{3}former_cause\0\u{3}is_dismissed\0\u{3}order_reschedulings\0\u{3}is_not_simple\0\u{1}routing\0\u{3}did_set_caller_name\0")
 
   fileprivate class _StorageClass {
     var _state: WirePort.State = .idle
@@ -4711,6 +4799,8 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
     var _isDismissed: Bool = false
     var _orderReschedulings: UInt32 = 0
     var _isNotSimple: Bool = false
+    var _routing: WirePortRouting? = nil
+    var _didSetCallerName: Bool = false
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -4742,6 +4832,8 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
       _isDismissed = source._isDismissed
       _orderReschedulings = source._orderReschedulings
       _isNotSimple = source._isNotSimple
+      _routing = source._routing
+      _didSetCallerName = source._didSetCallerName
     }
   }
 
@@ -4781,6 +4873,8 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
         case 83: try { try decoder.decodeSingularBoolField(value: &_storage._isDismissed) }()
         case 84: try { try decoder.decodeSingularUInt32Field(value: &_storage._orderReschedulings) }()
         case 85: try { try decoder.decodeSingularBoolField(value: &_storage._isNotSimple) }()
+        case 86: try { try decoder.decodeSingularMessageField(value: &_storage._routing) }()
+        case 87: try { try decoder.decodeSingularBoolField(value: &_storage._didSetCallerName) }()
         default: break
         }
       }
@@ -4856,6 +4950,12 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
       if _storage._isNotSimple != false {
         try visitor.visitSingularBoolField(value: _storage._isNotSimple, fieldNumber: 85)
       }
+      try { if let v = _storage._routing {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 86)
+      } }()
+      if _storage._didSetCallerName != false {
+        try visitor.visitSingularBoolField(value: _storage._didSetCallerName, fieldNumber: 87)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -4886,6 +4986,8 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
         if _storage._isDismissed != rhs_storage._isDismissed {return false}
         if _storage._orderReschedulings != rhs_storage._orderReschedulings {return false}
         if _storage._isNotSimple != rhs_storage._isNotSimple {return false}
+        if _storage._routing != rhs_storage._routing {return false}
+        if _storage._didSetCallerName != rhs_storage._didSetCallerName {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -4909,6 +5011,55 @@ nonisolated extension WirePort.Cause: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension WirePort.Party: SwiftProtobuf._ProtoNameProviding {
   static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0PARTY_NONE\0\u{1}GAINING\0\u{1}LOSING\0\u{1}SUBSCRIBER\0\u{1}REGISTRY\0")
+}
+
+nonisolated extension WirePortRouting: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  static let protoMessageName: String = _protobuf_package + ".PortRouting"
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}routing_number\0\u{1}reachability\0\u{1}cnam\0\u{1}customer\0")
+
+  mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.routingNumber) }()
+      case 2: try { try decoder.decodeRepeatedMessageField(value: &self.reachability) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self._cnam) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self._customer) }()
+      default: break
+      }
+    }
+  }
+
+  func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if self.routingNumber != 0 {
+      try visitor.visitSingularUInt64Field(value: self.routingNumber, fieldNumber: 1)
+    }
+    if !self.reachability.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.reachability, fieldNumber: 2)
+    }
+    try { if let v = self._cnam {
+      try visitor.visitSingularStringField(value: v, fieldNumber: 3)
+    } }()
+    try { if let v = self._customer {
+      try visitor.visitSingularStringField(value: v, fieldNumber: 4)
+    } }()
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  static func ==(lhs: WirePortRouting, rhs: WirePortRouting) -> Bool {
+    if lhs.routingNumber != rhs.routingNumber {return false}
+    if lhs.reachability != rhs.reachability {return false}
+    if lhs._cnam != rhs._cnam {return false}
+    if lhs._customer != rhs._customer {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
 }
 
 nonisolated extension WirePortDetails: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
@@ -4968,7 +5119,7 @@ nonisolated extension WirePortDetails: SwiftProtobuf.Message, SwiftProtobuf._Mes
 
 nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".PortOrder"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}gaining\0\u{1}losing\0\u{1}state\0\u{1}asked\0\u{1}agreed\0\u{1}removals\0\u{1}reference\0\u{1}details\0\u{1}remarks\0\u{1}answer\0\u{3}placed_at\0\u{3}respond_by\0\u{3}due_at\0\u{1}silence\0\u{3}changed_at\0\u{3}changed_by\0\u{3}has_loose_ends\0\u{1}pin\0\u{1}corrects\0\u{3}is_dismissed\0\u{1}reschedulings\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}gaining\0\u{1}losing\0\u{1}state\0\u{1}asked\0\u{1}agreed\0\u{1}removals\0\u{1}reference\0\u{1}details\0\u{1}remarks\0\u{1}answer\0\u{3}placed_at\0\u{3}respond_by\0\u{3}due_at\0\u{1}silence\0\u{3}changed_at\0\u{3}changed_by\0\u{3}has_loose_ends\0\u{1}pin\0\u{1}corrects\0\u{3}is_dismissed\0\u{1}reschedulings\0\u{1}routing\0\u{3}routing_columns\0")
 
   fileprivate class _StorageClass {
     var _provenance: WireProvenance? = nil
@@ -4995,6 +5146,8 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
     var _corrects: Data = Data()
     var _isDismissed: Bool = false
     var _reschedulings: UInt32 = 0
+    var _routing: WirePortRouting? = nil
+    var _routingColumns: [WirePortOrder.RoutingColumn] = []
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -5029,6 +5182,8 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
       _corrects = source._corrects
       _isDismissed = source._isDismissed
       _reschedulings = source._reschedulings
+      _routing = source._routing
+      _routingColumns = source._routingColumns
     }
   }
 
@@ -5071,6 +5226,8 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
         case 22: try { try decoder.decodeSingularBytesField(value: &_storage._corrects) }()
         case 23: try { try decoder.decodeSingularBoolField(value: &_storage._isDismissed) }()
         case 24: try { try decoder.decodeSingularUInt32Field(value: &_storage._reschedulings) }()
+        case 25: try { try decoder.decodeSingularMessageField(value: &_storage._routing) }()
+        case 26: try { try decoder.decodeRepeatedMessageField(value: &_storage._routingColumns) }()
         default: break
         }
       }
@@ -5155,6 +5312,12 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
       if _storage._reschedulings != 0 {
         try visitor.visitSingularUInt32Field(value: _storage._reschedulings, fieldNumber: 24)
       }
+      try { if let v = _storage._routing {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 25)
+      } }()
+      if !_storage._routingColumns.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._routingColumns, fieldNumber: 26)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -5188,6 +5351,8 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
         if _storage._corrects != rhs_storage._corrects {return false}
         if _storage._isDismissed != rhs_storage._isDismissed {return false}
         if _storage._reschedulings != rhs_storage._reschedulings {return false}
+        if _storage._routing != rhs_storage._routing {return false}
+        if _storage._routingColumns != rhs_storage._routingColumns {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -5286,6 +5451,46 @@ nonisolated extension WirePortOrder.PIN: SwiftProtobuf.Message, SwiftProtobuf._M
   static func ==(lhs: WirePortOrder.PIN, rhs: WirePortOrder.PIN) -> Bool {
     if lhs.hash != rhs.hash {return false}
     if lhs.coolsUntil != rhs.coolsUntil {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension WirePortOrder.RoutingColumn: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  static let protoMessageName: String = WirePortOrder.protoMessageName + ".RoutingColumn"
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}starts\0\u{1}choices\0\u{1}values\0")
+
+  mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeRepeatedUInt64Field(value: &self.starts) }()
+      case 2: try { try decoder.decodeRepeatedUInt32Field(value: &self.choices) }()
+      case 3: try { try decoder.decodeRepeatedMessageField(value: &self.values) }()
+      default: break
+      }
+    }
+  }
+
+  func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.starts.isEmpty {
+      try visitor.visitPackedUInt64Field(value: self.starts, fieldNumber: 1)
+    }
+    if !self.choices.isEmpty {
+      try visitor.visitPackedUInt32Field(value: self.choices, fieldNumber: 2)
+    }
+    if !self.values.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.values, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  static func ==(lhs: WirePortOrder.RoutingColumn, rhs: WirePortOrder.RoutingColumn) -> Bool {
+    if lhs.starts != rhs.starts {return false}
+    if lhs.choices != rhs.choices {return false}
+    if lhs.values != rhs.values {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

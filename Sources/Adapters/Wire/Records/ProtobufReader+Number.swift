@@ -48,7 +48,7 @@ extension ProtobufReader {
         return certificate
     }
 
-    fileprivate mutating func reachabilityEntry() throws(WireError) -> ReachabilityEntry {
+    mutating func reachabilityEntry() throws(WireError) -> ReachabilityEntry {
         var reader = try message()
         var entry = ReachabilityEntry(service: "", uri: "", order: 0, preference: 0)
         while let tag = try reader.tag() {

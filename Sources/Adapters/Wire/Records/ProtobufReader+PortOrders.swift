@@ -29,6 +29,8 @@ extension ProtobufReader {
             case .bytes(22): fields.corrects = try identifier("corrects")
             case .varint(23): fields.isDismissed = try flag()
             case .varint(24): fields.reschedulings = try number("reschedulings")
+            case .bytes(25): fields.routing = try portRouting()
+            case .bytes(26): fields.routingColumns.append(try portRoutingColumn())
             default: try skip(tag)
             }
         }
@@ -107,6 +109,8 @@ private struct PortOrderFields {
     var pin: PortOrderPIN?
     var corrects: Identifier?
     var isDismissed = false
+    var routing = PortRouting.none
+    var routingColumns: [PortOrderRouting.Column] = []
 
     func record(_ head: RecordHead) throws(WireError) -> PortOrderRecord {
         guard let id else { throw .missing("id") }
@@ -138,6 +142,7 @@ private struct PortOrderFields {
         record.pin = pin
         record.corrects = corrects
         record.isDismissed = isDismissed
+        record.routing = PortOrderRouting(common: routing, columns: routingColumns)
         return record
     }
 }

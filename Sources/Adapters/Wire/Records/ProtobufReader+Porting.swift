@@ -74,6 +74,8 @@ extension ProtobufReader {
             case .varint(83): fields.isDismissed = try reader.flag()
             case .varint(85): fields.isSimple = try !reader.flag()
             case .varint(84): fields.orderReschedulings = try reader.number("port.order_reschedulings")
+            case .bytes(86): fields.routing = try reader.portRouting()
+            case .varint(87): fields.didSetCallerName = try reader.flag()
             default: try reader.skip(tag)
             }
         }
@@ -133,6 +135,8 @@ private struct PortFields {
     var formerCause: PortCause?
     var isDismissed = false
     var isSimple = true
+    var routing = PortRouting.none
+    var didSetCallerName = false
 
     func port() throws(WireError) -> NumberPort {
         guard let gaining else { throw .missing("port.gaining") }
@@ -160,6 +164,8 @@ private struct PortFields {
         )
         port.isDismissed = isDismissed
         port.isSimple = isSimple
+        port.routing = routing
+        port.didSetCallerName = didSetCallerName
         return port
     }
 }

@@ -1,7 +1,7 @@
 import Numbering
 
 extension ProtobufWriter {
-    static let lastPortOrderField: UInt32 = 24
+    static let lastPortOrderField: UInt32 = 26
 
     mutating func write(_ record: PortOrderRecord) {
         write(record.provenance, record.requests)
@@ -32,6 +32,8 @@ extension ProtobufWriter {
         if let original = record.corrects { presentBytes(22, high: original.high, low: original.low) }
         flag(23, record.isDismissed)
         varint(24, UInt64(record.reschedulings))
+        if record.routing.common != .none { message(25) { $0.write(record.routing.common) } }
+        for column in record.routing.columns { message(26) { $0.write(column) } }
     }
 
     private mutating func write(_ removal: PortOrderRemoval) {

@@ -37,6 +37,8 @@ extension ProtobufWriter {
         flag(83, port.isDismissed)
         varint(84, UInt64(port.orderReschedulings))
         flag(85, !port.isSimple)
+        if port.routing != .none { message(86) { $0.write(port.routing) } }
+        flag(87, port.didSetCallerName)
     }
 
     mutating func write(_ details: PortDetails) {

@@ -191,7 +191,7 @@ extension ProtobufWriter {
         varint(5, certificate.notAfter.millisecondsSinceEpoch)
     }
 
-    private mutating func write(_ entry: ReachabilityEntry) {
+    mutating func write(_ entry: ReachabilityEntry) {
         string(1, entry.service)
         string(2, entry.uri)
         varint(3, UInt64(entry.order))

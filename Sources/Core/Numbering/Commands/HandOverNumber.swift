@@ -8,6 +8,8 @@ public struct HandOverNumber: Sendable {
     public var gaining: OCN
     /// The gaining carrier's entry in the OCN table, or `nil` if it has none.
     public var gainingRecord: OCNRecord?
+    /// Only a system administrator can give a routing, because the other caller is the losing carrier.
+    public var routing = PortRouting.Changes.none
 
     public init(context: CommandContext, number: TelephoneNumber, gaining: OCN, gainingRecord: OCNRecord?) {
         self.context = context
@@ -20,6 +22,7 @@ public struct HandOverNumber: Sendable {
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         var digest = context.digest(of: .handOverNumber)
         digest.combine(gaining.description)
+        routing.combine(into: &digest)
         if let answer = context.replay(of: .handOverNumber, digest: digest, in: current) {
             return answer
         }
@@ -29,6 +32,7 @@ public struct HandOverNumber: Sendable {
             if let obstacle = record.obstaclesToPorting(to: gaining, gainingRecord, at: context.now).first {
                 throw obstacle
             }
+            if let refusal = routing.refusal(for: context.caller, gaining: gaining) { throw refusal }
             try context.refuseMismatch(with: version, of: record)
             let time = context.time(after: record)
             record.port = NumberPort(
@@ -43,6 +47,7 @@ public struct HandOverNumber: Sendable {
                 changedBy: context.party(.losing)
             )
             record.gainingRoutingNumber = gainingRecord?.routing.routingNumber(for: number)
+            record.port?.routing = routing.applied(to: .none)
             record.completePort(at: time, by: context.party(.losing))
             return context.signed(record, .handOverNumber, digest, version: version)
         } catch {

@@ -48,6 +48,10 @@ public struct MovePort: Sendable {
     public var details: PortDetails?
     /// The losing carrier's remarks on a rejection or a dispute.
     public var remarks: String?
+    /// Corrections to the routing, for a resubmission.
+    public var routing = PortRouting.Changes.none
+    /// The customers that were removed while the port was not pending. A port that reopens no longer names them.
+    public var removedCustomers: Set<CustomerID> = []
 
     public init(
         context: CommandContext,
@@ -75,6 +79,7 @@ public struct MovePort: Sendable {
         details?.combine(into: &digest)
         // A request without remarks has the same digest as in older releases.
         if let remarks { digest.combine(remarks) }
+        routing.combine(into: &digest)
         if let answer = context.replay(of: step.operation, digest: digest, in: current) {
             return answer
         }
@@ -103,6 +108,7 @@ public struct MovePort: Sendable {
             {
                 throw obstacle
             }
+            if let refusal = routing.refusal(for: context.caller, gaining: port.gaining) { throw refusal }
             try context.refuseMismatch(with: version, of: record)
             return context.signed(apply(move, to: record, at: time), step.operation, digest, version: version)
         } catch {
@@ -244,6 +250,8 @@ public struct MovePort: Sendable {
             postpone(&port, at: time)
         }
         if case .resubmit = step, let details { port.details = details.completed(from: port.details) }
+        if let customer = port.routing.customer, removedCustomers.contains(customer) { port.routing.customer = nil }
+        port.routing = routing.applied(to: port.routing)
         if step.cause != nil { port.details.answer = remarks }
         record.port = port
         if let gainingRecord {

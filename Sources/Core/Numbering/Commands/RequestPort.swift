@@ -37,6 +37,7 @@ public struct RequestPort: Sendable {
     public var calendar: BusinessCalendar
     /// The details that the losing carrier validates against its customer service record (CSR).
     public var details: PortDetails
+    public var routing = PortRouting.Changes.none
 
     public init(
         context: CommandContext,
@@ -82,6 +83,7 @@ public struct RequestPort: Sendable {
             if let obstacle = record.obstaclesToPorting(to: gaining, gainingRecord, at: context.now).first {
                 throw obstacle
             }
+            if let refusal = routing.refusal(for: context.caller, gaining: gaining) { throw refusal }
             try context.refuseMismatch(with: version, of: record)
             guard let proof else {
                 return context.signed(requested(record), .requestPort, digest, version: version)
@@ -120,6 +122,7 @@ public struct RequestPort: Sendable {
         digest.combine(proof == nil ? "asked" : "PIN")
         details.combine(into: &digest)
         if !isSimple { digest.combine("non-simple") }
+        routing.combine(into: &digest)
         return digest
     }
 
@@ -140,6 +143,7 @@ public struct RequestPort: Sendable {
             changedBy: context.party(.gaining)
         )
         record.gainingRoutingNumber = gainingRecord?.routing.routingNumber(for: number)
+        record.port?.routing = routing.applied(to: .none)
         if cooling <= 0 { record.completePort(at: time, by: context.party(.gaining)) }
         return record
     }
@@ -161,6 +165,7 @@ public struct RequestPort: Sendable {
         )
         record.gainingRoutingNumber = gainingRecord?.routing.routingNumber(for: number)
         record.port?.isSimple = isSimple
+        record.port?.routing = routing.applied(to: .none)
         record.port?.setDeadlines(policy, calendar, at: time)
         return record
     }

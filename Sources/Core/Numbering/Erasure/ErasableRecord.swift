@@ -49,7 +49,7 @@ extension NumberRecord: ErasableRecord {
             if rule.carrier == nil || rule.carrier == ocn { self = publicFacts }
         case .portDetails:
             let isParty = rule.carrier == nil || rule.carrier == port?.gaining || rule.carrier == port?.losing
-            if isParty { port?.details = PortDetails.none }
+            if isParty { port = port?.publicFacts }
         case .customer, .portOrder, .account, .emailAddress:
             break
         }
@@ -70,10 +70,19 @@ extension NumberRecord: ErasableRecord {
         // Keep the certificate, because the revocation list is built from the certificates in earlier versions.
         record.certificate = certificate
         record.sessionGeneration = sessionGeneration
-        record.port = port
-        record.port?.details = PortDetails.none
+        record.port = port?.publicFacts
         if provenance.role == .customer { record.provenance.actor = MailAddress.erased.text }
         return record
+    }
+}
+
+extension NumberPort {
+    /// A copy of the port without personal data.
+    var publicFacts: NumberPort {
+        var port = self
+        port.details = .none
+        port.routing = routing.publicFacts
+        return port
     }
 }
 
@@ -91,6 +100,7 @@ extension PortOrderRecord: ErasableRecord {
     public mutating func eraseFields(by rule: ErasureRule) {
         guard rule.subject == .portOrder else { return }
         details = .none
+        routing.updateValues { $0 = $0.publicFacts }
         reference = nil
         remarks = nil
         answer = nil

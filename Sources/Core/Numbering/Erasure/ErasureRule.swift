@@ -8,7 +8,8 @@ public struct ErasureRule: Hashable, Sendable {
     public enum Subject: String, CaseIterable, Sendable {
         /// All data in a version of a number's record, except for the public fields.
         case formerSubscribers
-        /// The name, account number, postal code, authorization date, link to documents and remarks given for a port.
+        /// The name, account number, postal code, authorization date, link to documents and remarks given for a port,
+        /// and its routing except for the LRN.
         case portDetails
         case customer
         case portOrder

@@ -53,7 +53,7 @@ public struct NumberErasurePlan: Sendable {
 
     /// Whether a version has data about a former owner or a finished port, even if that data can't be erased yet.
     public func hasPastData(_ record: NumberRecord, version: UInt64) -> Bool {
-        let hasDetails = version <= portsThrough && record.port?.details ?? .none != PortDetails.none
+        let hasDetails = version <= portsThrough && record.port != record.port?.publicFacts
         return hasDetails || tenures.hasFormerOwnersData(record, version: version)
     }
 

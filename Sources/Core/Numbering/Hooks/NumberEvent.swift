@@ -52,6 +52,8 @@ extension NumberRecord {
         // A dismissal only tidies the gaining carrier's work queue, and must not report the failure a second time.
         var before = former?.port
         before?.isDismissed = port.isDismissed
+        // The routing is the gaining carrier's own business.
+        before?.routing = port.routing
         return port == before ? nil : port
     }
 
@@ -71,7 +73,7 @@ extension Operation {
         case .allocateNumber, .importNumbers, .updateNumber, .releaseNumber, .reserveNumber, .reclaimNumber,
             .suspendNumber,
             .resumeNumber, .lockNumber, .unlockNumber, .setIntermediate, .setAdministrative, .quarantineNumber,
-            .takeOverNumber, .setRouting, .mergeCarriers:
+            .takeOverNumber, .mergeCarriers:
             true
         // Before adding an operation to the list above, confirm that its event reveals no personal data.
         default: false

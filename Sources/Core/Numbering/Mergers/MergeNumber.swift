@@ -62,14 +62,14 @@ public struct MergeNumber: Sendable {
                 // A port that the merger made pointless cannot be restored.
                 record.port?.cancelledIn = nil
             } else if port.gaining == scope.source {
-                record.port?.gaining = scope.target
+                record.port = moved(port)
                 record.gainingRoutingNumber =
                     routing.carrierLRN(scope.target, record.number) ?? record.gainingRoutingNumber
             } else if let order = port.order, !movedOrders.contains(order) {
                 return record
             }
         } else if record.mayHideLastPort, record.port?.gaining == scope.source, record.ocn != scope.target {
-            record.port?.gaining = scope.target
+            record.port = record.port.map(moved)
         }
         guard record.ocn == scope.source else { return record }
         record.ocn = scope.target
@@ -81,6 +81,14 @@ public struct MergeNumber: Sendable {
             record.port?.losing = scope.target
         }
         return record
+    }
+
+    /// Gives a port-in to the receiving carrier. The routing keeps its LRN, because the switches move too.
+    private func moved(_ portIn: NumberPort) -> NumberPort {
+        var port = portIn
+        port.gaining = scope.target
+        port.routing.customer = port.routing.customer.map(scope.successor)
+        return port
     }
 
     /// Returns the LRN to store on the number, or `nil` if the number keeps its LRN without one.

@@ -144,8 +144,11 @@ public struct MergerStep: Sendable {
         case .stays, .splits: return .repeated(current)
         // Some of the numbers may already show the port as completed.
         case _ where order.state == .moving: return .refuse(.portTooLate(since: order.closesAt))
+        case .moves where order.gaining == scope.source:
+            order.gaining = scope.target
+            order.routing.updateValues { $0.customer = $0.customer.map(scope.successor) }
         case .moves:
-            if order.gaining == scope.source { order.gaining = scope.target } else { order.losing = scope.target }
+            order.losing = scope.target
         case .shrinks:
             let time = max(context.now, order.updatedAt)
             let numbers = order.numbers.filter(scope.covers)

@@ -37,7 +37,9 @@ struct Restoration: Sendable {
         // Reachability is left out, because URIs that were set after the port lead to the gaining carrier's service.
         guard isOwnersLogIn, operation == .updateNumber, next.provenance.role == .subscriber, let former else { return }
         needsLaterVersions = true
-        if next.cnam != former.cnam { record.cnam = next.cnam }
+        // The subscriber's update may be the first version to store the port, together with the port's caller name.
+        let isPortsName = former.port?.isOpen == true && next.port?.didSetCallerName == true
+        if next.cnam != former.cnam, !isPortsName { record.cnam = next.cnam }
         if next.collect != former.collect { record.collect = next.collect }
     }
 }

@@ -143,6 +143,7 @@ public struct Tenures: Sendable {
                 record.provenance.operation != .mergeCarriers
             else { return false }
             due.move(to: .completed, at: due.dueAt, by: nil)
+            due.routing = .none
             port = due
         }
         guard let id = CompletedPort(port), !isVacant else { return false }

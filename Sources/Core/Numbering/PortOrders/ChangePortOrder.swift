@@ -62,12 +62,7 @@ public struct ChangePortOrder: Sendable {
             if let refusal = context.mismatch(with: version, of: order.provenance) {
                 throw refusal
             }
-            guard order.state != .moving else {
-                throw .portTooLate(since: order.closesAt)
-            }
-            guard order.state.isOpen else {
-                throw .portState(order.state.portState)
-            }
+            try order.refuseIfClosed()
             let time = max(context.now, order.updatedAt)
             try apply(to: &order, at: time, by: party)
             if let remarks, party != .subscriber {

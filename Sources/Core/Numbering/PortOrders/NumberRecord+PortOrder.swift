@@ -18,7 +18,7 @@ extension NumberRecord {
         case .waits: break
         case .moves(let time):
             guard time <= now else { break }
-            record = withCarriers(of: order)
+            record = withTerms(of: order)
             record.completePort(at: time, by: nil)
         case .left(let removal):
             record.port?.move(
@@ -64,22 +64,23 @@ extension NumberRecord {
         return record
     }
 
-    /// Returns the record with the order's progress and CSR details. The result is only for display and must never be
-    /// stored, because only the order stores the details.
+    /// Returns the record with the order's progress, routing and CSR details. The result is only for display and must
+    /// never be stored, because only the order stores the routing and the details.
     public func showing(_ order: PortOrderRecord) -> NumberRecord {
         guard boundOrder == order.id else {
             return self
         }
-        var record = following(order).withCarriers(of: order)
+        var record = following(order).withTerms(of: order)
         record.port?.details = order.details
         return record
     }
 
-    /// A merger may have changed a carrier in only one of the two records so far.
-    private func withCarriers(of order: PortOrderRecord) -> NumberRecord {
+    /// Copies the order's carriers and routing. A merger may have changed a carrier in only one of the two records so far.
+    private func withTerms(of order: PortOrderRecord) -> NumberRecord {
         var record = self
         record.port?.gaining = order.gaining
         record.port?.losing = order.losing
+        record.port?.routing = order.routing.routing(of: number)
         return record
     }
 

@@ -20,6 +20,9 @@ public struct PlacePortOrder: Sendable {
     public var remarks: String?
     /// The earlier order that this order corrects, if any.
     public var corrects: Identifier?
+    public var routing = PortOrderRouting.Changes.none
+    /// The routing that `routing` is applied to, which comes from the order that this order corrects.
+    public var inheritedRouting = PortOrderRouting.none
     /// The verified PIN, or `nil` if the order needs the losing carrier's approval.
     public var pin: PortOrderPIN?
     /// Whether the order is for all numbers that the PIN covers, instead of a list of numbers that the caller provided.
@@ -65,6 +68,9 @@ public struct PlacePortOrder: Sendable {
         if let refusal = refusal(at: context.now) {
             return .refuse(refusal)
         }
+        if let refusal = routing.refusal(for: context.caller, gaining: gaining, contains: numbers.isSortedAndContains) {
+            return .refuse(refusal)
+        }
         guard current == nil else {
             return .refuse(.exists)
         }
@@ -86,6 +92,7 @@ public struct PlacePortOrder: Sendable {
         order.remarks = remarks
         order.corrects = corrects
         order.pin = pin
+        order.routing = routing.applied(to: inheritedRouting, of: numbers)
         for (obstacle, numbers) in unportable.sorted(by: { $0.key < $1.key }) {
             order.remove(
                 .sortedOnce(numbers),
@@ -126,6 +133,7 @@ public struct PlacePortOrder: Sendable {
         }
         details.combine(into: &digest)
         if let corrects { digest.combine(corrects.uuid) }
+        routing.combine(into: &digest)
         // Omit the PIN from the request digest, which would otherwise leak information about the PIN. Also omit the
         // list of numbers that the PIN covers, because that list shrinks with each port.
         if pin != nil { digest.combine("PIN") }

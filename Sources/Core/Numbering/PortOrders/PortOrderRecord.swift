@@ -23,6 +23,9 @@ public struct PortOrderRecord: RegistryRecord {
     public var reference: String?
     /// The data for customer service record (CSR) validation by the losing carrier.
     public var details: PortDetails
+    /// What the numbers get at the instant of the port. A completed order keeps it, because a node can learn of the
+    /// completion before it has the numbers' new versions.
+    public var routing = PortOrderRouting.none
     /// The gaining carrier's remarks. `answer` holds the losing carrier's remarks.
     public var remarks: String?
     public var answer: String?
@@ -143,6 +146,12 @@ public struct PortOrderRecord: RegistryRecord {
     }
 
     // MARK: - User actions
+
+    /// Throws unless the order can still be changed.
+    func refuseIfClosed() throws(Refusal) {
+        guard state != .moving else { throw .portTooLate(since: closesAt) }
+        guard state.isOpen else { throw .portState(state.portState) }
+    }
 
     /// Records the losing carrier's approval of the given numbers, which must be in `asked`.
     mutating func agree(to numbers: [TelephoneNumber], at time: Timestamp, by party: PortParty?) {

@@ -11,12 +11,18 @@ extension [TelephoneNumber] {
     }
 
     public func isSortedAndContains(_ number: TelephoneNumber) -> Bool {
+        let count = sortedCount(through: number)
+        return count > 0 && self[count - 1] == number
+    }
+
+    /// Returns how many of the numbers are not greater than `number`.
+    func sortedCount(through number: TelephoneNumber) -> Int {
         var (low, high) = (0, count)
         while low < high {
             let middle = (low + high) / 2
-            if self[middle].value < number.value { low = middle + 1 } else { high = middle }
+            if self[middle].value <= number.value { low = middle + 1 } else { high = middle }
         }
-        return low < count && self[low] == number
+        return low
     }
 
     func merged(with others: [TelephoneNumber]) -> [TelephoneNumber] {

@@ -51,6 +51,9 @@ public struct ReverseNumber: Sendable {
         if former.ocn != port.losing {
             // The losing carrier got the number in the very version that ported it away, so it had stored nothing yet.
             record.undergo(.port)
+            if let earlier = former.port, earlier.isOpen, earlier.gaining == port.losing {
+                record.take(earlier.routing, of: earlier.gaining)
+            }
             record.portedFrom = former.ocn
         }
         record.ocn = losingRecord?.ocn ?? port.losing

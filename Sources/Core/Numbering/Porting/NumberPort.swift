@@ -47,6 +47,11 @@ public struct NumberPort: Hashable, Sendable {
     public var isDismissed = false
     /// Whether the port was requested as a simple port, which decides its due date when it is resubmitted.
     public var isSimple = true
+    /// What the number gets at the instant of the port, which then forgets it. For a port that is part of a port order,
+    /// only the order stores it. Output must use `routing(for:)`.
+    public var routing = PortRouting.none
+    /// Whether the port gave the number its caller name, so that a reversal doesn't take it for the subscriber's choice.
+    public var didSetCallerName = false
 
     public init(
         state: PortState,

@@ -43,12 +43,15 @@ extension NumberRecord {
         }
     }
 
-    /// Moves the number to the gaining carrier of its port. An intermediate number becomes assigned (rule S6).
+    /// Moves the number to the gaining carrier of its port, with the port's routing. An intermediate number becomes
+    /// assigned (rule S6).
     mutating func completePort(at time: Timestamp, by party: PortParty?) {
         guard var moved = port else {
             return
         }
         undergo(.port)
+        moved.didSetCallerName = take(moved.routing, of: moved.gaining)
+        moved.routing = .none
         portedFrom = ocn
         ocn = moved.gaining
         if state == .intermediate { state = .assigned }

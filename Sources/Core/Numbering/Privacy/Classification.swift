@@ -58,7 +58,7 @@ extension PortOrderRecord: ClassifiedRecord {
         .portParties,
         [
             "id", "gaining", "losing", "state", "asked", "agreed", "removals", "placedAt", "respondBy", "dueAt",
-            "silence", "changedAt", "changedBy", "corrects", "isDismissed",
+            "silence", "changedAt", "changedBy", "corrects", "isDismissed", "routing",
         ]
     )
     public static let narrower = [
@@ -69,12 +69,21 @@ extension PortOrderRecord: ClassifiedRecord {
             $0.reference = nil
             $0.remarks = nil
             $0.answer = nil
-        }
+        },
+        NarrowerProperties<PortOrderRecord>(
+            PropertyClass(PortRouting.privateAccess, ["routing.reachability", "routing.cnam"])
+        ) {
+            $0.routing.updateValues { ($0.reachability, $0.cnam) = ([], nil) }
+        },
+        NarrowerProperties<PortOrderRecord>(PropertyClass(NumberProperty.customer.access, ["routing.customer"])) {
+            $0.routing.updateValues { $0.customer = nil }
+        },
     ]
     public static let secrets = ["pin", "reschedulings", "hasLooseEnds"]
 
     public func stake(of caller: Caller) -> Stake {
-        Stake(isPortCarrier: caller.isCarrier(gaining) || caller.isCarrier(losing))
+        let isGaining = caller.isCarrier(gaining)
+        return Stake(isCarrier: isGaining, isPortCarrier: isGaining || caller.isCarrier(losing))
     }
 
     /// Returns the port order as a subscriber or customer sees it, with only the numbers that belong to that caller.
@@ -85,6 +94,7 @@ extension PortOrderRecord: ClassifiedRecord {
     /// - Returns: A copy of the order that is only for output and must never be stored.
     public func visible(to caller: Caller, owning owned: [TelephoneNumber]) -> PortOrderRecord {
         var order = visible(to: caller)
+        order.routing = PortOrderRouting(common: order.routing.common, numbers: owned, own: order.routing.own)
         order.asked = asked.intersection(owned)
         order.agreed = agreed.intersection(owned)
         order.removals = removals.compactMap { removal in

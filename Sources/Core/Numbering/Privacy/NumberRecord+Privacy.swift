@@ -58,7 +58,20 @@ extension NumberPort {
         Self.detailsAccess.admits(caller, with: Stake(isPortCarrier: caller.map(isBetweenCarriers) ?? false))
     }
 
+    /// Returns the part of `routing` that a caller who can see the port can also see.
+    public func routing(for caller: Caller?) -> PortRouting {
+        let stake = Stake(isCarrier: caller?.isCarrier(gaining) ?? false)
+        var shown = PortRouting.privateAccess.admits(caller, with: stake) ? routing : routing.publicFacts
+        if !NumberProperty.customer.access.admits(caller, with: stake) { shown.customer = nil }
+        return shown
+    }
+
     fileprivate func isBetweenCarriers(including caller: Caller) -> Bool {
         caller.isCarrier(gaining) || caller.isCarrier(losing)
     }
+}
+
+extension PortRouting {
+    /// Who can see the SIP addresses and the caller name before the port. They belong to the gaining carrier.
+    public static let privateAccess = FieldAccess.managed
 }

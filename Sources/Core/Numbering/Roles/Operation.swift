@@ -15,7 +15,7 @@ public enum Operation: String, CaseIterable, Sendable {
     case setAdministrative
     case quarantineNumber
     case takeOverNumber
-    /// Sets the LRN of a carrier or one of its blocks.
+    /// Sets the LRN of a carrier or one of its blocks. The history also shows it for a change to a port's routing.
     case setRouting
     /// Manages the certificates that a carrier signs calls with.
     case manageCertificates

@@ -16,6 +16,9 @@ extension API {
         public let silence = Member("silence", nullableChoice: PortSilence.self)
         public let reference = Member("reference", nullable: .text)
         public let details = ServiceRecord()
+        public let routing = Member(
+            "routing", optional: .object(PlannedRouting.self), "What the numbers get at the instant of the port."
+        )
         public let remarks = Member("remarks", nullable: .text)
         public let answer = Member("answer", nullable: .text)
         public let corrects = Member("corrects", nullable: .text, "The ID of the order that this order corrects.")
@@ -50,6 +53,9 @@ extension API {
         )
         public let cause = Member("cause", nullableChoice: PortCause.self)
         public let obstacles = Member("obstacles", .list(.object(PortObstacle.self)))
+        public let routing = Member(
+            "routing", optional: .object(PlannedRouting.self), "The number's own values, which override the order's."
+        )
         public let reversed = Member(
             "reversed", optional: .boolean,
             "True if the number was ported and then reversed. Its state stays `completed`."
@@ -72,6 +78,9 @@ extension API {
         )
         public let dueAt = Member("dueAt", .time)
         public let details = ServiceRecordDraft()
+        public let routing = Member.portRouting
+        public let numberRouting = Member.numberRouting
+        public let replaceRouting = Member.replaceRouting
         public let remarks = Member("remarks", optional: .line(atMost: PortOrderStep.remarksLength))
         public let reference = Member("reference", optional: .line(atMost: referenceLength))
         public let pin = Member(
@@ -85,7 +94,7 @@ extension API {
             "corrects", optional: .text,
             """
             The ID of an earlier order whose rejected, expired or stopped numbers this order requests again. The \
-            numbers, the reference and the CSR details default to those of the earlier order.
+            numbers, the reference, the CSR details and the routing default to those of the earlier order.
             """
         )
         public let dryRun = Member("dryRun", .boolean, default: false, "Check portability without placing the order.")

@@ -13,6 +13,7 @@ public struct PortOrderEndpoints: EndpointGroup {
     public let reject: Step<API.PortOrderRejection> = step("reject", "Reject numbers in a port order (losing carrier)")
     public let cancel: Step<API.PortOrderStep> = step("cancel", "Cancel numbers in a port order (gaining carrier)")
     public let reschedule: Step<API.PortOrderDueDate> = step("move", "Reschedule a port order")
+    public let setRouting: Step<API.PortOrderRoutingDraft> = step("routing", "Change a port order's routing")
 
     /// An endpoint that changes a port order.
     public typealias Step<Input: APIShape> = Endpoint<String, Input, API.PortOrderStatus>

@@ -50,6 +50,7 @@ extension API {
         public let ocn = Member.gainingCarrier
         public let simple = Member.simplePort
         public let details = ServiceRecordDraft()
+        public let routing = Member.portRouting
     }
 
     /// A request for several independent ports.
@@ -67,11 +68,13 @@ extension API {
         public static let shape = Shape(Self())
         public let number = Member("number", .numberInput)
         public let pin = Member("pin", optional: .text(0...PINText.maximumBytes))
+        public let routing = Member.portRouting
     }
 
     public struct HandOver: RequestBody {
         public static let shape = Shape(Self())
         public let ocn = Member("ocn", .ocn, "The gaining carrier.")
+        public let routing = Member.portRouting
     }
 
     public struct PortApproval: RequestBody {
@@ -95,6 +98,7 @@ extension API {
     public struct PortResubmission: RequestBody {
         public static let shape = Shape(Self())
         public let details = ServiceRecordDraft()
+        public let routing = Member.portRouting
     }
 }
 

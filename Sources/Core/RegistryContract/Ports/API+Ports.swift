@@ -20,6 +20,9 @@ extension API {
         public let routingNumber = Member(
             "routingNumber", nullable: .text, "The gaining carrier's LRN at the time of the port request."
         )
+        public let routing = Member(
+            "routing", optional: .object(PlannedRouting.self), "What the number gets at the instant of the port."
+        )
         public let order = Member("order", nullable: .text, "The port order that the port belongs to.")
         public let orderReference = Member(
             "orderReference", optional: .text, "The order's reference. Only the two carriers and administrators see it."

@@ -24,12 +24,13 @@ public struct PortEndpoints: EndpointGroup {
     public let cancel: Step<API.Nothing> = step("cancel", "Cancel a port, or stop it as the subscriber")
     public let restore: Step<API.Nothing> = step("restore", "Restore a canceled port")
     public let resubmit: Step<API.PortResubmission> = step("resubmit", "Resubmit a port after a rejection or conflict")
+    public let setRouting: Step<API.PortRoutingDraft> = step("routing", "Change a pending port's routing")
     public let list = Endpoint<Void, API.PortQuery, API.Page<API.Number>>(.get, "/v1/ports", "List a carrier's ports")
     public let createMany = Endpoint<Void, API.PortBatch, API.PortReport>(
         .post, "/v1/ports", "Port several numbers", problems: [.number, .rule, .ocnUnknown]
     )
 
-    /// An endpoint that changes the state of a number's port.
+    /// An endpoint that changes a number's port.
     public typealias Step<Input: APIShape> = Endpoint<String, Input, API.PortStatus>
 
     private static func step<Input>(_ verb: String, _ summary: String) -> Step<Input> {

@@ -26,6 +26,7 @@ extension Model<API.PortOrderSummary> {
                 $0.authorizedOn = order.details.authorizedOn
                 $0.documentsURL = order.details.documentsURL
             }
+            $0.routing = Model<API.PlannedRouting>(order.routing.common)
             $0.remarks = order.remarks
             $0.answer = order.answer
             $0.corrects = order.corrects?.uuid
@@ -47,10 +48,12 @@ extension Model<API.PortOrderStatus> {
     init(_ order: PortOrderRecord, _ zone: CivilZone) {
         let remaining = order.numbers.map { number in
             let isAgreed = order.state == .requested && order.agreed.isSortedAndContains(number)
-            return Self.item(number.description, isAgreed ? "approved" : order.state.rawValue)
+            return Self.item(number, isAgreed ? "approved" : order.state.rawValue, order.routing)
         }
         let removed = order.removals.flatMap { removal in
-            removal.numbers.map { Self.item($0.description, removal.state.rawValue, removal.cause, removal.problems) }
+            removal.numbers.map {
+                Self.item($0, removal.state.rawValue, order.routing, removal.cause, removal.problems)
+            }
         }
         self.init {
             $0.order = .init(summarizing: order, zone)
@@ -62,7 +65,7 @@ extension Model<API.PortOrderStatus> {
     init(_ report: PortOrderReport, unread: [(text: String, problem: Problem)], dueAt: Timestamp, _ zone: CivilZone) {
         let checked = report.numbers.map { number in
             let problems = (report.obstacles[number] ?? []).map { Problem(refused: $0) }
-            return Self.item(number.description, problems.isEmpty ? "portable" : "obstructed", nil, problems)
+            return Self.item(number, problems.isEmpty ? "portable" : "obstructed", report.routing, nil, problems)
         }
         self.init {
             $0.order = .init {
@@ -71,16 +74,29 @@ extension Model<API.PortOrderStatus> {
                 $0.losing = report.losing
                 $0.dueAt = dueAt
                 $0.dueAtLocal = zone.clock(dueAt)
+                $0.routing = Model<API.PlannedRouting>(report.routing.common)
             }
             $0.numbers = unread.map { Self.item($0.text, "obstructed", nil, [$0.problem]) } + checked
         }
     }
 
     private static func item(
-        _ number: String,
+        _ number: TelephoneNumber,
         _ state: String,
+        _ routing: PortOrderRouting,
         _ cause: PortCause? = nil,
         _ problems: [Problem] = []
+    ) -> Model<API.PortOrderNumber> {
+        var item = item(number.description, state, cause, problems)
+        if let own = Model<API.PlannedRouting>(routing.own(of: number)) { item.routing = own }
+        return item
+    }
+
+    private static func item(
+        _ number: String,
+        _ state: String,
+        _ cause: PortCause?,
+        _ problems: [Problem]
     ) -> Model<API.PortOrderNumber> {
         .init {
             $0.number = number

@@ -17,6 +17,7 @@ struct PortOrderController: Controller {
             Route(api.place, place), Route(api.list, list), Route(api.show, show),
             route(api.approve) { (.approve, $0) }, route(api.reject) { (.reject($0.cause), $0.step) },
             route(api.cancel) { (.cancel, $0) }, route(api.reschedule) { (.move(to: $0.dueAt), $0.step) },
+            Route(api.setRouting, setRouting),
         ]
     }
 
@@ -32,6 +33,15 @@ struct PortOrderController: Controller {
             let answer = await portOrders.change(id, step, numbers: numbers, remarks: remarks, command)
             return try Reply(answer, to: call, status)
         }
+    }
+
+    private func setRouting(
+        _ call: APIRequest,
+        _ body: Model<API.PortOrderRoutingDraft>
+    ) async throws(Problem) -> Status {
+        let (id, command) = (try Self.id(call), try call.command())
+        let changes = try PortOrderRouting.Changes(body, configuration)
+        return try Reply(await portOrders.setRouting(of: id, changes, command), to: call, status)
     }
 
     private func place(_ call: APIRequest, _ body: Model<API.PortOrderRequest>) async throws(Problem) -> Status {
@@ -50,6 +60,7 @@ struct PortOrderController: Controller {
             throw .field("numbers", "is required unless a PIN is given")
         }
         var unread: [(text: String, problem: Problem)] = []
+        var invalid: Set<String> = []
         if let texts {
             var numbers: [TelephoneNumber] = []
             for text in try configuration.expanded(texts, limit: PortOrderRecord.maximumCount) {
@@ -57,11 +68,13 @@ struct PortOrderController: Controller {
                     numbers.append(try configuration.number(text))
                 } catch {
                     unread.append((FieldError(field: "", value: text, rule: "").value, error))
+                    invalid.insert(text)
                 }
             }
             if numbers.isEmpty, let first = unread.first { throw first.problem }
             draft.numbers = numbers
         }
+        draft.routing = try PortOrderRouting.Changes(.init(unchecked: body.json), skipping: invalid, configuration)
         draft = try await portOrders.completing(draft, command).get(command.id)
         // An invalid phone number prevents the order from being placed, just as a number that is not portable does.
         let isTried = body.dryRun || !unread.isEmpty && !draft.leavesOut

@@ -18,7 +18,7 @@ struct PortController: Controller {
             route(api.reject, remarks: { $0.remarks }) { .reject($0.cause) },
             route(api.dispute, remarks: { $0.remarks }) { .dispute($0.cause) },
             route(api.cancel) { _ in .cancel },
-            route(api.restore) { _ in .restore }, Route(api.resubmit, resubmit),
+            route(api.restore) { _ in .restore }, Route(api.resubmit, resubmit), Route(api.setRouting, setRouting),
         ]
     }
 
@@ -62,21 +62,38 @@ struct PortController: Controller {
     private func create(_ call: APIRequest, _ body: Model<API.PortRequest>) async throws(Problem) -> Status {
         let (number, command) = (try call.number(), try call.command())
         let (details, pin) = (try PortDetails(body.details), try body.pin.map(PINText.init(asked:)))
-        return try reply(
-            await ports.request(of: number, to: body.ocn, pin: pin, isSimple: body.simple, details: details, command),
-            to: call
+        let answer = await ports.request(
+            of: number,
+            to: body.ocn,
+            pin: pin,
+            isSimple: body.simple,
+            details: details,
+            routing: try PortRouting.Changes(body.routing),
+            command
         )
+        return try reply(answer, to: call)
     }
 
     private func handOver(_ call: APIRequest, _ body: Model<API.HandOver>) async throws(Problem) -> Status {
-        try reply(await ports.handOver(try call.number(), to: body.ocn, try call.command()), to: call)
+        let (number, command) = (try call.number(), try call.command())
+        let routing = try PortRouting.Changes(body.routing)
+        return try reply(await ports.handOver(number, to: body.ocn, routing: routing, command), to: call)
     }
 
     private func resubmit(_ call: APIRequest, _ body: Model<API.PortResubmission>) async throws(Problem) -> Status {
         let (number, command) = (try call.number(), try call.command())
         let details = try PortDetails(body.details)
         let corrected = details == .none ? nil : details
-        return try reply(await ports.move(of: number, .resubmit, details: corrected, command), to: call)
+        let routing = try PortRouting.Changes(body.routing)
+        return try reply(
+            await ports.move(of: number, .resubmit, details: corrected, routing: routing, command),
+            to: call
+        )
+    }
+
+    private func setRouting(_ call: APIRequest, _ body: Model<API.PortRoutingDraft>) async throws(Problem) -> Status {
+        let (number, command) = (try call.number(), try call.command())
+        return try reply(await ports.setRouting(of: number, try PortRouting.Changes(body), command), to: call)
     }
 
     // MARK: - Responses

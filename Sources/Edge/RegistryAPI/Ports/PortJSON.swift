@@ -7,7 +7,8 @@ extension JSONWriter {
     /// Writes a port. The caller must already be authorized to see it.
     ///
     /// `routingNumber` is the gaining carrier's LRN at the time of the request. The subscriber's CSR details are
-    /// included only if `reader` is one of the two carriers or an administrator.
+    /// included only if `reader` is one of the two carriers or an administrator. Without a `reader`, the port's
+    /// routing is reduced to its LRN.
     mutating func port(_ port: NumberPort, routingNumber: TelephoneNumber?, orderReference: String?, reader: Caller?) {
         beginObject()
         member("state", port.state.rawValue)
@@ -24,6 +25,11 @@ extension JSONWriter {
         member("changedAt", port.changedAt)
         member("changedBy", port.changedBy?.rawValue)
         member("routingNumber", routingNumber?.description)
+        // An order's routing is not part of the number's version, so a mirror of the change feed could not follow it.
+        if reader != nil || port.order == nil, let routing = Model<API.PlannedRouting>(port.routing(for: reader)) {
+            name("routing")
+            value(routing.json)
+        }
         member("order", port.order?.uuid)
         if let orderReference { member("orderReference", orderReference) }
         member("formerCause", port.formerCause?.rawValue)

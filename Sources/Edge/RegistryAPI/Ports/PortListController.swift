@@ -40,7 +40,9 @@ struct PortListController: Controller {
         _ call: APIRequest,
         _ body: Model<API.PortBatch>
     ) async throws(Problem) -> Reply<API.PortReport> {
-        let items = body.ports.map { PortBatch.Item(number: $0.number, pin: $0.pin) }
+        let items = try body.ports.map { (port) throws(Problem) in
+            PortBatch.Item(number: port.number, pin: port.pin, routing: try PortRouting.Changes(port.routing))
+        }
         let results = await PortBatch(ports: ports, configuration: configuration)
             .run(items, to: body.ocn, isSimple: body.simple, try call.command()).map(Self.model)
         return Reply {

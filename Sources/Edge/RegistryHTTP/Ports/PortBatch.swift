@@ -13,14 +13,16 @@ package struct PortBatch: Sendable {
         self.configuration = configuration
     }
 
-    /// A number as entered, with its optional PIN.
+    /// A number as entered, with its optional PIN and routing.
     package struct Item: Sendable {
         package let number: String
         package let pin: String?
+        package let routing: PortRouting.Changes
 
-        package init(number: String, pin: String?) {
+        package init(number: String, pin: String?, routing: PortRouting.Changes = .none) {
             self.number = number
             self.pin = pin
+            self.routing = routing
         }
     }
 
@@ -79,6 +81,7 @@ package struct PortBatch: Sendable {
                         pin: pin,
                         isSimple: isSimple,
                         details: details,
+                        routing: item.routing,
                         request
                     )
                     return (index, Self.result(number, answer, request))

@@ -1,0 +1,183 @@
+/// The routing of a port order: one for the whole order, and numbers' own values that override it field by field.
+///
+/// It must fit into the order's record, so each field is a column that stores only where its value changes. That works
+/// because no number ever joins an order. The result for a number that was never in the order is meaningless.
+public struct PortOrderRouting: Hashable, Sendable {
+    /// The numbers' own values of one field.
+    public struct Column: Hashable, Sendable {
+        /// The first number of each run of numbers with the same value, in ascending order.
+        public let starts: [TelephoneNumber]
+        /// For each run, the position of its value in `values` counted from 1, or 0 if the run has no value.
+        public let choices: [UInt16]
+        /// The distinct values, each with only the column's field.
+        public fileprivate(set) var values: [PortRouting]
+
+        /// Returns `nil` unless every run has a choice, and every choice a value.
+        public init?(starts: [TelephoneNumber], choices: [UInt16], values: [PortRouting]) {
+            guard !starts.isEmpty, starts.count == choices.count, choices.allSatisfy({ $0 <= values.count }) else {
+                return nil
+            }
+            self.starts = starts
+            self.choices = choices
+            self.values = values
+        }
+
+        /// Returns `nil` if no number has a value. `rows` has one entry for each of `numbers`.
+        fileprivate init?(_ numbers: [TelephoneNumber], _ rows: [PortRouting]) {
+            var (starts, choices, values) = ([TelephoneNumber](), [UInt16](), [PortRouting]())
+            var known: [PortRouting: UInt16] = [.none: 0]
+            var last = PortRouting.none
+            for (number, value) in zip(numbers, rows) where value != last {
+                if known[value] == nil {
+                    values.append(value)
+                    known[value] = UInt16(values.count)
+                }
+                starts.append(number)
+                choices.append(known[value] ?? 0)
+                last = value
+            }
+            self.init(starts: starts, choices: choices, values: values)
+        }
+
+        fileprivate func value(of number: TelephoneNumber) -> PortRouting {
+            let runs = starts.sortedCount(through: number)
+            return runs == 0 || choices[runs - 1] == 0 ? .none : values[Int(choices[runs - 1]) - 1]
+        }
+    }
+
+    /// The routing of the whole order.
+    public var common: PortRouting
+    public private(set) var columns: [Column]
+
+    public static let none = PortOrderRouting()
+
+    public init(common: PortRouting = .none, columns: [Column] = []) {
+        self.common = common
+        self.columns = columns
+    }
+
+    /// `numbers` are all of the order's numbers in ascending order, and `own` returns a number's own values.
+    public init(common: PortRouting, numbers: [TelephoneNumber], own: (TelephoneNumber) -> PortRouting) {
+        let rows = numbers.map { own($0).replacingInURIs(Self.digits(of: $0), with: Self.digitsMark) }
+        let fields: [(PortRouting) -> PortRouting] = [
+            { PortRouting(routingNumber: $0.routingNumber) }, { PortRouting(reachability: $0.reachability) },
+            { PortRouting(cnam: $0.cnam) }, { PortRouting(customer: $0.customer) },
+        ]
+        self.init(common: common, columns: fields.compactMap { Column(numbers, rows.map($0)) })
+    }
+
+    /// Returns the routing that one of the order's numbers gets.
+    public func routing(of number: TelephoneNumber) -> PortRouting { own(of: number).completed(from: common) }
+
+    /// Returns the values that were given for one of the order's numbers alone.
+    public func own(of number: TelephoneNumber) -> PortRouting {
+        guard !columns.isEmpty else { return .none }
+        return columns.reduce(PortRouting.none) { $0.completed(from: $1.value(of: number)) }
+            .replacingInURIs(Self.digitsMark, with: Self.digits(of: number))
+    }
+
+    /// Every customer that is named, even if only for numbers that have left the order.
+    public var customers: Set<CustomerID> { Set(([common] + columns.flatMap(\.values)).compactMap(\.customer)) }
+
+    /// Changes every stored value, and drops the columns that are left without any.
+    public mutating func updateValues(_ change: (inout PortRouting) -> Void) {
+        change(&common)
+        for column in columns.indices {
+            for value in columns[column].values.indices { change(&columns[column].values[value]) }
+        }
+        columns.removeAll { $0.values.allSatisfy { $0 == .none } }
+    }
+
+    /// In a column, this stands for the number's digits, so that addresses such as `sip:+12125550123@sbc.example.net`
+    /// are stored once. A URI can't contain the character.
+    private static let digitsMark = Array("|".utf8)
+
+    /// The last ten digits are part of both the national and the international form.
+    private static func digits(of number: TelephoneNumber) -> [UInt8] { Array(number.digits.utf8.suffix(10)) }
+}
+
+extension PortOrderRouting {
+    /// Edits to an order's routing.
+    public struct Changes: Hashable, Sendable {
+        /// The edits to the routing of the whole order.
+        public var common: PortRouting.Changes
+        /// The edits to numbers' own values. A number whose field is cleared gets the order's value again.
+        public var numbers: [TelephoneNumber: PortRouting.Changes]
+        /// Whether all earlier routing is discarded first.
+        public var replacesAll: Bool
+
+        public static let none = Changes()
+
+        public init(
+            common: PortRouting.Changes = .none,
+            numbers: [TelephoneNumber: PortRouting.Changes] = [:],
+            replacesAll: Bool = false
+        ) {
+            self.common = common
+            self.numbers = numbers
+            self.replacesAll = replacesAll
+        }
+
+        /// Returns the reason that the caller can't make these changes to an order of the numbers that `contains`.
+        func refusal(for caller: Caller, gaining: OCN, contains: (TelephoneNumber) -> Bool) -> Refusal? {
+            if let stranger = numbers.keys.filter({ !contains($0) }).min() {
+                let rule = "must name only numbers of the port order"
+                return .field(FieldError(field: "numberRouting", value: "\(stranger)", rule: rule))
+            }
+            return ([common] + numbers.values).lazy.compactMap { $0.refusal(for: caller, gaining: gaining) }.first
+        }
+
+        /// `all` are all of the order's numbers, in ascending order.
+        func applied(to former: PortOrderRouting, of all: [TelephoneNumber]) -> PortOrderRouting {
+            let former = replacesAll ? .none : former
+            let common = common.applied(to: former.common)
+            guard !numbers.isEmpty else { return PortOrderRouting(common: common, columns: former.columns) }
+            return PortOrderRouting(common: common, numbers: all) {
+                (numbers[$0] ?? .none).applied(to: former.own(of: $0))
+            }
+        }
+
+        /// Adds the edits to a request's digest. A request without edits has the same digest as in older releases.
+        func combine(into digest: inout RequestDigest) {
+            common.combine(into: &digest)
+            if replacesAll { digest.combine("replace") }
+            for number in [TelephoneNumber].sortedOnce(numbers.keys) {
+                digest.combine(number.digits)
+                numbers[number]?.combine(into: &digest)
+            }
+        }
+    }
+}
+
+extension PortOrderRecord {
+    /// The numbers that are or were in the order, in ascending order.
+    var allNumbers: [TelephoneNumber] { numbers.merged(with: .sortedOnce(removals.flatMap(\.numbers))) }
+
+    /// Returns the routing that an order of `numbers` starts from if it corrects this one.
+    public func routing(forCorrecting numbers: [TelephoneNumber]) -> PortOrderRouting {
+        guard !routing.columns.isEmpty else { return routing }
+        let known = allNumbers
+        return PortOrderRouting(common: routing.common, numbers: numbers) {
+            known.isSortedAndContains($0) ? routing.own(of: $0) : .none
+        }
+    }
+}
+
+extension PortRouting {
+    fileprivate func replacingInURIs(_ old: @autoclosure () -> [UInt8], with new: @autoclosure () -> [UInt8]) -> Self {
+        guard !reachability.isEmpty else { return self }
+        let (old, new) = (old(), new())
+        var routing = self
+        for index in reachability.indices {
+            var bytes: [UInt8] = []
+            var rest = Array(reachability[index].uri.utf8)[...]
+            while let first = rest.first {
+                let isMatch = first == old.first && rest.starts(with: old)
+                if isMatch { bytes += new } else { bytes.append(first) }
+                rest = rest.dropFirst(isMatch ? old.count : 1)
+            }
+            routing.reachability[index].uri = String(decoding: bytes, as: UTF8.self)
+        }
+        return routing
+    }
+}

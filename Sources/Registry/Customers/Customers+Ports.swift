@@ -1,0 +1,66 @@
+import Numbering
+import Wire
+
+/// The customers that the routing of ports names.
+extension Customers {
+    /// A pending port that gives a customer numbers.
+    enum PortIn {
+        case single(NumberRecord)
+        case order(PortOrderRecord)
+    }
+
+    /// Whether the local replica has a pending port-in for the customer that satisfies `isWanted`.
+    func hasPortIn(_ id: CustomerID, where isWanted: (PortIn) -> Bool = { _ in true }) async -> Bool {
+        let prefix = RegistryIndex.routedPorts(for: id)
+        for await rows in records.registers.indexPages(prefix: prefix) {
+            if rows.contains(where: { portIn(of: id, $0.dropFirst(prefix.count)).map(isWanted) ?? false }) {
+                return true
+            }
+        }
+        return false
+    }
+
+    private func portIn(of id: CustomerID, _ subject: ArraySlice<UInt8>) -> PortIn? {
+        guard let orderID = Identifier(base32: String(decoding: subject, as: UTF8.self)) else {
+            guard let number = TelephoneNumber(utf8: subject),
+                let record = records.local(RegisterKeys.key(number), as: NumberRecord.self)?.record,
+                let port = record.port, port.isOpen, port.routing.customer == id
+            else { return nil }
+            return .single(record)
+        }
+        guard let order = records.local(RegisterKeys.key(portOrder: orderID), as: PortOrderRecord.self)?.record,
+            order.state.isOpen, order.numbers.contains(where: { order.routing.routing(of: $0).customer == id })
+        else { return nil }
+        return .order(order)
+    }
+
+    /// Returns the customers that were removed while a failed port waited to be tried again.
+    func removed(among ids: Set<CustomerID>) -> Set<CustomerID> {
+        // A lagging node keeps a customer that was just removed, as it does in an update.
+        ids.filter { local($0)?.record.isRemoved == true }
+    }
+
+    /// Resolves the customers that routing changes name. A name that the caller may not look up, or that belongs to
+    /// another carrier, stays as it is, and the command refuses it.
+    func naming(
+        _ changes: PortOrderRouting.Changes,
+        at gaining: OCN,
+        for caller: Caller
+    ) async throws(FieldError) -> PortOrderRouting.Changes {
+        guard caller.mayRoutePort(to: gaining) else { return changes }
+        var ids: [CustomerName: CustomerID] = [:]
+        for case let name? in ([changes.common] + changes.numbers.values).map(\.changes.customer)
+        where ids[name] == nil {
+            if case .id(let id) = name, id.ocn != gaining { continue }
+            ids[name] = try await id(of: name, at: gaining, for: caller)
+        }
+        guard !ids.isEmpty else { return changes }
+        func named(_ edits: PortRouting.Changes) -> PortRouting.Changes {
+            edits.changes.customer.flatMap { ids[$0] }.map { edits.naming($0) } ?? edits
+        }
+        var changes = changes
+        changes.common = named(changes.common)
+        changes.numbers = changes.numbers.mapValues(named)
+        return changes
+    }
+}

@@ -1,0 +1,101 @@
+import Numbering
+import Replication
+import Wire
+
+/// Changes the routing that numbers get at the instant of their port.
+extension Ports {
+    /// Changes the routing of a number's pending port. If the port is part of an order, this changes the number's own
+    /// values in the order.
+    public func setRouting(
+        of number: TelephoneNumber,
+        _ changes: PortRouting.Changes,
+        _ request: RegistryRequest
+    ) async -> Answer<Versioned<NumberRecord>> {
+        let present = await numbers.held(number)
+        guard case .done(let entry, _) = present else { return present }
+        if let order = entry.record.boundOrder {
+            return await throughOrder(number, request) {
+                await self.setRouting(ofOrder: order, .init(numbers: [number: changes]), $0)
+            }
+        }
+        return await prepared(changes, of: number, to: entry.record.port?.gaining, request).flatMap { changes in
+            let set = SetPortRouting.OfNumber(context: records.context(request), changes: changes)
+            return await records.run(RegisterKeys.key(number), set.decide)
+        }
+    }
+
+    /// Whether the caller could change the routing of a port that was just read.
+    public func allowsRouting(of entry: Versioned<NumberRecord>, caller: Caller) -> Bool {
+        let refusal = records.refusal(for: caller, on: entry) {
+            SetPortRouting.OfNumber(context: records.context($0), changes: .none).decide
+        }
+        guard case .portOrdered(let id) = refusal else { return refusal == nil }
+        return orderBook.localPortOrder(id).map { records.now < $0.closesAt } ?? false
+    }
+
+    func setRouting(
+        ofOrder id: Identifier,
+        _ changes: PortOrderRouting.Changes,
+        _ request: RegistryRequest
+    ) async -> Answer<Versioned<PortOrderRecord>> {
+        await PortOrderRecord.latest(id, in: records).flatMap { entry in
+            let isRetry = entry.record.requests.entry(for: request.id, of: Requester(request.caller)) != nil
+            return await prepared(changes, to: entry.record.gaining, isRetry: isRetry, request.caller)
+        }.flatMap { (changes: PortOrderRouting.Changes) in
+            let set = SetPortRouting.OfOrder(context: records.context(request), changes: changes)
+            let command = Command<PortOrderRecord>(key: RegisterKeys.key(portOrder: id)) { current, version in
+                let decision = set.decide(current: current, version: version)
+                guard case .write(let order) = decision else { return decision }
+                return order.refusalOfRouting(replacing: current?.routing ?? .none).map { .refuse($0) } ?? decision
+            }
+            return await records.run(command).map { $0.visible(to: request.caller) }
+        }
+    }
+
+    /// Returns changes that are ready for a command. `gaining` is `nil` if the number has no port.
+    func prepared(
+        _ changes: PortRouting.Changes,
+        of number: TelephoneNumber,
+        to gaining: OCN?,
+        _ request: RegistryRequest
+    ) async -> Answer<PortRouting.Changes> {
+        guard let gaining, !changes.isEmpty else { return .done(changes, isReplay: false) }
+        let isRetry = numbers.customers.isRetry(request, on: number)
+        return await prepared(.init(common: changes), to: gaining, isRetry: isRetry, request.caller).map(\.common)
+    }
+
+    /// Returns changes that are ready for a command. A retry gets its first response even if its customer is gone, so
+    /// its changes are passed on as they are.
+    func prepared(
+        _ changes: PortOrderRouting.Changes,
+        to gaining: OCN,
+        isRetry: Bool,
+        _ caller: Caller
+    ) async -> Answer<PortOrderRouting.Changes> {
+        guard changes != .none, !isRetry else { return .done(changes, isReplay: false) }
+        // The write would be refused too, but only after a PIN has been tried.
+        if let refusal = records.upgradeNeeded(for: .fourth) { return .rejected(refusal) }
+        do throws(FieldError) {
+            return .done(try await numbers.customers.naming(changes, at: gaining, for: caller), isReplay: false)
+        } catch {
+            return .rejected(.field(error))
+        }
+    }
+}
+
+extension PortOrderRecord {
+    /// The maximum size of a new order's record, which leaves room for later changes.
+    static let byteLimit = 48 << 10
+
+    /// Refuses a routing that makes the record too large, unless it takes no more room than `former` did.
+    func refusalOfRouting(replacing former: PortOrderRouting) -> Refusal? {
+        let size = content(over: nil).count
+        var before = self
+        before.routing = former
+        guard size > Self.byteLimit, size > before.content(over: nil).count else { return nil }
+        let rule =
+            "has too many different values for one order, which would take \((size + 1_023) >> 10) KiB and can have "
+            + "\(Self.byteLimit >> 10); split the numbers into several orders with the same due date"
+        return .field(FieldError(field: "numberRouting", value: "", rule: rule))
+    }
+}
