@@ -32,7 +32,8 @@ struct ClassificationTests {
         #expect(stored.removeValue(forKey: "NumberRecord") == Set(NumberProperty.allCases.map(\.rawValue)))
         #expect(Set(stored.keys) == Set(PrivacyTables.records.map(\.type)))
         for record in PrivacyTables.records {
-            let classified = record.classes.flatMap(\.names) + ["provenance", "requests"]
+            // A name with a period narrows a part of a property.
+            let classified = record.classes.flatMap(\.names).filter { !$0.contains(".") } + ["provenance", "requests"]
             #expect(classified.sorted() == stored[record.type]?.sorted(), "\(record.type)")
         }
     }

@@ -111,6 +111,26 @@ struct FeatureLevelTests {
         #expect(refusal(late) == nil)
     }
 
+    @Test("Routing waits for the fourth level, and keeps older members out while its port is pending")
+    func routing() async throws {
+        peers.connect(.third)
+        _ = await registry.numbers.allocate(number, to: RegistryFixture.verizon, changes: .none, request("a"))
+        let routing = try PortRouting.Changes(routingNumber: "+12127390000")
+        let ask = RegistryFixture.request("ask", core.telnyxCaller)
+        var draft = PortOrderDraft(numbers: [number], dueAt: core.clock.now.adding(days: 14))
+        draft.routing.common = routing
+        #expect(refusal(await registry.portOrders.check(draft, ask)) == refused)
+        #expect(refusal(await registry.ports.request(of: number, to: nil, pin: nil, routing: routing, ask)) == refused)
+        peers.connect(.fourth)
+        #expect(refusal(await registry.ports.request(of: number, to: nil, pin: nil, routing: routing, ask)) == nil)
+        #expect(await registry.nodes.featuresInUse().names == ["pending ports with routing"])
+        _ = await registry.ports.move(of: number, .cancel, request("cancel"))
+        #expect(await registry.nodes.featuresInUse().level == .second)
+        peers.connect(.third)
+        #expect(registry.records.upgradeNeeded(for: .fourth) == refused)
+        #expect(refusal(await registry.ports.move(of: number, .restore, request("restore"))) == refused)
+    }
+
     @Test("A key with default scopes gets those that every member can read, and none counts as withheld")
     func defaultScopes() async throws {
         peers.connect(.first)

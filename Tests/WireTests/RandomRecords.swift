@@ -197,7 +197,18 @@ extension Maker {
         )
         port.isDismissed = chance()
         port.isSimple = chance()
+        port.routing = portRouting()
+        port.didSetCallerName = chance()
         return port
+    }
+
+    private mutating func portRouting() -> PortRouting {
+        PortRouting(
+            routingNumber: optional { $0.number() },
+            reachability: array(atMost: 2) { $0.reachabilityEntry() },
+            cnam: optional { $0.text() },
+            customer: optional { CustomerID(ocn: $0.ocn(), bits: $0.anyNumber()) }
+        )
     }
 
     private mutating func portDetails() -> PortDetails {
@@ -249,6 +260,8 @@ extension Maker {
         record.reschedulings = element([0, 1, 300])
         record.corrects = optional { $0.identifier() }
         record.isDismissed = chance()
+        let routings = [.none, portRouting(), portRouting()]
+        record.routing = PortOrderRouting(common: portRouting(), numbers: record.asked) { routings[Int($0.value % 3)] }
         record.pin = optional { PortOrderPIN(hash: $0.chance() ? [7, 7] : nil, coolsUntil: $0.time()) }
         return record
     }
