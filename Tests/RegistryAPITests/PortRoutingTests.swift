@@ -334,6 +334,21 @@ struct PortRoutingTests: MergerFixture {
         #expect(try RecordCodec.decodeCustomer(try #require(stored).version.content).isRemoved == false)
     }
 
+    @Test("The port's customer starts a new tenure, even if a merger stored the port")
+    func tenure() async throws {
+        _ = try await owned.thirdCarrier()
+        try await request()
+        api.core.clock.advance(days: 14)
+        try await api.must(.post, "/v1/mergers", as: root, #"{"from": "073H", "to": "6529"}"#)
+        await api.core.registry.mergers.workOnce()
+        let versions = try await api.core.registers.history(RegisterKeys.key(RegistryFixture.number(number)), 1...3)
+            .map { try RecordCodec.decodeNumber($0.content) }
+        try #require(versions.map(\.provenance.operation) == [.allocateNumber, .requestPort, .mergeCarriers])
+        var tenures = Tenures(erasures: [])
+        for (index, version) in versions.enumerated() { tenures.read(version, version: UInt64(index + 1)) }
+        #expect(tenures.version(versions[0], 1, shownTo: versions[2].subscriber) == nil)
+    }
+
     @Test("Erasing a finished port or order leaves only the LRN in every version", arguments: [true, false])
     func erasure(isOrder: Bool) async throws {
         let path = isOrder ? try await order() : port

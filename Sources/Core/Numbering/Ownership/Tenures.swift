@@ -118,7 +118,8 @@ public struct Tenures: Sendable {
         // A change of subscriber ends the sessions, which an erased version still shows.
         let endedSessions = record.sessionGeneration &- former.sessionGeneration
         switch record.provenance.operation {
-        case .mergeCarriers: return .sameOwner
+        // A merger can be the first to store a port, whose routing may name a customer.
+        case .mergeCarriers where !isPorted: return .sameOwner
         // The new password ends the sessions once more.
         case .setPassword where endedSessions > 1: return .newOwner
         default: break
