@@ -6,6 +6,7 @@ enum Invariant: String {
     case ordersAgree = "An order agrees with its numbers"
     case removedStaysRemoved = "A removed contact or credential never works again"
     case changesLast = "A change is not undone by somebody else's action"
+    case routingApplies = "A number gets its port's routing when it moves"
     case reversalRestores = "A reversal returns a number as it was"
 
     case keptData = "The current tenure and anything under hold are never erased"

@@ -73,7 +73,7 @@ extension Ledger {
         guard isVacant ? new.state == .assigned : hasNewCustomer || hasNewSubscriber || isInvitedAfterPort else {
             return
         }
-        if !isVacant, old.password == nil, old.customer == nil { doubtfulTenures.insert(tenure) }
+        if !isVacant, old.password == nil, isPort || old.customer == nil { doubtfulTenures.insert(tenure) }
         lastTenure += 1
         (tenure, isVacant, rejected) = (lastTenure, false, nil)
         sessionEpoch += 1
@@ -123,6 +123,14 @@ extension Ledger {
             report(.policyApplies, "a number moved without approval while silence refuses")
         }
         let gaining = request.order.flatMap { orders[$0]?.gaining } ?? request.gaining
+        let routing = request.order.flatMap { orders[$0]?.routing.common } ?? request.routing
+        // Any other command may change the fields in the version that stores the port.
+        if [.completePort, .approvePort].contains(new.provenance.operation), routing != .none {
+            let hasOwner = new.cnam == routing.cnam ?? old.cnam && new.customer?.code == routing.customer?.code
+            if new.routingNumber != routing.routingNumber || !hasOwner && !isHeld {
+                report(.routingApplies, "a field differs")
+            }
+        }
         port = Port(
             losing: losing,
             gaining: gaining,

@@ -25,6 +25,13 @@ extension Ledger {
             if let id = number.customer, customers[id]?.isRemoved != false || id.ocn != number.ocn {
                 report(.referencesResolve, "a number names a customer that its carrier does not have")
             }
+            if let port = number.port, port.isOpen,
+                let id = (port.order.flatMap { orders[$0]?.routing.common } ?? port.routing).customer,
+                customers[id]?.isRemoved != false
+                    || id.ocn != port.order.flatMap({ orders[$0]?.gaining }) ?? port.gaining
+            {
+                report(.referencesResolve, "a pending port names a customer that its gaining carrier does not have")
+            }
             if let id = number.port?.order, orders[id] == nil {
                 report(.referencesResolve, "a number's order is missing")
             }

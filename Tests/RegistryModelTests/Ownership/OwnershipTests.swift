@@ -73,7 +73,8 @@ struct OwnershipTests {
         "A node dies after each write of a job",
         arguments: [
             ("", .merger), ("", .partialMerger), ("openOrder", .merger), ("openOrder", .rivalMerger), ("", .openOrder),
-            ("port", .rivalMerger), ("port", .reversal), ("order", .reversal), ("order customer", .erasure),
+            ("routedOrder", .rivalMerger), ("port", .rivalMerger), ("port", .reversal),
+            ("order", .reversal), ("order customer", .erasure),
         ] as [(String, OwnershipOperation)]
     )
     func deaths(before: String, job: OwnershipOperation) async throws {

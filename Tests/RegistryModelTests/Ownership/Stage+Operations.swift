@@ -12,19 +12,28 @@ extension Stage {
         let others = [1, 2].map { Cast.carriers[((Cast.carriers.firstIndex(of: holder) ?? 0) + $0) % 3] }
         let rival = others.first { !ledger.isMergedAway($0) } ?? others[0]
 
+        var routing: Fields = [:]
+        if [.routedPort, .routedRequest, .routedOrder].contains(operation) {
+            routing = ["routingNumber": "+12127390000", "cnam": unique("name")]
+            routing["customer"] = customers(of: rival).first?.description
+        }
+
         switch operation {
-        case .port, .failedPort, .request:
-            let body: Fields = ["ocn": "\(rival)", "simple": false, "name": unique("detail")]
+        case .port, .failedPort, .request, .routedPort, .routedRequest:
+            let body: Fields = ["ocn": "\(rival)", "simple": false, "name": unique("detail"), "routing": routing]
             guard try await post("port", body, as: cast.managers[rival], to: node).isSuccess else { return }
-            if operation == .port { try await post("port/approve", ["dueAt": "\(ledger.now)"], as: staff, to: node) }
+            if operation == .port || operation == .routedPort {
+                try await post("port/approve", ["dueAt": "\(ledger.now)"], as: staff, to: node)
+            }
             if operation == .failedPort {
                 try await post("port/reject", ["cause": "not-authorised"], as: staff, to: node)
             }
         case .resubmit: try await resubmit(on: node)
-        case .order, .openOrder:
+        case .order, .openOrder, .routedOrder:
             let due = ledger.now.adding(milliseconds: Time.hour)
             let body: Fields = [
                 "ocn": "\(rival)", "numbers": ["\(Cast.number)"], "dueAt": "\(due)", "name": unique("detail"),
+                "routing": routing,
             ]
             let order = try await send(Request("POST /v1/port-orders", body: body), as: cast.managers[rival], to: node)
             guard let id = order["id"] else { return }

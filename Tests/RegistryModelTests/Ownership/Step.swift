@@ -50,6 +50,8 @@ enum OwnershipOperation: String, CaseIterable {
     case request
     /// A port order is placed and approved, and is due in an hour.
     case openOrder
+    /// Like `port`, `request` and `openOrder`, with an LRN, a caller name and one of the gaining carrier's customers.
+    case routedPort, routedRequest, routedOrder
     /// The losing carrier asks for a reversal.
     case askBack
     /// The gaining carrier asks for a reversal.
