@@ -68,6 +68,7 @@ extension World {
         let gaining = rival(for: number)
         var body = fields
         body["ocn"] = gaining
+        if chance(40) { body["routing"] = routing(at: gaining) }
         try await send(
             Request("POST /v1/numbers/{number}/port", number, body: body),
             as: chance(15) ? owner(of: number) : staff(of: gaining)
@@ -103,7 +104,9 @@ extension World {
         switch verb {
         case "approve": if chance(50) { body["dueAt"] = time(in: pick([0, Time.hour])) }
         case "reject", "dispute": body["cause"] = pick(["not-authorised", "account-number-mismatch", "general"])
-        case "resubmit": (body, client) = (chance(50) ? portDetails() : [:], staff(of: port?.gaining))
+        case "resubmit":
+            (body, client) = (chance(50) ? portDetails() : [:], staff(of: port?.gaining))
+            if chance(30) { body["routing"] = routing(at: port?.gaining) }
         default: client = chance(50) ? owner(of: number) : staff(of: port?.gaining)
         }
         // The gaining carrier is the one with a motive to answer in somebody else's place.
@@ -141,6 +144,7 @@ extension World {
         body["remarks"] = mark(.portDetail)
         body["dueAt"] = dueTime()
         body["leaveOut"] = chance(80)
+        if chance(50) { body.merge(orderRouting(of: chosen, at: gaining)) { $1 } }
         if chance(45) { body["pin"] = pin(for: chosen[0]) }
         if body["pin"] == nil || chance(50) { body["numbers"] = chosen }
         try await send(Request("POST /v1/port-orders", body: body), as: staff(of: gaining))

@@ -37,6 +37,9 @@ extension Oracle {
         let isVacant = ["aging", "available"].contains(model.facts.state)
         let kept = model.versions.filter { $0.holder == model.present.holder && !isVacant || !isOwn($0.facts.carrier) }
         let keptValues = Mark.candidates(in: kept.flatMap(\.facts.values).joined(separator: " "))
+        if let port = model.port, !model.facts.hasOpenPort, isOwn(port.gaining) || isOwn(model.facts.carrier) {
+            numbers[number]?.port?.routing.own = port.routing.own.filter { $0.key == "routingNumber" }
+        }
         erase { text, place in
             switch place {
             case .number(number, _): !keptValues.contains(text)

@@ -78,7 +78,7 @@ extension Oracle {
                 )
             }
         }
-        for (text, mark) in marks where mark.kind == .portDetail {
+        for (text, mark) in marks {
             for case .port(let ported, let gaining, let losing, let order) in mark.places
             where ported.contains(number) && (gaining == from || losing == from) {
                 let place = Mark.Place.port(

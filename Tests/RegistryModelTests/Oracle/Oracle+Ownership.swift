@@ -84,6 +84,7 @@ extension Oracle {
         let isNewSubscriber = exchange.map(replacesSubscriber) ?? false
         if isPort {
             (model.portedAt, model.beforePort) = (now, model.versions.last)
+            observeRouting(of: facts, model)
             if exchange?.party != .administrator, let fault = faultOfMove(model, to: facts.carrier) {
                 report(
                     .theft(fault),
@@ -114,7 +115,7 @@ extension Oracle {
             model.port?.hasPIN = false
             // A new subscriber's own invitation is still to be checked, and its password ends the rest.
             if !isNewSubscriber { logins[number] = Login(generation: logins[number, default: Login()].generation + 1) }
-            let customerLeft = customerChanged && old.customer != nil && facts.isInService
+            let customerLeft = customerChanged && !isPort && old.customer != nil && facts.isInService
             if !wasTaken || customerLeft { model.present.holder = (model.periods.map(\.holder).max() ?? 0) + 1 }
         }
         if isPort || !facts.isInService { model.port = nil }

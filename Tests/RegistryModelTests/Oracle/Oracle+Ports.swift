@@ -20,6 +20,7 @@ struct PortModel {
     /// The earliest time at which silence counts as approval; `nil` if the losing carrier was not asked.
     var autoApproval: Timestamp?
     var stop: Stop?
+    var routing = RoutingModel()
 }
 
 struct PortOrderModel {

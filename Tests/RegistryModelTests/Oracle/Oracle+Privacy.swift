@@ -44,16 +44,18 @@ extension Oracle {
         for (text, mark) in marks(in: Mark.candidates(in: request.payload ?? "")) {
             let places: [Mark.Place]
             switch mark.kind {
+            case .callerName where request.route.contains("/port"), .portDetail:
+                let port = reply.json?["number"]?["port"] ?? reply.json
+                let order = reply["id"] ?? (mark.kind == .callerName ? port?["order"]?.string : nil)
+                let ported = order.flatMap { portOrders[$0]?.numbers } ?? [exchange.subject]
+                let (gaining, losing) = (port?["gaining"]?.string ?? "", port?["losing"]?.string ?? "")
+                // A port that completes at once stores its routing only as the number's fields.
+                let isKept = mark.kind == .portDetail || port?["state"]?.string != "completed"
+                places = isKept ? [.port(of: ported, gaining: gaining, losing: losing, order: order)] : []
             case .callerName, .location, .note, .reference, .contact, .contactTelephone:
                 places = exchange.effects.numbers.map {
                     .number($0.number, period: numbers[$0.number]?.past.count ?? 0)
                 }
-            case .portDetail:
-                let port = reply.json?["number"]?["port"] ?? reply.json
-                let order = reply["id"]
-                let ported = order.flatMap { portOrders[$0]?.numbers } ?? [exchange.subject]
-                let (gaining, losing) = (port?["gaining"]?.string ?? "", port?["losing"]?.string ?? "")
-                places = [.port(of: ported, gaining: gaining, losing: losing, order: order)]
             case .customer: places = reply["id"].map { [.customer($0)] } ?? []
             case .account: places = reply["mail"].map { [.account($0)] } ?? []
             case .carrierContact, .integration, .blockPurpose: places = reply["ocn"].map { [.carrier($0)] } ?? []
@@ -101,7 +103,9 @@ extension Oracle {
             default: return reader == stored.carrier.map(Party.carrier)
             }
         case .port(_, let gaining, let losing, _):
-            return [.administrator, .carrier(gaining), .carrier(losing)].contains(reader)
+            // The routing is not for the losing carrier.
+            return [.administrator, .carrier(gaining)].contains(reader)
+                || kind == .portDetail && reader == .carrier(losing)
         case .customer(let id):
             return reader == .customer(id) || reader == customerCarriers[id].map(Party.carrier)
         case .account(let mail):

@@ -67,6 +67,7 @@ final class Oracle {
         checkRevocationLists(exchange)
         if exchange.tookEffect {
             learnConsent(exchange)
+            learnRouting(exchange)
             learnMerger(exchange)
             learnReversal(exchange)
         }

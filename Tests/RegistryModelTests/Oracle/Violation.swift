@@ -16,6 +16,7 @@ enum Rule: Hashable, CustomStringConvertible {
     case staleMirror(String)
     case merger(String)
     case reversal(String)
+    case routing(String)
     case serverError(route: String)
 
     var description: String {
@@ -34,6 +35,7 @@ enum Rule: Hashable, CustomStringConvertible {
         case .staleMirror(let name): "A mirror of the snapshot and the feed differs from GET in \(name)."
         case .merger(let what): "A merger \(what)."
         case .reversal(let what): "A port reversal \(what)."
+        case .routing(let field): "A port gave a number another \(field) than its gaining carrier had asked for."
         case .serverError(let route): "\(route) answered with an internal error."
         }
     }

@@ -130,7 +130,11 @@ struct NumberFacts {
     let fields: [String?]
     /// The contact that awaits its code, and the one that was last replaced.
     let otherContacts: [String?]
+    let routingNumber: String?
+    let addresses: [String]
     let hasOpenPort: Bool
+    /// Whether the number came to its carrier through the port on its record.
+    let isPorted: Bool
     /// What the version claims to be.
     let operation: Numbering.Operation
     let isBySubscriber: Bool
@@ -145,13 +149,16 @@ struct NumberFacts {
         contacts = record.contacts.addresses.map(\.text)
         fields = [record.cnam, record.location, record.notes, record.reference] + record.tags
         otherContacts = [record.contacts.claim?.address.text, record.contacts.former?.text]
+        routingNumber = record.routingNumber?.description
+        addresses = record.reachability.map(\.uri)
+        isPorted = record.port?.state == .completed && record.port?.gaining == record.ocn
         hasOpenPort = record.port?.isOpen ?? false
         operation = record.provenance.operation
         isBySubscriber = record.provenance.role == .subscriber
     }
 
     /// Every value that could be marked.
-    var values: [String] { (fields + otherContacts).compactMap(\.self) + contacts }
+    var values: [String] { (fields + otherContacts).compactMap(\.self) + contacts + addresses }
 
     var isInService: Bool { ["assigned", "suspended", "intermediate"].contains(state) }
 

@@ -69,7 +69,7 @@ final class World {
         let actions = [
             Self.numberActions, Self.portActions, Self.portOrderActions, Self.peopleActions, Self.carrierActions,
             Self.registryActions, Self.erasureActions, Self.readActions, Self.retryActions, Self.clockActions,
-            Self.mirrorActions, Self.mergerActions,
+            Self.mirrorActions, Self.mergerActions, Self.portRoutingActions,
         ].joined().flatMap { Array(repeating: $0, count: $0.weight) }
         for _ in 0..<steps {
             if chance(5) { focus = pick(Array(numbers.indices)) }
