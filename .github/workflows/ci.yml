@@ -16,7 +16,8 @@ jobs:
     container:
       image: swift:6.3-bookworm
       # The tests start and kill many processes, so the container needs an init process to reap them.
-      options: --init
+      # The switch tests need namespaces and mounts of their own.
+      options: --init --cap-add SYS_ADMIN --security-opt apparmor=unconfined
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v4
