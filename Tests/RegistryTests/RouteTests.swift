@@ -83,14 +83,4 @@ struct RouteTests {
         #expect(after.route.ocn == RegistryFixture.telnyx && after.route.routingNumber == telnyxSwitch)
         #expect(after.reachability.isEmpty)
     }
-
-    @Test("Digits that are a prefix of an open area code, or that start with one, can lead to numbers")
-    func beginnings() async throws {
-        let routes = try await fixture().registry.routes
-        for (digits, isThere) in [
-            ("1", true), ("12", true), ("1212", true), ("121222", true), ("13", false), ("1226", false), ("44", false),
-        ] {
-            #expect(routes.hasNumbers(beginningWith: RegistryFixture.number("+" + digits)) == isThere, "\(digits)")
-        }
-    }
 }

@@ -67,7 +67,7 @@ public struct RouteServerConfiguration: Sendable {
             throw RouteServerError("--zone must be a domain such as e164.arpa or 1.e164.arpa.")
         }
         self.zone = zone
-        guard let nameServer = ENUMZone(nameServer ?? "ns." + zone.name) else {
+        guard let nameServer = ENUMZone(nameServer ?? ENUMAuthority.defaultNameServer) else {
             throw RouteServerError("--name-server must be a hostname such as ns1.example.net.")
         }
         self.nameServer = nameServer

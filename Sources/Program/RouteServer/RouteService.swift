@@ -41,14 +41,14 @@ public enum RouteService {
         let counts = status.makeQueryCounts()
         // TCP comes first because it detects a second server on the same port, which would silently share UDP queries.
         try await StreamListener(networks: configuration.networks, connectionLimit: 128, timeout: .seconds(10))
-            .bind(to: configuration.dns) {
+            .bind(to: configuration.dns, option: "--dns") {
                 try $0.addHandler(DNSConnection(responder: responder, table: table, counts: counts))
             }
         for _ in 0..<configuration.threads { try DatagramWorker(configuration, table: table, status: status).start() }
         guard let address = configuration.http else { return }
         let calls = RouteCalls(table: table, status: status)
         try await StreamListener(networks: configuration.networks, connectionLimit: 512, timeout: .seconds(60))
-            .bind(to: address) {
+            .bind(to: address, option: "--http") {
                 try $0.addHandler(PlainRequests(calls: calls))
                 // Every request is answered before the next one is read, so pipelined requests need no queue.
                 try $0.configureHTTPServerPipeline(withPipeliningAssistance: false)

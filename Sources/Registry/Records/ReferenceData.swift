@@ -25,8 +25,6 @@ public final class ReferenceData: Sendable {
         var areaCodes: [AreaCode: Versioned<AreaCodeRecord>] = [:]
         /// The area codes under +1, keyed by number for the hot path.
         var nanp: [UInt16: Versioned<AreaCodeRecord>] = [:]
-        /// The prefixes of open area codes, including the country code. The prefixes are computed on first use.
-        var openAreas: OpenAreas?
         var ocns: [OCN: Versioned<OCNRecord>] = [:]
         /// Each carrier's certificates, keyed by fingerprint.
         var certificates: [OCN: [[UInt8]: Versioned<CarrierCertificate>]] = [:]
@@ -74,16 +72,6 @@ public final class ReferenceData: Sendable {
     public var areaCodes: [Versioned<AreaCodeRecord>] {
         let all = tables.withLock { Array($0.areaCodes.values) }
         return all.sorted { $0.record.areaCode < $1.record.areaCode }
-    }
-
-    /// Whether the digits, including the country code, are a prefix of an open area code or start with one.
-    func hasOpenAreaCode(around digits: TelephoneNumber) -> Bool {
-        tables.withLock { tables in
-            if let known = tables.openAreas { return known.contains(digits) }
-            let open = OpenAreas(tables.areaCodes.filter { $0.value.record.status == .open }.map(\.key))
-            tables.openAreas = open
-            return open.contains(digits)
-        }
     }
 
     // MARK: - OCNs
@@ -243,7 +231,6 @@ public final class ReferenceData: Sendable {
             guard tables.areaCodes[record.areaCode].map({ $0.version < version }) ?? true else { return }
             let entry = Versioned(record, version: version)
             tables.areaCodes[record.areaCode] = entry
-            tables.openAreas = nil
             if let code = record.areaCode.nanp { tables.nanp[code] = entry }
         }
     }

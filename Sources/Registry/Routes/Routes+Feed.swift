@@ -28,11 +28,10 @@ extension Routes {
         }
         // A page that skipped an unreadable record would leave the reader with a wrong route for good.
         guard var page = found, isReady else { return .done(nil, isReplay: false) }
-        let status = records.status
         page.cursor = cursor.description
         page.asOf = records.now
         page.routesByBlock = routesByBlock
-        page.isCurrent = status.isQuorumReachable && status.storeTrouble == nil
+        page.isCurrent = records.readiness.isCurrent
         return .done(page, isReplay: false)
     }
 

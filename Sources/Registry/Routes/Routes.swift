@@ -80,10 +80,4 @@ public final class Routes: Sendable {
     private func block(_ prefix: BlockPrefix) -> BlockRecord? {
         records.localForRouting(RegisterKeys.key(prefix), as: BlockRecord.self)
     }
-
-    /// Whether numbers that start with these digits can be in use, which is the case if the digits are a prefix of an
-    /// open area code or start with one.
-    public func hasNumbers(beginningWith digits: TelephoneNumber) -> Bool {
-        records.tables.hasOpenAreaCode(around: digits)
-    }
 }

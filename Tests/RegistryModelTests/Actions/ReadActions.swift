@@ -43,7 +43,7 @@ extension World {
 
     private func readNumber() async throws {
         let number = number()
-        let field = pick(["cnam", "location", "notes", "tags", "reference", "customer", "password", "accesscode"])
+        let field = pick(["location", "notes", "tags", "reference", "customer", "password", "accesscode"])
         let past = pick([Time.minute, Time.hour, Time.day, 50 * Time.day])
         let version = pick(Array(1...max(1, oracle.numbers[number]?.versions.count ?? 1)))
         let others = [
@@ -51,6 +51,7 @@ extension World {
             Request("GET /v1/numbers/{number}", number, query: ["asOf=" + time(in: -past)]),
             Request("GET /v1/numbers/{number}/{field}", number, field),
             Request("GET /v1/numbers/{number}/lock", number),
+            Request("GET /v1/numbers/{number}/cnam", number),
             Request("GET /v1/numbers/{number}/pin", number),
             Request("GET /v1/numbers/{number}/pin/status", number),
             Request("GET /v1/numbers/{number}/portability", number),

@@ -1,4 +1,5 @@
-/// The prefixes of numbers that can be in use, for clients that query digit by digit, such as DNS resolvers.
+/// The prefixes of numbers in open area codes. This type remains only because its name was released.
+@available(*, deprecated, message: "Numbers in closed area codes can be in use too.")
 public struct OpenAreas: Sendable {
     /// The open area codes, each preceded by its country code.
     private var codes: Set<UInt64> = []

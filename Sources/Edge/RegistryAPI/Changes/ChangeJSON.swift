@@ -22,6 +22,7 @@ struct ChangeWriter: Sendable {
         writer.member("next", page.next.description)
         writer.member("hasMore", page.hasMore)
         writer.member("restarted", page.isRestarted)
+        writer.member("isCurrent", page.isCurrent)
         writer.member("asOf", page.asOf)
         writer.endObject()
     }

@@ -16,7 +16,7 @@ struct DatagramWorker: @unchecked Sendable {
 
     init(_ configuration: RouteServerConfiguration, table: SharedTable, status: RouteServerStatus) throws {
         guard let socket = configuration.dns.withSockAddr({ cdatagrams_open($0, socklen_t($1)) }) else {
-            throw RouteServerError.system("listen on UDP port \(configuration.dns.port ?? 0)")
+            throw RouteServerError.listening(on: configuration.dns, "UDP", option: "--dns", code: errno)
         }
         self.socket = socket
         responder = DNSResponder(zone: configuration.zone, nameServer: configuration.nameServer)

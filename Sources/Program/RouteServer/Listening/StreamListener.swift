@@ -1,4 +1,3 @@
-import Glibc
 import NIOCore
 import NIOPosix
 import Synchronization
@@ -20,6 +19,7 @@ final class StreamListener: Sendable {
     /// Starts listening. `configure` adds the protocol's handlers to each connection.
     func bind(
         to address: SocketAddress,
+        option: String,
         configure: @escaping @Sendable (ChannelPipeline.SynchronousOperations) throws -> Void
     ) async throws {
         let bootstrap = ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
@@ -41,10 +41,7 @@ final class StreamListener: Sendable {
         do {
             _ = try await bootstrap.bind(to: address).get()
         } catch let error as IOError {
-            let reason = String(cString: strerror(error.errnoCode))
-            throw RouteServerError(
-                "can't listen on \(address.ipAddress ?? ""), TCP port \(address.port ?? 0): \(reason)"
-            )
+            throw RouteServerError.listening(on: address, "TCP", option: option, code: error.errnoCode)
         }
     }
 
