@@ -17,6 +17,7 @@ public enum SIPAddresses {
     /// out, because the packed addresses are published in DNS as `E2U+sip`. The addresses are escaped here, so that
     /// every reader of the route feed gets them in a safe form.
     public static func pack(_ reachability: [ReachabilityEntry], of number: TelephoneNumber) -> [UInt8] {
+        guard !reachability.isEmpty else { return [] }
         var addresses: [[UInt8]] = []
         for entry in reachability where entry.isSIP && takesCalls(entry.service) {
             let uri = marked(SwitchURI.escaped(entry.uri), digits: Array(number.digits.utf8))

@@ -39,8 +39,8 @@ extension RouteTable {
         // For each profile ID, its index on the current page, or -1.
         var indexes = [Int](repeating: -1, count: profiles.idLimit)
         var usedIDs: [Int] = []
-        for key in lists.sortedKeys {
-            guard let list = lists[key] else { continue }
+        for key in codes.sortedKeys {
+            guard let list = codes[key]?.lines else { continue }
             for place in 0..<list.count {
                 let entry = list[place]
                 guard let number = Self.number(listKey: key, line: entry.line) else { continue }

@@ -24,6 +24,14 @@ public final class RouteTable {
         }
     }
 
+    /// Everything that most lookups need from a CO code, so that they wait for memory once instead of three times.
+    struct Code: BitwiseCopyable {
+        var lines: LineList?
+        /// A copy of the CO code's entry in `blocks`, with version 0 if it has none.
+        var block = StoredBlock(routingNumber: 0, holder: 0, version: 0)
+        var hasThousandsBlocks = false
+    }
+
     /// The ID of the cluster that the data comes from.
     public let cluster: String
     /// Where the route feed continues.
@@ -37,7 +45,7 @@ public final class RouteTable {
     public private(set) var numberCount = 0
 
     /// Keyed by `listKey`.
-    private(set) var lists = IntegerMap<LineList>()
+    private(set) var codes = IntegerMap<Code>()
     private(set) var profiles = ProfileStore()
     /// Keyed by `blockKey`.
     private(set) var blocks = IntegerMap<StoredBlock>()
@@ -50,7 +58,7 @@ public final class RouteTable {
     }
 
     deinit {
-        lists.forEach { _, list in list.free() }
+        codes.forEach { _, code in code.lines?.free() }
         carriers.forEach { _, carrier in carrier.deinitialize(count: 1).deallocate() }
     }
 
@@ -63,19 +71,20 @@ public final class RouteTable {
 
     public func entry(of number: TelephoneNumber, at now: Timestamp) -> Entry {
         var destination: ProfileStore.Destination?
-        if let list = lists[Self.listKey(number)] {
+        let code = codes[Self.listKey(number)] ?? Code()
+        if let list = code.lines {
             let line = Self.line(number)
             let index = list.index(of: line)
             if index < list.count, list[index].line == line {
                 destination = profiles.destination(list[index].profile, at: now)
             }
         }
-        let prefix = BlockPrefix.thousandsBlock(of: number)
+        let prefix = code.hasThousandsBlocks ? BlockPrefix.thousandsBlock(of: number) : nil
         let route = NumberRoute(
             of: number,
             own: destination?.route,
             thousandsBlock: prefix.flatMap { blocks[Self.blockKey($0)]?.route },
-            coCode: prefix.flatMap { blocks[Self.blockKey($0.wholeCode)]?.route },
+            coCode: code.block.version == 0 ? nil : code.block.route,
             routesByBlock: routesByBlock
         ) { carriers[UInt64($0.packed)]?.pointee.routing.routingNumber(for: number) }
         let addresses = destination?.addresses ?? UnsafeRawBufferPointer(start: nil, count: 0)
@@ -132,11 +141,16 @@ public final class RouteTable {
             version: UInt32(clamping: block.version)
         )
         blocks.set(key, to: stored)
+        let listKey = UInt64(block.prefix.code) + 1
+        var code = codes[listKey] ?? Code()
+        if block.prefix.thousandsDigit == nil { code.block = stored } else { code.hasThousandsBlocks = true }
+        codes.set(listKey, to: code)
     }
 
     /// Applies numbers that belong to one list.
     private func apply(_ run: ArraySlice<RoutePage.Number>, key: UInt64, ids: [Int]) {
-        var list = lists[key] ?? LineList(capacity: min(run.count, LineList.lineCount))
+        var code = codes[key] ?? Code()
+        var list = code.lines ?? LineList(capacity: min(run.count, LineList.lineCount))
         let formerCount = list.count
         for item in run {
             let entry = LineList.Entry(line: Self.line(item.number), version: item.version, profile: ids[item.profile])
@@ -155,7 +169,8 @@ public final class RouteTable {
             }
         }
         numberCount += list.count - formerCount
-        lists.set(key, to: list)
+        code.lines = list
+        codes.set(key, to: code)
     }
 
     // MARK: - Keys
