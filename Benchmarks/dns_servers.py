@@ -34,7 +34,7 @@ def ask(port: int, number: str) -> bytes:
 
 
 class Server:
-    """A DNS server and all processes that it forks. Leaving a `with` block stops them."""
+    """A server and all processes that it forks. Leaving a `with` block stops them."""
 
     def __init__(self, title: str, folder: Path, port: int, command: Sequence[str | Path]) -> None:
         self.title, self.folder, self.port, self.command = title, folder, port, command
@@ -49,18 +49,22 @@ class Server:
     def __exit__(self, *_: object) -> None:
         self.stop()
 
-    def start(self, number: str) -> float:
-        """Starts the server, and returns the seconds until it first answers a query for this number with a route."""
-        log = self.folder / "log"
+    def launch(self) -> subprocess.Popen[bytes]:
         # The route server must not follow a cluster that the caller's environment names.
         environment = {name: value for name, value in os.environ.items() if not name.startswith("E164_")}
-        begin = time.monotonic()
-        with log.open("ab") as file:
+        with (self.folder / "log").open("ab") as file:
             self.process = subprocess.Popen(
                 self.command, stdout=file, stderr=file, env=environment, start_new_session=True
             )
+        return self.process
+
+    def start(self, number: str) -> float:
+        """Starts the server, and returns the seconds until it first answers a query for this number with a route."""
+        log = self.folder / "log"
+        begin = time.monotonic()
+        process = self.launch()
         while b"npdi" not in ask(self.port, number):
-            if self.process.poll() is not None or time.monotonic() - begin > 900:
+            if process.poll() is not None or time.monotonic() - begin > 900:
                 sys.exit(f"{self.title} did not start. Its log ends with:\n{log.read_text()[-2000:]}")
             time.sleep(0.005)
         return time.monotonic() - begin
@@ -74,8 +78,7 @@ class Server:
 
     def cpu_seconds(self) -> float:
         """Returns the user and system CPU time that the server has used so far."""
-        fields = [_stat(pid) for group in self._groups() for pid in group]
-        return sum(int(one[11]) + int(one[12]) for one in fields) / os.sysconf("SC_CLK_TCK")
+        return sum(cpu_seconds(pid) for group in self._groups() for pid in group)
 
     def memory_bytes(self) -> int:
         """Returns the resident memory. Pages that a server's forked processes share are counted once."""
@@ -87,6 +90,11 @@ class Server:
             yield [pid for pid in pids if _stat(pid)[3:4] == [str(self.process.pid)]]
         if self.backend:
             yield [self.backend]
+
+
+def cpu_seconds(pid: int) -> float:
+    fields = _stat(pid)
+    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
 
 def _stat(pid: int) -> list[str]:

@@ -20,6 +20,6 @@ function setup(thread) table.insert(all, thread) end
 function done(summary, latency)
     local refused = summary.errors.connect + summary.errors.read + summary.errors.write + summary.errors.timeout
     for _, thread in ipairs(all) do refused = refused + thread:get("refused") end
-    io.write(string.format('{"perSecond":%d,"p50":%.2f,"p99":%.2f,"refused":%d}\n',
-        summary.requests / (summary.duration / 1e6), latency:percentile(50) / 1000, latency:percentile(99) / 1000, refused))
+    io.write(string.format('{"requests":%d,"perSecond":%d,"p50":%.2f,"p99":%.2f,"refused":%d}\n',
+        summary.requests, summary.requests / (summary.duration / 1e6), latency:percentile(50) / 1000, latency:percentile(99) / 1000, refused))
 end
