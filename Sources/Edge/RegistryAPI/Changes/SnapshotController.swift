@@ -46,7 +46,8 @@ struct SnapshotController: Controller {
                 let place = Changes.Start.cursor(page.next)
                 async let next = isLast ? nil : self.page(from: place, format, caller)
                 let text = text(of: page, format, caller, lineCount: &lineCount)
-                if !text.isEmpty { try await output.write(Self.packed(text)) }
+                // Even an empty chunk is sent, because a proxy ends a response that stays silent.
+                try await output.write(Self.packed(text))
                 guard let following = try await next else { break }
                 page = following
             }
@@ -66,8 +67,6 @@ struct SnapshotController: Controller {
         _ format: API.SnapshotQuery.Format,
         _ caller: Caller
     ) async throws -> ChangePage {
-        // Writing would also detect a cancellation, but many pages may produce no output.
-        try Task.checkCancellation()
         let answer = await changes.list(from: place, kinds: format.kinds, limit: Self.pieceSize, caller: caller)
         guard case .done(let page, _) = answer else { throw SnapshotEnded() }
         return page
