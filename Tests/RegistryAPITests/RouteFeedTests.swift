@@ -109,6 +109,28 @@ struct RouteFeedTests {
         }
     }
 
+    @Test("A snapshot covers every section of the keys, and its last page completes the table")
+    func sections() async throws {
+        let admin = api.core.administratorToken
+        var others: [String] = []
+        for (area, start) in [("1-303", "+1303736"), ("1-917", "+1917736"), ("44-20", "+44207946")] {
+            _ = try await api.ask(.post, "/v1/area-codes", as: admin, #"{"areaCode": "\#(area)", "status": "open"}"#)
+            others += (1...4).map { "\(start)100\($0)" }
+        }
+        for number in others { try await post("/v1/numbers/\(number)/allocate") }
+        while table.numberCount < numbers.count + others.count, try await step() {}
+        #expect(table.isComplete && table.numberCount == numbers.count + others.count)
+    }
+
+    @Test("A snapshot that release 0.3.0 began on this node starts over")
+    func earlierSnapshot() async throws {
+        var page = RoutePage()
+        (page.cursor, page.hasMore) = ("~0000000000000007-1~~n12127360005", true)
+        table.apply(page)
+        try await catchUp()
+        #expect(Set(compare()) == ["9104"])
+    }
+
     @Test("The scope readRoutes grants the route feed and nothing else")
     func scope() async throws {
         let token = try await api.makeKey(#""scopes": ["readRoutes"],"#, as: api.core.telnyxToken).token

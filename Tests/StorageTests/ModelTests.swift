@@ -132,6 +132,10 @@ struct ModelTests {
         }
         let shown = model.registers.filter { !$0.value.chosen.isEmpty }
         let scanned = store.scanChosen(KeyRange(prefix: ""), limit: 100)
+        var skimmed: [[UInt8]?] = []
+        var rest: KeyRange? = KeyRange(prefix: "")
+        while let range = rest { rest = store.skim(range, limit: 3) { skimmed.append(Array($1)) }.map(range.after) }
+        #expect(skimmed == scanned.map { $0.version?.content })
         #expect(scanned.map(\.key) == shown.keys.sorted())
         #expect(scanned.map(\.version) == shown.sorted { $0.key < $1.key }.map(\.value.chosen.last))
 
