@@ -60,6 +60,13 @@ public struct ColumnMapping: Hashable, Sendable {
         return mapping
     }
 
+    /// Returns this mapping for a reader that has no use for some of the fields.
+    func ignoring(_ fields: Set<String>) -> ColumnMapping {
+        var mapping = self
+        mapping.columns = columns.mapValues { fields.contains($0) ? Self.ignore : $0 }
+        return mapping
+    }
+
     /// The state that the user chose for a status value.
     func state(for value: String) -> String? { states.isEmpty ? nil : states[ColumnPlaces.plainName(value)] }
 

@@ -86,7 +86,9 @@ public struct NumberGrid: Sendable {
     }
 
     /// Returns the numbers in the columns that `mapping` chooses, with their ranges expanded.
-    func texts(_ mapping: ColumnMapping, limit: Int) throws(NumberTexts.Problem) -> [String] {
+    func texts(_ mapping: ColumnMapping, limit: Int, _ visit: (NumberTexts.TableRow) -> Void)
+        throws(NumberTexts.Problem) -> [String]
+    {
         let width = min(rows.lazy.map(\.fields.count).max() ?? 0, TableReader.maximumColumns)
         let header = mapping.namesPositions ? (0..<width).map { "\($0 + 1)" } : headings
         let list: NumberColumnList
@@ -105,7 +107,9 @@ public struct NumberGrid: Sendable {
             let range = list.expanded(row)
             guard texts.count + (range?.count ?? 0) <= limit else { throw .tooMany(limit: limit) }
             for record in range.map(Array.init) ?? [row] {
-                if let text = try list.text(in: record), text.contains(where: \.isNumber) { texts.append(text) }
+                guard let text = try list.text(in: record), text.contains(where: \.isNumber) else { continue }
+                texts.append(text)
+                visit(NumberTexts.TableRow(text: text, record: record, list: list, headings: headings))
             }
         }
         guard texts.count <= limit else { throw .tooMany(limit: limit) }

@@ -53,12 +53,34 @@ public enum NumberTexts {
         mapping: ColumnMapping = ColumnMapping(),
         doubt: (String) -> Void = { _ in }
     ) throws(Problem) -> [String] {
+        try read(text, limit: limit, mapping: mapping, doubt: doubt) { _ in }
+    }
+
+    /// A number in a table, and the row that it was read from.
+    struct TableRow {
+        let text: String
+        let record: CSVRecord
+        let list: NumberColumnList
+        /// The header row as it was written, or empty if the table has none.
+        let headings: [String]
+    }
+
+    /// Also calls `visit` for each number, unless the text is a plain list.
+    static func read(
+        _ text: String,
+        limit: Int,
+        mapping: ColumnMapping,
+        doubt: (String) -> Void,
+        visit: (TableRow) -> Void
+    ) throws(Problem) -> [String] {
         guard !mapping.namesPositions, let table = try table(text, limit: limit, mapping) else {
-            return try readWithoutKnownHeading(text, limit: limit, mapping, doubt)
+            return try readWithoutKnownHeading(text, limit: limit, mapping, doubt, visit)
         }
         var texts: [String] = []
         for record in table.records {
-            if let text = try table.list.text(in: record) { texts.append(text) }
+            guard let text = try table.list.text(in: record) else { continue }
+            texts.append(text)
+            visit(TableRow(text: text, record: record, list: table.list, headings: table.list.places.header.columns))
         }
         table.list.doubt.map(doubt)
         return texts
@@ -114,20 +136,21 @@ public enum NumberTexts {
 
     // MARK: - Lists without a known header row
 
-    private typealias Row = (line: Int, cells: [String], hasTab: Bool)
+    typealias Row = (line: Int, cells: [String], hasTab: Bool)
 
     private static func readWithoutKnownHeading(
         _ text: String,
         limit: Int,
         _ mapping: ColumnMapping,
-        _ doubt: (String) -> Void
+        _ doubt: (String) -> Void,
+        _ visit: (TableRow) -> Void
     ) throws(Problem) -> [String] {
         let grid = NumberGrid(text)
-        if mapping.choosesColumns { return try grid.texts(mapping, limit: limit) }
+        if mapping.choosesColumns { return try grid.texts(mapping, limit: limit, visit) }
         guard grid.isTable || mapping != ColumnMapping() else { return try expand(try cells(of: text), limit: limit) }
         let column = try grid.onlyColumn(mapping)
         if column.heading != nil { doubt("the numbers are read from the column \(column)") }
-        return try grid.texts(ColumnMapping(numbersAt: column.position), limit: limit)
+        return try grid.texts(ColumnMapping(numbersAt: column.position), limit: limit, visit)
     }
 
     private static func cells(of text: String) throws(Problem) -> [(line: Int?, text: String)] {
@@ -146,7 +169,7 @@ public enum NumberTexts {
         return cells
     }
 
-    private static func rows(of text: String) -> [Row] {
+    static func rows(of text: String) -> [Row] {
         text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline).enumerated().compactMap {
             index,
             line in

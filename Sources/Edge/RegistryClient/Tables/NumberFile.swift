@@ -29,23 +29,31 @@ package struct NumberFile {
             table.list.doubt.map(doubt)
             return
         }
+        let (text, limit) = (try Self.text(at: path), TableFile<NumberColumnList>.rangeLimit)
+        do throws(NumberTexts.Problem) {
+            source = .list(try NumberTexts.read(text, limit: limit, mapping: mapping, doubt: doubt)[...])
+        } catch {
+            throw Self.problem(error, at: path)
+        }
+    }
+
+    /// Returns a whole list as text. The file may be a workbook, or compressed.
+    package static func text(at path: String) throws(FileProblem) -> String {
         let file = try FileSource(path: path)
         do {
-            let contents = try TableContents(
-                file,
-                sizeLimit: Self.listLimit,
-                sheet: file.sheet,
-                isList: NumberTexts.isList
-            )
+            let contents = try TableContents(file, sizeLimit: listLimit, sheet: file.sheet, isList: NumberTexts.isList)
             var decoder = TextDecoder()
-            let text = String(decoding: decoder.decode(try contents.readAll()) + decoder.finish(), as: UTF8.self)
-            let limit = TableFile<NumberColumnList>.rangeLimit
-            source = .list(try NumberTexts.read(text, limit: limit, mapping: mapping, doubt: doubt)[...])
-        } catch let problem as NumberTexts.Problem {
-            throw FileProblem("\(path): \(problem)" + (problem.isAboutColumns ? ". " + Self.columnAdvice : ""))
+            return String(decoding: decoder.decode(try contents.readAll()) + decoder.finish(), as: UTF8.self)
         } catch {
             throw FileProblem(error, path: path)
         }
+    }
+
+    /// Describes a problem with a list. `advice` is added if choosing a column may solve it.
+    package static func problem(_ problem: NumberTexts.Problem, at path: String, advice: String = columnAdvice)
+        -> FileProblem
+    {
+        FileProblem("\(path): \(problem)" + (problem.isAboutColumns ? ". " + advice : ""))
     }
 
     /// Returns up to `count` more entries, or an empty array at the end.

@@ -20,13 +20,16 @@ struct FieldOptions: ParsableArguments {
 
     /// Parses the assignments into JSON members.
     func members() throws -> [JSONValue.Member] {
-        try assignments.map { text in
-            let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-            guard parts.count == 2, !parts[0].isEmpty else {
-                throw ValidationError("'\(text)' is not in the form field=value.")
-            }
-            return JSONValue.Member(String(parts[0]), .string(String(parts[1])))
+        try assignments.map(Self.sides).map { JSONValue.Member($0.name, .string($0.value)) }
+    }
+
+    /// Splits the value of a `--set` option.
+    static func sides(_ text: String) throws -> (name: String, value: String) {
+        let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
+        guard parts.count == 2, !parts[0].isEmpty else {
+            throw ValidationError("'\(text)' is not in the form field=value.")
         }
+        return (String(parts[0]), String(parts[1]))
     }
 
     func validate() throws {

@@ -13,8 +13,8 @@ struct PortCommand: AsyncParsableCommand {
         subcommands: [
             PortPIN.self, PortCheck.self, PortRequest.self, PortTransfer.self, Former<Word.HandOver, PortTransfer>.self,
             PortApprove.self, PortReject.self,
-            PortDispute.self, PortCancel.self, PortRestore.self, PortResubmit.self, PortShow.self, PortList.self,
-            PortOrderCommand.self, PortReverse.self, PortReversalCommand.self,
+            PortDispute.self, PortCancel.self, PortRestore.self, PortResubmit.self, PortRoutingCommand.self,
+            PortShow.self, PortList.self, PortOrderCommand.self, PortReverse.self, PortReversalCommand.self,
         ]
     )
 

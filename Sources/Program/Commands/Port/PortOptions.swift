@@ -29,7 +29,8 @@ struct PortOptions: ParsableArguments {
         guard output.format != .json else { return printer.show(status) }
         // Include the local times, so the reader can see which time zone a deadline is in.
         let local = (status.json.members ?? []).filter { $0.name.hasSuffix("Local") }
-        printer.show(.object((row(status.number).members ?? []) + local))
+        let members = (row(status.number).members ?? []).filter { $0.name != "routing" }
+        printer.show(.object(members + local + (status.number.port?.routing?.flattened ?? [])))
     }
 
     /// Flattens a number and its port into one record.

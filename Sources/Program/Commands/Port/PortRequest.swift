@@ -15,7 +15,7 @@ struct PortRequest: AsyncParsableCommand {
             Examples:
               e164 port request +12125550123
               e164 port request +12125550123 --pin-file pin.txt
-              e164 port request +12125550123 --without-pin
+              e164 port request +12125550123 --without-pin --lrn +13125550000
             """
     )
 
@@ -44,6 +44,7 @@ struct PortRequest: AsyncParsableCommand {
 
     @OptionGroup(title: "Customer service record (CSR) validation for ports without a PIN") var details:
         PortDetailsOptions
+    @OptionGroup(title: PortRoutingOptions.title) var routing: PortRoutingOptions
 
     @Flag(help: "Check whether the number is portable, without trying a PIN.")
     var dryRun = false
@@ -63,12 +64,14 @@ struct PortRequest: AsyncParsableCommand {
         if dryRun { return try await client.run { try await PortCheck.run($0, number, ocn: ocn, output) } }
         let pin = withoutPIN ? nil : try PortPIN.read(pinFile)
         if pinFile != "-" { try confirmation.ask("Port \(number)? Its current carrier will lose it.") }
+        let routing = try routing.model()
         try await client.run { client in
             let status = try await client.v1.ports.create(number, id: request.id) {
                 $0.simple = !complex
                 $0[text: \.ocn] = ocn
                 $0.pin = pin
                 $0.details = details.model
+                $0.routing = routing
             }
             PortOptions.show(status, output)
             if let port = status.number.port, port.state == .cooling {

@@ -18,8 +18,13 @@ struct PortResubmit: AsyncParsableCommand {
 
     @OptionGroup var port: PortOptions
     @OptionGroup(title: "Corrected customer service record (CSR) details") var details: PortDetailsOptions
+    @OptionGroup(title: PortRoutingOptions.title) var routing: PortRoutingOptions
 
     func run() async throws {
-        try await port.run(\.resubmit) { $0.details = details.model }
+        let routing = try routing.model()
+        try await port.run(\.resubmit) {
+            $0.details = details.model
+            $0.routing = routing
+        }
     }
 }

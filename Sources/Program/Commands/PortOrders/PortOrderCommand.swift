@@ -13,6 +13,7 @@ struct PortOrderCommand: AsyncParsableCommand {
         subcommands: [
             PortOrderPlace.self, PortOrderShow.self, PortOrderList.self, PortOrderApprove.self, PortOrderReject.self,
             PortOrderCancel.self, PortOrderMove.self, Former<Word.Move, PortOrderMove>.self,
+            PortOrderRoutingCommand.self,
         ]
     )
 

@@ -12,7 +12,9 @@ struct PortOrderPlace: AsyncParsableCommand {
             problems, or use --leave-out to skip the numbers that are not portable. If the numbers belong to several \
             carriers, place one order per losing carrier, and give all the orders the same due date.
 
-            The numbers of a table come from one column. If several columns could be meant, choose one with --column.
+            The numbers of a table come from one column. If several columns could be meant, choose one with --column. \
+            Columns for the LRN, SIP address, caller name and customer give each number its own routing. A blank cell \
+            means the order's value, which you give with --lrn and --set.
 
             An order that is placed with the customer's PIN does not need the losing carrier's approval. If you give a \
             PIN and no numbers, the order includes every number that the PIN covers.
@@ -21,7 +23,7 @@ struct PortOrderPlace: AsyncParsableCommand {
             and give only the due date and the details that change.
 
             Examples:
-              e164 port order place --file numbers.csv --due 2026-12-26T22:00-05:00 --dry-run
+              e164 port order place --file numbers.csv --due 2026-12-26T22:00-05:00 --lrn +13125550000 --dry-run
               e164 port order place --file numbers.csv --due 2026-12-26T22:00-05:00 --account 4711 --reference PO-7
               e164 port order place --corrects 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10 --account 4712 \\
                 --due 2026-12-26T22:00-05:00
@@ -38,7 +40,7 @@ struct PortOrderPlace: AsyncParsableCommand {
     )
     var file: String?
 
-    @OptionGroup var list: NumberFileOptions
+    @OptionGroup var list: PortOrderFileOptions
 
     @Option(
         help: ArgumentHelp(
@@ -67,6 +69,7 @@ struct PortOrderPlace: AsyncParsableCommand {
     var corrects: String?
 
     @OptionGroup(title: "Customer service record (CSR) validation") var details: PortDetailsOptions
+    @OptionGroup(title: PortRoutingOptions.title) var routing: PortRoutingOptions
 
     @Option(help: ArgumentHelp("Remarks for the losing carrier.", valueName: "text"))
     var remarks: String?
@@ -94,7 +97,9 @@ struct PortOrderPlace: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let numbers = try PortOrderPrinter.numbers(numbers, file, list)
+        let table = try file.map(list.read)
+        let numbers = try table?.numbers ?? NumberArguments.expanded(numbers)
+        let routing = try routing.model()
         let pin = withPIN || pinFile != nil ? try PortPIN.read(pinFile) : nil
         try await client.run { client in
             func place(isDryRun: Bool) async throws -> Model<API.PortOrderStatus> {
@@ -109,6 +114,8 @@ struct PortOrderPlace: AsyncParsableCommand {
                     $0.leaveOut = leaveOut
                     $0.dryRun = isDryRun
                     $0.details = details.model
+                    $0.routing = routing
+                    $0.numberRouting = table?.routing
                 }
             }
             let printer = PortOrderPrinter(output: output)

@@ -5,34 +5,58 @@ import RegistryContract
 
 /// Prints a port order and the numbers that need attention.
 struct PortOrderPrinter {
+    static let noNumbers = UsageProblem("The file contains no phone numbers.")
+    static let tooManyNumbers = UsageProblem(
+        "An order can have at most \(PortOrderRecord.maximumCount) numbers. "
+            + "Place several orders with the same due date."
+    )
+
+    private static let stateColumns = ["state", "cause", "obstacles"]
+    private static let routingColumns = PortRouting.Changes.fields.map(\.name)
+    /// How many numbers a summary names.
+    private static let sampleSize = 10
+
     let output: OutputOptions
 
     func show(_ order: Model<API.PortOrderStatus>) {
         let numbers = order.numbers
         guard !output.quiet, output.format == .table else {
-            if output.format == .csv, !output.quiet { return list(numbers) }
+            if output.format == .csv, !output.quiet {
+                return list(numbers, of: order, Self.stateColumns + Self.routingColumns)
+            }
             return RecordPrinter("id", columns: PortOrderCommand.columns, output).show(order)
         }
-        let members = (order.json.members ?? []).filter { $0.name != "numbers" && $0.name != "counts" }
+        let members = (order.json.members ?? []).filter { !["numbers", "counts", "routing"].contains($0.name) }
         let count = JSONValue.Member("numbers", .number("\(numbers.count)"))
-        RecordPrinter("id", columns: PortOrderCommand.columns, output).show(.object(members + [count]))
+        let routing = order.order.routing?.flattened ?? []
+        RecordPrinter("id", columns: PortOrderCommand.columns, output).show(.object(members + [count] + routing))
         // An order can have 20,000 numbers, so list only those whose state differs from the order's.
         let state = order.order.state
         let others = numbers.filter { $0.state != state && $0.state != "portable" }
-        if !others.isEmpty { list(others) }
+        if !others.isEmpty { list(others, of: order, Self.stateColumns) }
+        let routed = numbers.filter { $0.routing != nil }
+        if !routed.isEmpty { list(Array(routed.prefix(Self.sampleSize)), of: order, Self.routingColumns) }
+        if routed.count > Self.sampleSize {
+            Terminal.say("\(routed.count) numbers have their own routing. Use --format csv to list all.")
+        }
         let reversed = numbers.filter { $0.reversed == true }
         if !reversed.isEmpty { Terminal.say("Reversed: \(reversed.count) of the \(numbers.count) numbers.") }
     }
 
-    private func list(_ numbers: [Model<API.PortOrderNumber>]) {
+    private func list(
+        _ numbers: [Model<API.PortOrderNumber>],
+        of order: Model<API.PortOrderStatus>,
+        _ columns: [String]
+    ) {
+        let common = order.order.routing?.texts ?? []
         let rows = numbers.map { number -> JSONValue in
-            [
+            let row: JSONValue = [
                 "number": .string(number.number), "state": .string(number.state),
                 "cause": number[json: \.cause] ?? .null, "obstacles": .string(Self.text(number.obstacles)),
             ]
+            return (common + (number.routing?.texts ?? [])).reduce(row) { $0.setting($1.name, $1.value) }
         }
-        let printer = RecordPrinter("number", columns: ["number", "state", "cause", "obstacles"], output)
-        printer.show(list: rows)
+        RecordPrinter("number", columns: ["number"] + columns, output).show(list: rows)
     }
 
     /// Says which numbers an order would have, according to its dry run. Returns `nil` if no order would be placed.
@@ -41,10 +65,18 @@ struct PortOrderPrinter {
         let others = check.numbers.filter { $0.state != "portable" }
         guard !portable.isEmpty, others.isEmpty || leavingOut else { return nil }
         func names(_ numbers: [Model<API.PortOrderNumber>]) -> String {
-            let rest = numbers.count > 10 ? " and \(numbers.count - 10) more (--dry-run --format csv lists all)" : ""
-            return numbers.prefix(10).map(\.number).joined(separator: ", ") + rest
+            let more = numbers.count - sampleSize
+            let rest = more > 0 ? " and \(more) more (--dry-run --format csv lists all)" : ""
+            return numbers.prefix(sampleSize).map(\.number).joined(separator: ", ") + rest
         }
-        return ["The order would port \(names(portable))."]
+        func line(_ whose: String, _ routing: Model<API.PlannedRouting>?) -> String? {
+            routing.map { "Routing of \(whose): \(RecordPrinter.text(.object($0.texts)))" }
+        }
+        let routed = portable.filter { $0.routing != nil }
+        var lines = [line("the order", check.order.routing)]
+        lines += routed.prefix(sampleSize).map { line($0.number, $0.routing) }
+        if routed.count > sampleSize { lines.append("In all, \(routed.count) numbers have their own routing.") }
+        return ["The order would port \(names(portable))."] + lines.compactMap(\.self)
             + (others.isEmpty ? [] : ["Not portable, and left out: \(names(others))."])
     }
 
@@ -59,12 +91,8 @@ struct PortOrderPrinter {
         var reader = try list.open(file)
         let limit = PortOrderRecord.maximumCount
         let texts = try reader.next(atMost: limit + 1)
-        guard !texts.isEmpty else { throw UsageProblem("The file contains no phone numbers.") }
-        guard texts.count <= limit else {
-            throw UsageProblem(
-                "An order can have at most \(limit) numbers. Place several orders with the same due date."
-            )
-        }
+        guard !texts.isEmpty else { throw noNumbers }
+        guard texts.count <= limit else { throw tooManyNumbers }
         return texts
     }
 

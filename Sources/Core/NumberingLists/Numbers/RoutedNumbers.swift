@@ -1,0 +1,158 @@
+import Formats
+import Numbering
+
+/// The numbers of a port order, and the routing that their rows give them.
+public struct RoutedNumbers: Sendable {
+    /// The numbers whose rows have the same routing.
+    public struct Group: Sendable {
+        public fileprivate(set) var numbers: [String] = []
+        /// A blank cell clears the number's own value, so that the number gets the order's.
+        public let changes: PortRouting.Changes
+        /// The cells that `changes` was read from.
+        public let values: [NumberField: String]
+    }
+
+    /// All numbers as they were written, with their ranges expanded. The caller parses them.
+    public let texts: [String]
+    /// Empty if the list has no routing column.
+    public let groups: [Group]
+    /// The headings or positions of the columns that have data but were neither read nor ignored by the user.
+    public let unusedColumns: [String]
+    /// A clause that names the column of the numbers, unless that is certain.
+    public let doubt: String?
+
+    /// Reads any list that `NumberTexts.read` does. The mapping can also name the routing's fields.
+    public init(_ text: String, limit: Int, mapping: ColumnMapping = ColumnMapping()) throws(NumberTexts.Problem) {
+        var rows: [NumberTexts.TableRow] = []
+        var doubt: String?
+        let forNumbers = mapping.ignoring(Set(RoutingColumns.targets.map(ColumnPlaces.plainName)))
+        texts = try NumberTexts.read(text, limit: limit, mapping: forNumbers, doubt: { doubt = $0 }) { rows.append($0) }
+        self.doubt = doubt
+        guard let first = rows.first else {
+            try Self.checkPlainList(text)
+            (groups, unusedColumns) = ([], [])
+            return
+        }
+        let columns: RoutingColumns
+        do throws(FieldError) {
+            columns = try RoutingColumns(first, width: rows.map(\.record.fields.count).max() ?? 0, mapping)
+        } catch {
+            throw .invalid(error, line: nil)
+        }
+        // A malformed row is reported as an invalid number, and its cells may be in the wrong columns.
+        rows.removeAll { $0.record.problem != nil || !$0.list.places.fits($0.record) }
+        groups = columns.fields.isEmpty ? [] : try Self.groups(of: rows, columns)
+        unusedColumns = columns.unused(in: rows)
+    }
+
+    private static func groups(of rows: [NumberTexts.TableRow], _ columns: RoutingColumns) throws(NumberTexts.Problem)
+        -> [Group]
+    {
+        var groups: [Group] = []
+        var positions: [PortRouting.Changes: Int] = [:]
+        var seen: [String: (position: Int, line: Int)] = [:]
+        for row in rows {
+            let group: Group
+            do throws(FieldError) {
+                group = try columns.routing(in: row.record)
+            } catch {
+                throw .invalid(error, line: row.record.line)
+            }
+            let position = positions[group.changes] ?? groups.count
+            if position == groups.count {
+                positions[group.changes] = position
+                groups.append(group)
+            }
+            if let earlier = seen.updateValue((position, row.record.line), forKey: identity(of: row.text)),
+                earlier.position != position
+            {
+                let rule = "has a different routing on line \(earlier.line)"
+                throw .invalid(FieldError(field: "number", value: row.text, rule: rule), line: row.record.line)
+            }
+            groups[position].numbers.append(row.text)
+        }
+        return groups
+    }
+
+    /// A text that is equal for the spellings of one number.
+    private static func identity(of text: String) -> String {
+        guard let number = try? NumberText(text) else { return text }
+        return !number.hasCountryCode && number.digits.utf8.count == 10 ? "1" + number.digits : number.digits
+    }
+
+    /// Every number in a plain list is ported, so it must not be a table of LRNs in disguise.
+    private static func checkPlainList(_ text: String) throws(NumberTexts.Problem) {
+        let rows = NumberTexts.rows(of: text)
+        for row in rows.prefix(while: { !$0.cells.contains(where: NumberTexts.isNumber) }) {
+            let names = NumberList.names(.routingNumber)
+            if let heading = row.cells.first(where: { names.contains(ColumnPlaces.plainName($0)) }) {
+                throw .invalid(RoutingColumns.notNumbers(heading), line: row.line)
+            }
+        }
+        // Nobody lists a number to port again and again, but many numbers share an LRN.
+        let seconds = rows.compactMap { $0.cells.filter(NumberTexts.isNumber).dropFirst().first }
+        if seconds.count > 1, 2 * Set(seconds).count <= seconds.count { throw .whichColumn(NumberGrid(text).columns) }
+    }
+}
+
+/// Where a table has the fields of a port's routing.
+private struct RoutingColumns {
+    static let targets = PortRouting.Changes.fields.map(\.name) + ["lrn"]
+
+    private(set) var fields: [(field: NumberField, place: Int)] = []
+    private var places: ColumnPlaces
+    private let numberPlaces: Set<Int>
+
+    /// `row` is any row of the table, and `width` is the most cells that a row has.
+    init(_ row: NumberTexts.TableRow, width: Int, _ mapping: ColumnMapping) throws(FieldError) {
+        numberPlaces = Set((row.list.numberColumns?.targets ?? [:]).keys)
+        for (place, heading) in row.headings.enumerated() where numberPlaces.contains(place) {
+            let isLRN = ColumnPlaces.plainName(heading).hasAny(of: Array(NumberList.names(.routingNumber)))
+            if isLRN { throw Self.notNumbers(heading) }
+        }
+        let names = (0..<min(max(width, row.headings.count), TableReader.maximumColumns)).map { place -> String in
+            let position = "\(place + 1)"
+            let heading = place < row.headings.count ? row.headings[place] : ""
+            return heading.isEmpty || (mapping.namesPositions && mapping.columns[position] != nil) ? position : heading
+        }
+        places = try ColumnPlaces(CSVHeader(names), mapping: mapping, targets: NumberColumns.targets + Self.targets)
+        for field in PortRouting.Changes.fields {
+            // In an import, these would overwrite stored addresses with whatever a PBX exports under them.
+            let more: Set<String> = field == .reachability ? ["sipaddress", "sipaddresses", "sipuri"] : []
+            if let place = try places.take(NumberList.names(field).union(more)), !numberPlaces.contains(place) {
+                fields.append((field, place))
+            }
+        }
+    }
+
+    static func notNumbers(_ heading: String) -> FieldError {
+        FieldError(field: heading, value: "", rule: "has LRNs, not numbers to port; head the numbers' column Number")
+    }
+
+    func routing(in record: CSVRecord) throws(FieldError) -> RoutedNumbers.Group {
+        var values: [NumberField: String] = [:]
+        for (field, place) in fields {
+            let isBlank = place >= record.fields.count || places.text(place, record).isEmpty
+            values[field] = isBlank ? "" : try places.text(of: field, place, record)
+        }
+        do throws(FieldError) {
+            let changes = try PortRouting.Changes(
+                routingNumber: values[.routingNumber],
+                reachability: values[.reachability],
+                cnam: values[.cnam],
+                customer: values[.customer]
+            )
+            return RoutedNumbers.Group(changes: changes, values: values)
+        } catch {
+            guard let column = fields.first(where: { $0.field.name == error.field }) else { throw error }
+            throw places.problem(column.place, record, error.rule)
+        }
+    }
+
+    func unused(in rows: [NumberTexts.TableRow]) -> [String] {
+        places.unmapped.filter { place in
+            !numberPlaces.contains(place) && rows.contains { !places.wordIfPresent(place, $0.record).isEmpty }
+        }
+        .map { excerpt(places.name($0)) }
+    }
+}

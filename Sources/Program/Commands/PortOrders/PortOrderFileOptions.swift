@@ -1,0 +1,50 @@
+import ArgumentParser
+import Numbering
+import NumberingLists
+import RegistryClient
+import RegistryContract
+
+/// The `--column` option of commands that read an order's numbers together with their routing.
+struct PortOrderFileOptions: ParsableArguments, Sendable {
+    private static let advice = "To say what a column holds, use --column NAME=FIELD or --column NAME=ignore."
+
+    @Option(
+        help: ArgumentHelp(
+            """
+            Read a column of the file as a field, such as 'extension=number' or '2=lrn'. Can be repeated. The fields \
+            are number, from, to, count, lrn, reachability, cnam, customer and ignore.
+            """,
+            valueName: "name=field"
+        )
+    )
+    var column: [String] = []
+
+    func validate() throws { _ = try mapping() }
+
+    /// Reads a file, and says which columns it doesn't use. `routing` is `nil` if the file has no column for it.
+    func read(_ path: String) throws -> (numbers: [String], routing: [Model<API.NumberRoutingDraft>]?) {
+        let (text, mapping) = (try NumberFile.text(at: path), try mapping())
+        let list: RoutedNumbers
+        do throws(NumberTexts.Problem) {
+            list = try RoutedNumbers(text, limit: PortOrderRecord.maximumCount, mapping: mapping)
+        } catch {
+            if case .tooMany = error { throw PortOrderPrinter.tooManyNumbers }
+            throw NumberFile.problem(error, at: path, advice: Self.advice)
+        }
+        guard !list.texts.isEmpty else { throw PortOrderPrinter.noNumbers }
+        if let doubt = list.doubt { Terminal.complain("\(path): \(doubt). \(NumberFile.columnAdvice)") }
+        if !list.unusedColumns.isEmpty {
+            let names = list.unusedColumns.joined(separator: ", ")
+            Terminal.complain("\(path): these columns are not used: \(names). \(Self.advice)")
+        }
+        let routing = list.groups.map { group in
+            Model<API.NumberRoutingDraft> {
+                $0.numbers = group.numbers
+                $0.fields = Model<API.PortRoutingDraft>(routing: group.values)
+            }
+        }
+        return (list.texts, routing.isEmpty ? nil : routing)
+    }
+
+    private func mapping() throws -> ColumnMapping { try MappingOptions.mapping(columns: column, states: []) }
+}
