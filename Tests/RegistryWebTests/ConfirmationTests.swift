@@ -33,6 +33,8 @@ import Testing
         "/blocks", "/blocks/{block}/take", "/block-requests", "/block-requests/{id}/grant",
         "/block-requests/{id}/refuse", "/block-requests/{id}/withdraw", "/area-codes", "/ocns",
         "/ocns/{ocn}/certificates", "/ocns/{ocn}/identity-provider/test",
+        // These change only what a port that has not happened yet will set.
+        "/numbers/{number}/port/routing", "/port-orders/{id}/routing",
     ]
 
     private let web: WebFixture

@@ -348,6 +348,9 @@ static const cconsole_file files[] = {
     {"templates/port-reversals.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/port-reversals.mustache"
     , 0}},
+    {"templates/port-routing.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/port-routing.mustache"
+    , 0}},
     {"templates/port-rows.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/port-rows.mustache"
     , 0}},

@@ -19,6 +19,7 @@ struct NumberPortPages: Sendable {
             PageRoute(.post, Self.root + "/pin", .operation(.setPIN), handle: setPIN),
             PageRoute(.post, Self.root + "/pin/clear", .operation(.clearPIN), handle: clearPIN),
             PageRoute(.post, Self.root + "/port/hand-over", .operation(.handOverNumber), handle: handOver),
+            PageRoute(.post, Self.root + "/port/routing", .operation(.requestPort), handle: setRouting),
             step("approve", .approvePort) { request in
                 // Choosing "now" completes the port as soon as the approval is committed.
                 .approve(dueAt: request.form["when"] == "now" ? request.now : nil)
@@ -79,8 +80,18 @@ struct NumberPortPages: Sendable {
             try await change(request) { number in
                 let details = operation == .resubmitPort ? try request.portDetails() : nil
                 let (step, remarks) = (try step(request), request.form["remarks"])
-                return await ports.move(of: number, step, details: details, remarks: remarks, try request.command())
+                var routing = PortRouting.Changes.none
+                if operation == .resubmitPort { routing = try await PortRoutingForm(request: request).changes() }
+                let command = try request.command()
+                return await ports.move(of: number, step, details: details, routing: routing, remarks: remarks, command)
             }
+        }
+    }
+
+    private func setRouting(_ request: PageRequest) async throws -> Response {
+        try await change(request, done: "The routing was saved.") { number in
+            let changes = try await PortRoutingForm(request: request).changes()
+            return await ports.setRouting(of: number, changes, try request.command())
         }
     }
 

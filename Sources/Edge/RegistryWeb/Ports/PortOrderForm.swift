@@ -8,6 +8,7 @@ enum PortOrderForm {
     static func model(_ request: PageRequest, problem: Explanation? = nil) async -> Model {
         var model = fields(request.form, request)
         model["listColumns"] = request.listColumns(after: problem)
+        if let routing = PortRoutingForm(request: request).model(request.form) { model["routingForm"] = routing }
         model.merge(await PortOrderPINField(request: request).model(after: problem)) { _, new in new }
         return model
     }
@@ -28,6 +29,9 @@ enum PortOrderForm {
         model["reference"] = order.reference ?? ""
         model["corrects"] = order.id.uuid
         model["usesPIN"] = order.pin != nil
+        let routing = PortRoutingForm(request: request)
+            .model(to: order.gaining, FormValues(), otherwise: order.routing.common)
+        if let routing { model["routingForm"] = routing }
         // The order's page may have a menu of columns for its own list.
         model["listColumns"] = ""
         return model
@@ -54,6 +58,15 @@ enum PortOrderForm {
             "\(unread)", draft.numbers?.map(\.digits).joined(separator: ","),
         ]
         for text in texts { code.update(data: Array((text ?? "").utf8) + [0]) }
+        var routings: [(String, PortRouting.Changes)] = [("", draft.routing.common)]
+        for (number, own) in draft.routing.numbers.sorted(by: { $0.key < $1.key }) {
+            routings.append((number.digits, own))
+        }
+        for (digits, routing) in routings {
+            for edit in routing.changes.edits {
+                code.update(data: Array("\(digits) \(edit.field.name) \(edit.text)\n".utf8))
+            }
+        }
         return code.finalize().prefix(12).map { String($0, radix: 16) }.joined(separator: "-")
     }
 }

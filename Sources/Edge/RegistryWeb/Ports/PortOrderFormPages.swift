@@ -56,6 +56,9 @@ struct PortOrderFormPages: Sendable {
             results["moves"] = request.site.clock(draft.dueAt, zone)
             results["hasPIN"] = draft.pin != nil
             results["wasEdited"] = wasEdited
+            results["hasRouting"] = report.routing != PortOrderRouting.none
+            let free = report.numbers.filter { report.obstacles[$0] == nil }
+            results["routingFacts"] = PortRoutingForm(request: request).facts(ofOrder: report.routing, free)
             return await form(request, ["results": results, "checked": fingerprint])
         }
     }
@@ -137,6 +140,7 @@ struct PortOrderFormPages: Sendable {
             dueAt: .epoch,
             details: try request.portDetails()
         )
+        draft.routing.common = try await PortRoutingForm(request: request).changes()
         draft.corrects = try request.form.read("corrects", "must be a port order's ID") { Identifier(uuid: $0) }
         do throws(FieldError) {
             draft.reference = try PortDetails.text(request.form["reference"], "reference", atMost: 64)

@@ -58,6 +58,8 @@ struct PortOrderModel {
         let customers = await site.portQueue.customers(of: lines.map(\.number), caller: try request.person())
         model["rows"] = rows(lines, customers)
         model["hasCustomers"] = !customers.isEmpty
+        model["hasOwnRouting"] = lines.contains { order.routing.own(of: $0.number) != PortRouting.none }
+        model["routingFacts"] = PortRoutingForm(request: request).facts(ofOrder: order.routing, order.numbers)
         let count = removedCount + order.count
         if count > Self.rowLimit {
             let last = min(first + Self.rowLimit, count)
@@ -181,6 +183,7 @@ struct PortOrderModel {
                 "class": PortWords.tag(line.state.portState), "detail": line.reason, "isIn": line.state.isOpen,
                 "isTicked": ticked.contains(line.number.description),
             ]
+            row["ownRouting"] = PortRoutingForm(request: request).summary(order.routing.own(of: line.number))
             if let customer = customers[line.number] { row["ownCustomer"] = PortDetailsModel.customer(customer) }
             return row
         }

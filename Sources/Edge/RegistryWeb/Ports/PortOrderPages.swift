@@ -17,6 +17,7 @@ struct PortOrderPages: Sendable {
             PageRoute(.get, Self.order, .operation(.listPorts)) { request in try await show(request) },
             PageRoute(.get, Self.order + "/export", .operation(.listPorts), handle: export),
             PageRoute(.post, Self.order + "/dismiss", .operation(.resubmitPort), handle: dismiss),
+            PageRoute(.post, Self.order + "/routing", .operation(.requestPort), handle: setRouting),
             step("approve", .approvePort, "approved") { _, _ in .approve },
             step("reject", .rejectPort, "rejected") { request, _ in
                 guard let cause = request.form["cause"].flatMap({ PortCause(rawValue: $0) }) else {
@@ -50,6 +51,13 @@ struct PortOrderPages: Sendable {
         var model = try await shown.page(from: first ?? 0)
         model.merge(try shown.choices(at: entry.version)) { _, new in new }
         model.merge(shown.model(of: await portOrders.corrections(of: order, caller: caller))) { _, new in new }
+        let action = "/port-orders/\(order.id.uuid)/routing"
+        if portOrders.allowsRouting(of: entry, caller: caller),
+            let change = PortRoutingForm(request: request)
+                .model(to: order.gaining, request.form, otherwise: order.routing.common, action: action)
+        {
+            model["routingChange"] = change
+        }
         model["timeline"] = timeline.model(await queue.timeline(of: entry, caller: caller))
         model["nextPort"] = await request.nextPort(after: .order(order.id))
         model["version"] = "\(entry.version)"
@@ -85,6 +93,15 @@ struct PortOrderPages: Sendable {
             _ = try await queue.dismiss(.order(id), request.command()).value(request.site)
             let notice = "The failed numbers were dismissed, and no longer need attention."
             return request.redirect(afterPortChange: "/port-orders/" + id.uuid, notice: notice)
+        }
+    }
+
+    private func setRouting(_ request: PageRequest) async throws -> Response {
+        let id = try Self.id(request)
+        return try await request.failing({ try await show(request, problem: $0) }) {
+            let changes = PortOrderRouting.Changes(common: try await PortRoutingForm(request: request).changes())
+            _ = try await portOrders.setRouting(of: id, changes, request.command()).value(request.site)
+            return request.redirect(afterPortChange: "/port-orders/" + id.uuid, notice: "The routing was saved.")
         }
     }
 

@@ -33,6 +33,7 @@ struct PortRequestPages: Sendable {
         ]
         model.merge(PortDetailsModel.fields(form)) { _, new in new }
         if request.caller?.role == .subscriber { model["own"] = request.caller?.number?.description ?? "" }
+        if let routing = PortRoutingForm(request: request).model(form) { model["routingForm"] = routing }
         if let problem { model["problem"] = AlertModel.make(problem) }
         if let results { model["results"] = self.model(results, request) }
         model["isFinished"] = results?.allSatisfy { $0.port != nil } ?? false
@@ -41,7 +42,8 @@ struct PortRequestPages: Sendable {
 
     private func request(_ request: PageRequest) async throws -> Response {
         do {
-            let items = try Self.items(request)
+            let routing = try await PortRoutingForm(request: request).changes()
+            let items = try Self.items(request).map { PortBatch.Item(number: $0.number, pin: $0.pin, routing: routing) }
             let ocn = try request.ocn("ocn")
             let order = PortBatch(ports: request.site.ports, configuration: request.site.configuration.api)
             let results = await order.run(

@@ -38,6 +38,18 @@ struct SinglePortPages: Sendable {
         if let customer = await queue.customers(of: [number], caller: caller)[number] {
             model["ownCustomer"] = PortDetailsModel.customer(customer)
         }
+        let (routingForm, routing) = (PortRoutingForm(request: request), port.routing(for: caller))
+        model["routingFacts"] = routingForm.facts(routing)
+        if request.site.ports.allowsRouting(of: entry, caller: caller),
+            let change = routingForm.model(
+                to: port.gaining,
+                request.form,
+                otherwise: routing,
+                action: path + "/routing"
+            )
+        {
+            model["routingChange"] = change
+        }
         if let correction = correction(shown, request) { model["correction"] = correction }
         if let problem { model["problem"] = AlertModel.make(problem) }
         let title = "Port of " + request.site.configuration.national(number)
@@ -60,6 +72,15 @@ struct SinglePortPages: Sendable {
         model["obstacle"] = obstacles.first.map { Explanation($0, site: request.site).title } ?? ""
         model["isResubmission"] = canResubmit
         model["canDismiss"] = port.needsCorrection
+        // A port that is still open has a form of its own for the routing.
+        let routing = PortRoutingForm(request: request)
+            .model(
+                to: port.gaining,
+                request.form,
+                otherwise: port.routing(for: request.caller),
+                isInherited: canResubmit
+            )
+        if !port.isOpen, let routing { model["routingForm"] = routing }
         return model
     }
 

@@ -1,0 +1,107 @@
+import Numbering
+import Registry
+import RegistryHTTP
+
+/// The routing that a port's numbers get at the instant of the port, as facts and as the `port-routing` partial.
+///
+/// The form carries the values that the port or order already has, and only the edited fields are sent. So a field that
+/// the visitor can't see, or that a colleague has changed since, keeps its value.
+struct PortRoutingForm {
+    let request: PageRequest
+
+    /// The fields of `PortRouting.Changes`, with their names in a sentence.
+    private static let fields: [(field: NumberField, words: String)] = [
+        (.routingNumber, "LRN"), (.reachability, "SIP addresses"), (.cnam, "caller name"), (.customer, "customer"),
+    ]
+
+    // MARK: - Showing
+
+    /// The model of the `port-facts` partial. The visitor must be allowed to see all of `routing`.
+    func facts(_ routing: PortRouting) -> Model {
+        let facts = values(routing).map { value -> Model in ["name": "New " + value.words, "value": value.text] }
+        return ["facts": facts, "documents": ""]
+    }
+
+    /// The same for an order with these numbers, and how many of them have values of their own.
+    func facts(ofOrder routing: PortOrderRouting, _ numbers: [TelephoneNumber]) -> Model {
+        var model = facts(routing.common)
+        let count = numbers.count { routing.own(of: $0) != PortRouting.none }
+        guard count > 0 else { return model }
+        let own: Model = ["name": "With their own routing", "value": PortOrderModel.count(count)]
+        model["facts"] = (model["facts"] as? [Model] ?? []) + [own]
+        return model
+    }
+
+    /// The values in one line, for a table cell.
+    func summary(_ routing: PortRouting) -> String {
+        values(routing).map { "\($0.words): \($0.text)" }.joined(separator: "; ").capitalizedFirst
+    }
+
+    private func values(_ routing: PortRouting) -> [(words: String, text: String)] {
+        Self.fields.map { (words: $0.words, text: text(of: $0.field, in: routing)) }.filter { !$0.text.isEmpty }
+    }
+
+    private func text(of field: NumberField, in routing: PortRouting) -> String {
+        switch field {
+        case .routingNumber: return routing.routingNumber?.description ?? ""
+        case .reachability: return routing.reachability.map(\.description).joined(separator: " | ")
+        case .cnam: return routing.cnam ?? ""
+        default:
+            guard let id = routing.customer, let caller = request.caller else { return "" }
+            return request.site.customers.known(id, caller: caller)?.choice ?? id.description
+        }
+    }
+
+    // MARK: - The form
+
+    /// The partial's model, or `nil` if the visitor doesn't decide the routing.
+    ///
+    /// - Parameters:
+    ///   - gaining: The gaining carrier, or `nil` for a new port.
+    ///   - form: The submitted values, which take precedence over `routing`.
+    ///   - isInherited: Whether the port keeps `routing` even if the form doesn't send it.
+    ///   - action: The path of a form that has only the routing. It is empty for a section of another form.
+    func model(
+        to gaining: OCN? = nil,
+        _ form: FormValues,
+        otherwise routing: PortRouting = .none,
+        isInherited: Bool = true,
+        action: String = ""
+    ) -> Model? {
+        guard let caller = request.caller else { return nil }
+        let ocn = gaining ?? caller.carrier
+        // An administrator has yet to choose the carrier of a new port.
+        let mayRoute = ocn.map { caller.mayRoutePort(to: $0) } ?? (caller.role == .systemAdministrator)
+        guard mayRoute else { return nil }
+        let picksCustomer = ocn.map { caller.isCarrier($0) } ?? false
+        var model: Model = ["action": action, "prefix": action.isEmpty ? "port" : "change", "isUnfolded": false]
+        var originals: [Model] = []
+        for (field, _) in Self.fields {
+            let stored = text(of: field, in: routing)
+            let value = form.raw(field.name) ?? stored
+            let original = form.raw("old." + field.name) ?? (isInherited ? stored : "")
+            model[field.name] = value
+            originals.append(["name": field.name, "value": original])
+            if value != original { model["isUnfolded"] = true }
+        }
+        model["originals"] = originals
+        model["picksCustomer"] = picksCustomer
+        return model
+    }
+
+    /// Reads the fields that the visitor edited.
+    func changes() async throws -> PortRouting.Changes {
+        var edited: [String: String] = [:]
+        for (field, _) in Self.fields where request.form.raw(field.name) != nil {
+            let text = request.form[field.name] ?? ""
+            let original = request.form["old." + field.name] ?? ""
+            if text != original { edited[field.name] = text }
+        }
+        let validated = try await request.numberChanges(edited)
+        do throws(FieldError) {
+            return try PortRouting.Changes(validated)
+        } catch {
+            throw Explanation(Problem(error))
+        }
+    }
+}

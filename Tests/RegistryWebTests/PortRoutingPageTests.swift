@@ -1,0 +1,166 @@
+import HTTPTypes
+import Numbering
+import Registry
+import RegistryTestSupport
+import Testing
+
+/// Verizon's staff are the gaining desk for the numbers that Telnyx holds, and the losing desk for Telnyx's ports.
+@Suite("The routing of ports, on the pages")
+struct PortRoutingPageTests {
+    private let web: WebFixture
+    private let world: CustomerWorld
+    /// Three numbers of Telnyx.
+    private let numbers: [TelephoneNumber]
+
+    private static let typed = [
+        "routingNumber": "(212) 555-0000", "reachability": "sip:trunk@private.example", "cnam": "NEW NAME",
+        "customer": "bolt",
+    ]
+    private static let lrn = RegistryFixture.number("+12125550000")
+
+    private var registry: Registry { web.core.registry }
+    private var telnyx: RegistryRequest { world.request(web.core.telnyxCaller) }
+
+    init() async throws {
+        let web = try await WebFixture()
+        let world = try await CustomerWorld(web.core)
+        let numbers = world.numbers(3)
+        for number in numbers {
+            let request = world.request(web.core.telnyxCaller)
+            _ = try world.value(await web.core.registry.numbers.allocate(number, to: nil, changes: .none, request))
+        }
+        self.web = web
+        self.world = world
+        self.numbers = numbers
+    }
+
+    private func page(_ path: String, as visitor: WebFixture.Visitor = .carrier) async throws -> String {
+        try await web.ask(.get, path, as: visitor).text
+    }
+
+    /// Submits a page's form with some fields edited.
+    private func submit(
+        _ action: String,
+        on page: String,
+        as visitor: WebFixture.Visitor = .carrier,
+        _ edits: [String: String]
+    ) async throws -> WebFixture.Reply {
+        let form = try #require(PageForm.all(in: page, at: "").first { $0.action == action })
+        return try await web.post(action, as: visitor, form.values.merging(edits) { $1 })
+    }
+
+    /// Requests the first number with every routing field, and returns the path of the port's page.
+    private func requestPort() async throws -> String {
+        let fields = Self.typed.merging(["number": "\(numbers[0])"]) { $1 }
+        let reply = try await submit("/ports/request", on: try await page("/ports/request"), fields)
+        try #require(reply.status == 303)
+        return "/numbers/\(numbers[0])/port"
+    }
+
+    private func order(at path: String) async throws -> PortOrderRecord {
+        let id = try #require(Identifier(uuid: String(path.suffix(36))))
+        return try world.value(await registry.portOrders.show(id, caller: web.core.verizonCaller)).record
+    }
+
+    @Test("A number gets the routing of its request when it ports")
+    func requested() async throws {
+        let shown = try await page(try await requestPort())
+        for value in ["+12125550000", "NEW NAME"] { #expect(shown.contains("<dd>\(value)</dd>")) }
+        _ = try world.value(await registry.ports.move(of: numbers[0], .approve(dueAt: web.core.clock.now), telnyx))
+        let status = try world.value(await registry.numbers.show(numbers[0], caller: web.core.verizonCaller))
+        guard case .held(let entry) = status else { throw WebFixture.NotANumber() }
+        let record = entry.record
+        #expect(record.ocn == RegistryFixture.verizon && record.routingNumber == Self.lrn)
+        #expect(record.cnam == "NEW NAME" && record.customer == world.bolt)
+        #expect(record.reachability.map(\.uri) == ["sip:trunk@private.example"])
+    }
+
+    @Test("An error names its field, and the form keeps what was typed", arguments: ["routingNumber", "customer"])
+    func refused(field: String) async throws {
+        let list = ["number": "\(numbers[0])", "csv": "\(numbers[0])", "due": "2026-02-20T22:00", "run": "real"]
+        let fields = Self.typed.merging(list) { $1 }.merging([field: "wrong"]) { $1 }
+        for path in ["/ports/request", "/port-orders/new"] {
+            let reply = try await web.post(path, as: .carrier, fields)
+            #expect(reply.status == 422 && reply.text.contains("data-problem=\"\(field)\""))
+            for part in [#"id="port-routing" open"#, #"value="wrong""#, #"value="NEW NAME""#] {
+                #expect(reply.text.contains(part), "\(part) on \(path)")
+            }
+        }
+    }
+
+    @Test("Subscribers and customers are offered no routing")
+    func served() async throws {
+        for visitor in [WebFixture.Visitor.subscriber, .customer] {
+            let text = try await page("/ports/request", as: visitor)
+            #expect(text.contains("port-form") && !text.contains("port-routing"))
+        }
+    }
+
+    @Test("The losing carrier sees only the LRN, and can't change it")
+    func losing() async throws {
+        let own = try await world.allocate(3, to: world.acme)
+        let routing = try PortRouting.Changes(
+            routingNumber: "+12125550000",
+            reachability: "sip:trunk@private.example",
+            cnam: "NEW NAME"
+        )
+        _ = try world.value(await registry.ports.request(of: own[0], to: nil, pin: nil, routing: routing, telnyx))
+        let id = try await world.order(Array(own[1...]))
+        let changes = PortOrderRouting.Changes(common: routing, numbers: [own[1]: routing])
+        _ = try world.value(await registry.portOrders.setRouting(of: id, changes, telnyx))
+        for path in ["/numbers/\(own[0])/port", "/port-orders/" + id.uuid] {
+            let text = try await page(path)
+            #expect(text.contains("<dd>+12125550000</dd>") && !text.contains(path + "/routing"))
+            let reply = try await web.post(path + "/routing", as: .carrier, ["routingNumber": "+12125550001"])
+            #expect((400..<500).contains(reply.status))
+            for seen in [text, reply.text] { #expect(!seen.contains("private.example") && !seen.contains("NEW NAME")) }
+        }
+    }
+
+    @Test("Changing a port's routing saves only the edited fields, and a resubmission can correct it")
+    func changedPort() async throws {
+        let path = try await requestPort()
+        let old = try await page(path)
+        let administrators = try await page(path, as: .systemAdministrator)
+        #expect(!administrators.contains("\(world.bolt)"))
+        let first = try await submit(path + "/routing", on: administrators, as: .systemAdministrator, ["cnam": "OTHER"])
+        let second = try await submit(path + "/routing", on: old, ["reachability": ""])
+        #expect(first.location == path && second.location == path)
+        let changed = try await page(path)
+        #expect(changed.contains("<dd>OTHER</dd>") && changed.contains("New customer"))
+        #expect(!changed.contains("private.example"))
+
+        _ = try world.value(await registry.ports.move(of: numbers[0], .reject(.accountNumberMismatch), telnyx))
+        let rejected = try await page(path)
+        #expect(!rejected.contains(path + "/routing"))
+        let resubmitted = try await submit(path + "/resubmit", on: rejected, ["routingNumber": "+12125550001"])
+        #expect(resubmitted.location == path)
+        let corrected = try await page(path)
+        #expect(corrected.contains("<dd>+12125550001</dd>") && corrected.contains("<dd>OTHER</dd>"))
+    }
+
+    @Test("An order's routing survives the check, can be changed, and can be corrected")
+    func changedOrder() async throws {
+        let new = "/port-orders/new"
+        let list = ["csv": "212-736-0000 to 212-736-0002", "due": "2026-02-20T22:00", "run": "checked"]
+        let typed = Self.typed.merging(list) { $1 }.merging(["run": "dry"]) { $1 }
+        let check = try await web.post(new, as: .carrier, typed).text
+        #expect(check.contains("<dd>+12125550000</dd>"))
+        let edited = try await submit(new, on: check, list.merging(["cnam": "OTHER"]) { $1 })
+        #expect(edited.location == nil && edited.text.contains("You changed the form"))
+        let placed = try await submit(new, on: check, list)
+        let path = try #require(placed.location)
+        let saved = try await submit(path + "/routing", on: try await page(path), ["cnam": "OTHER"])
+        #expect(saved.location == path)
+        let original = try await order(at: path)
+        #expect(original.routing.common.cnam == "OTHER" && original.routing.common.routingNumber == Self.lrn)
+
+        let step = ChangePortOrder.Step.reject(.accountNumberMismatch)
+        _ = try world.value(await registry.portOrders.change(original.id, step, numbers: [numbers[0]], telnyx))
+        let edits = ["csv": "\(numbers[0])", "due": "2026-02-20T22:00", "run": "real", "cnam": ""]
+        let resubmitted = try await submit(new, on: try await page(path), edits)
+        let correctionPath = try #require(resubmitted.location)
+        let routing = try await order(at: correctionPath).routing.common
+        #expect(routing.cnam == nil && routing.routingNumber == Self.lrn && routing.customer == world.bolt)
+    }
+}
