@@ -163,4 +163,34 @@ struct PortRoutingPageTests {
         let routing = try await order(at: correctionPath).routing.common
         #expect(routing.cnam == nil && routing.routingNumber == Self.lrn && routing.customer == world.bolt)
     }
+
+    @Test("The rows of an order's file give numbers their own routing, and can change it later")
+    func file() async throws {
+        let new = "/port-orders/new"
+        let table = "Number,LRN,Floor\n212-736-0000,212-555-0001,A\n212-736-0001,,B\n212-736-0002,212-555-0001,C"
+        let list = ["csv": table, "due": "2026-02-20T22:00", "routingNumber": "+12125550000", "run": "checked"]
+        let check = try await web.post(new, as: .carrier, list.merging(["run": "dry"]) { $1 }).text
+        #expect(check.contains("With their own routing</dt><dd>2 numbers") && check.contains("were not read"))
+        let other = list.merging(["csv": table.replacing("555-0001", with: "555-0002")]) { $1 }
+        let edited = try await submit(new, on: check, other)
+        #expect(edited.location == nil && edited.text.contains("You changed the form"))
+        let placed = try await submit(new, on: check, list)
+        let path = try #require(placed.location)
+        func lrns() async throws -> [String] {
+            let routing = try await order(at: path).routing
+            return numbers.map { routing.routing(of: $0).routingNumber?.description ?? "" }
+        }
+        #expect(try await lrns() == ["+12125550001", "+12125550000", "+12125550001"])
+        let shown = try await page(path)
+        #expect(shown.contains("LRN: +12125550001"))
+
+        let refused = try await submit(path + "/routing", on: shown, ["csv": "Number,Customer\n212-736-0000,nobody"])
+        #expect(refused.status == 422 && refused.text.contains(#"data-problem="csv""#))
+        // The table must not return in the form that removes numbers from the order.
+        #expect(refused.text.ranges(of: "212-736-0000,nobody").count == 1)
+        let rows = "Number,LRN\n212-736-0000,\n212-736-0001,212-555-0002"
+        let saved = try await submit(path + "/routing", on: shown, ["csv": rows])
+        #expect(saved.location == path)
+        #expect(try await lrns() == ["+12125550000", "+12125550002", "+12125550001"])
+    }
 }

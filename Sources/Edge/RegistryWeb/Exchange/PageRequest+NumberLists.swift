@@ -13,12 +13,23 @@ extension PageRequest {
             texts = try NumberTexts.read(form.raw("csv") ?? "", limit: limit, mapping: mapping) { _ in isDoubtful = true
             }
         } catch {
-            if case .tooMany = error { throw .field("csv", "can have at most \(limit) numbers") }
-            if case .whichColumn = error { throw Self.whichColumn }
-            throw .field("csv", "can't be read: \(error)")
+            throw Self.explanation(of: error)
         }
         guard !isDoubtful else { throw Self.whichColumn }
         return texts
+    }
+
+    /// Like `numberTexts`, for a port order, whose rows can also give their numbers a routing.
+    func routedNumbers(limit: Int) throws(Explanation) -> RoutedNumbers {
+        let mapping = try TableForm.mapping(self)
+        let list: RoutedNumbers
+        do throws(NumberTexts.Problem) {
+            list = try RoutedNumbers(form.raw("csv") ?? "", limit: limit, mapping: mapping)
+        } catch {
+            throw Self.explanation(of: error)
+        }
+        guard list.doubt == nil else { throw Self.whichColumn }
+        return list
     }
 
     /// The menu of the columns that have telephone numbers, if the list was refused or a column has been chosen.
@@ -32,6 +43,12 @@ extension PageRequest {
             return ["value": value, "text": text, "isChosen": value == chosen]
         }
         return choices.isEmpty ? nil : ["choices": choices]
+    }
+
+    private static func explanation(of problem: NumberTexts.Problem) -> Explanation {
+        if case .tooMany(let limit) = problem { return .field("csv", "can have at most \(limit) numbers") }
+        if case .whichColumn = problem { return whichColumn }
+        return .field("csv", "can't be read: \(problem)")
     }
 
     private static var whichColumn: Explanation {

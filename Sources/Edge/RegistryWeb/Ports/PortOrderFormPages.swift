@@ -1,5 +1,6 @@
 import Hummingbird
 import Numbering
+import NumberingLists
 import Registry
 import RegistryHTTP
 
@@ -34,8 +35,10 @@ struct PortOrderFormPages: Sendable {
     private func place(_ request: PageRequest) async throws -> Response {
         try await request.failing({ await form(request, problem: $0) }) {
             let run = request.form["run"]
-            let (numbers, unread) = try Self.rows(request)
+            let list = try request.routedNumbers(limit: PortOrderRecord.maximumCount)
+            let (numbers, unread) = Self.rows(list.texts, request)
             var draft = try await Self.draft(numbers, unread, request)
+            draft.routing = try await PortRoutingForm(request: request).orderChanges(with: list)
             draft.leavesOut = run == "rest" || request.form.flag("leaveOut")
             let zone = try await portOrders.zone(of: draft, request.command()).value(request.site)
             draft.dueAt = try request.dueAt(in: zone)
@@ -47,15 +50,18 @@ struct PortOrderFormPages: Sendable {
             let isPlaced = (run == "real" || confirmsCheck) && !wasEdited && (unread.isEmpty || draft.leavesOut)
             let command = try request.command()
             let answer = isPlaced ? await portOrders.place(draft, command) : await portOrders.check(draft, command)
+            try PortRoutingForm.checkRows(answer, draft.routing)
+            let unused = PortRoutingForm.unusedColumns(of: list)
             let report = try answer.value(request.site, zone: zone)
             if let order = report.order?.record {
-                let notice = "Port order submitted for \(PortOrderModel.count(order.count))."
+                let notice = "Port order submitted for \(PortOrderModel.count(order.count))." + unused
                 return request.redirect(afterPortChange: "/port-orders/" + order.id.uuid, notice: notice)
             }
             var results = results(report, unread, request)
             results["moves"] = request.site.clock(draft.dueAt, zone)
             results["hasPIN"] = draft.pin != nil
             results["wasEdited"] = wasEdited
+            results["unusedColumns"] = unused
             results["hasRouting"] = report.routing != PortOrderRouting.none
             let free = report.numbers.filter { report.obstacles[$0] == nil }
             results["routingFacts"] = PortRoutingForm(request: request).facts(ofOrder: report.routing, free)
@@ -110,9 +116,11 @@ struct PortOrderFormPages: Sendable {
         let problem: Explanation
     }
 
-    private static func rows(_ request: PageRequest) throws -> (numbers: [TelephoneNumber], unread: [UnreadRow]) {
+    private static func rows(_ texts: [String], _ request: PageRequest) -> (
+        numbers: [TelephoneNumber], unread: [UnreadRow]
+    ) {
         var (numbers, unread): ([TelephoneNumber], [UnreadRow]) = ([], [])
-        for text in try request.numberTexts(limit: PortOrderRecord.maximumCount) {
+        for text in texts {
             do throws(Problem) {
                 numbers.append(try request.site.configuration.api.number(text))
             } catch {
@@ -140,7 +148,6 @@ struct PortOrderFormPages: Sendable {
             dueAt: .epoch,
             details: try request.portDetails()
         )
-        draft.routing.common = try await PortRoutingForm(request: request).changes()
         draft.corrects = try request.form.read("corrects", "must be a port order's ID") { Identifier(uuid: $0) }
         do throws(FieldError) {
             draft.reference = try PortDetails.text(request.form["reference"], "reference", atMost: 64)

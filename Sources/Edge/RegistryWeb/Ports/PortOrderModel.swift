@@ -86,7 +86,6 @@ struct PortOrderModel {
         model["latestDays"] = CountWords.counted(site.ports.policy.otherDays, "business day")
         model["zone"] = zone.longName
         model["dueValue"] = request.form.raw("due") ?? String(zone.reading(order.dueAt).description.prefix(16))
-        model["csv"] = request.form.raw("csv") ?? ""
         model["typedRemarks"] = request.form["remarks"] ?? ""
         model["isAll"] = request.form.flag("all")
         model["token"] = request.formToken

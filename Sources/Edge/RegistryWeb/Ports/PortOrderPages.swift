@@ -1,5 +1,6 @@
 import Hummingbird
 import Numbering
+import NumberingLists
 import Registry
 import RegistryHTTP
 
@@ -17,7 +18,13 @@ struct PortOrderPages: Sendable {
             PageRoute(.get, Self.order, .operation(.listPorts)) { request in try await show(request) },
             PageRoute(.get, Self.order + "/export", .operation(.listPorts), handle: export),
             PageRoute(.post, Self.order + "/dismiss", .operation(.resubmitPort), handle: dismiss),
-            PageRoute(.post, Self.order + "/routing", .operation(.requestPort), handle: setRouting),
+            PageRoute(
+                .post,
+                Self.order + "/routing",
+                .operation(.requestPort),
+                formLimit: Self.formLimit,
+                handle: setRouting
+            ),
             step("approve", .approvePort, "approved") { _, _ in .approve },
             step("reject", .rejectPort, "rejected") { request, _ in
                 guard let cause = request.form["cause"].flatMap({ PortCause(rawValue: $0) }) else {
@@ -51,17 +58,25 @@ struct PortOrderPages: Sendable {
         var model = try await shown.page(from: first ?? 0)
         model.merge(try shown.choices(at: entry.version)) { _, new in new }
         model.merge(shown.model(of: await portOrders.corrections(of: order, caller: caller))) { _, new in new }
-        let action = "/port-orders/\(order.id.uuid)/routing"
-        if portOrders.allowsRouting(of: entry, caller: caller),
-            let change = PortRoutingForm(request: request)
-                .model(to: order.gaining, request.form, otherwise: order.routing.common, action: action)
-        {
-            model["routingChange"] = change
-        }
         model["timeline"] = timeline.model(await queue.timeline(of: entry, caller: caller))
         model["nextPort"] = await request.nextPort(after: .order(order.id))
         model["version"] = "\(entry.version)"
-        model["listColumns"] = request.listColumns(after: problem)
+        // A refused list returns only to its own form, because the other one removes numbers from the order.
+        let isRouting = request.ownAddress.hasSuffix("/routing")
+        var list: Model = ["csv": request.form.raw("csv") ?? "", "listColumns": ""]
+        if let columns = request.listColumns(after: problem) { list["listColumns"] = columns }
+        let noList: Model = ["csv": "", "listColumns": ""]
+        model.merge(isRouting ? noList : list) { _, new in new }
+        let action = "/port-orders/\(order.id.uuid)/routing"
+        if portOrders.allowsRouting(of: entry, caller: caller),
+            var change = PortRoutingForm(request: request)
+                .model(to: order.gaining, request.form, otherwise: order.routing.common, action: action)
+        {
+            change.merge(isRouting ? list : noList) { _, new in new }
+            change["takesRows"] = true
+            change["isUnfolded"] = isRouting
+            model["routingChange"] = change
+        }
         if let problem { model["problem"] = AlertModel.make(problem) }
         return request.page("port-order", title: "Port order", model, status: problem?.status ?? .ok)
     }
@@ -99,9 +114,13 @@ struct PortOrderPages: Sendable {
     private func setRouting(_ request: PageRequest) async throws -> Response {
         let id = try Self.id(request)
         return try await request.failing({ try await show(request, problem: $0) }) {
-            let changes = PortOrderRouting.Changes(common: try await PortRoutingForm(request: request).changes())
-            _ = try await portOrders.setRouting(of: id, changes, request.command()).value(request.site)
-            return request.redirect(afterPortChange: "/port-orders/" + id.uuid, notice: "The routing was saved.")
+            let list = try Self.routedRows(request)
+            let changes = try await PortRoutingForm(request: request).orderChanges(with: list)
+            let answer = await portOrders.setRouting(of: id, changes, try request.command())
+            try PortRoutingForm.checkRows(answer, changes)
+            _ = try answer.value(request.site)
+            let notice = "The routing was saved." + PortRoutingForm.unusedColumns(of: list)
+            return request.redirect(afterPortChange: "/port-orders/" + id.uuid, notice: notice)
         }
     }
 
@@ -151,6 +170,19 @@ struct PortOrderPages: Sendable {
         } catch let problem as Problem {
             throw Explanation(problem)
         }
+    }
+
+    /// Reads the table of numbers' own routing, or returns `nil` if the form has none.
+    private static func routedRows(_ request: PageRequest) throws -> RoutedNumbers? {
+        guard request.form["csv"] != nil else { return nil }
+        let list = try request.routedNumbers(limit: PortOrderRecord.maximumCount)
+        guard !list.groups.isEmpty else {
+            throw Explanation.field("csv", "must have a column named LRN, Reachability, CNAM or Customer")
+        }
+        for text in list.texts where (try? request.site.configuration.api.number(text)) == nil {
+            throw Explanation.field("csv", "must all be telephone numbers, and “\(text.prefix(64))” is not")
+        }
+        return list
     }
 
     /// The checked or listed numbers, or `nil` for all numbers in the order.

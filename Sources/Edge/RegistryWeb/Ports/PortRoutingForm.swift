@@ -1,4 +1,5 @@
 import Numbering
+import NumberingLists
 import Registry
 import RegistryHTTP
 
@@ -56,11 +57,9 @@ struct PortRoutingForm {
 
     /// The partial's model, or `nil` if the visitor doesn't decide the routing.
     ///
-    /// - Parameters:
-    ///   - gaining: The gaining carrier, or `nil` for a new port.
-    ///   - form: The submitted values, which take precedence over `routing`.
-    ///   - isInherited: Whether the port keeps `routing` even if the form doesn't send it.
-    ///   - action: The path of a form that has only the routing. It is empty for a section of another form.
+    /// `gaining` is `nil` for a new port. The values in `form` take precedence over `routing`, and `isInherited` says
+    /// whether the port keeps `routing` even if the form doesn't send it. `action` is the path of a form that has only
+    /// the routing, and is empty for a section of another form.
     func model(
         to gaining: OCN? = nil,
         _ form: FormValues,
@@ -103,5 +102,39 @@ struct PortRoutingForm {
         } catch {
             throw Explanation(Problem(error))
         }
+    }
+
+    // MARK: - An order's list
+
+    /// Reads the edited fields, and the values that the list gives its valid numbers.
+    func orderChanges(with list: RoutedNumbers?) async throws -> PortOrderRouting.Changes {
+        var all = PortOrderRouting.Changes(common: try await changes())
+        for group in list?.groups ?? [] {
+            for text in group.numbers {
+                if let number = try? request.site.configuration.api.number(text) { all.numbers[number] = group.changes }
+            }
+        }
+        return all
+    }
+
+    /// Throws if the registry refused a value from the list, so that the error appears at the list and not at the
+    /// order's own field.
+    static func checkRows<Value>(_ answer: Answer<Value>, _ sent: PortOrderRouting.Changes) throws {
+        guard !sent.numbers.isEmpty, case .rejected(.field(let error)) = answer else { return }
+        if error.field == "numberRouting" {
+            let value = error.value.isEmpty ? "" : " (\(error.value))"
+            throw Explanation.field("csv", "can't be used: their routing \(error.rule)\(value)")
+        }
+        if error.field == NumberField.customer.name, error.value != sent.common.changes.customer?.text {
+            throw Explanation.field("csv", "can't be used: the customer “\(error.value)” \(error.rule)")
+        }
+    }
+
+    /// A sentence, after a space, that names the columns that were not read. It is empty if there are none.
+    static func unusedColumns(of list: RoutedNumbers?) -> String {
+        let names = list?.unusedColumns ?? []
+        guard !names.isEmpty else { return "" }
+        let rest = names.count > 3 ? " and \(names.count - 3) more" : ""
+        return " Columns that were not read: \(names.prefix(3).joined(separator: ", "))\(rest)."
     }
 }
