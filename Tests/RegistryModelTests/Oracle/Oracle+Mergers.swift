@@ -27,7 +27,11 @@ extension Oracle {
         switch move {
         case .customerCopied(let id):
             customerCarriers[id] = to
-            let original = Mark.Place.customer(from + id.dropFirst(4))
+            let source = from + id.dropFirst(4)
+            for customer in customerCarriers.keys where isUser(.customer(customer), of: source) {
+                linkedCustomers[customer, default: []].insert(id)
+            }
+            let original = Mark.Place.customer(source)
             for (text, mark) in marks where mark.places.contains(original) { marks[text]?.places.append(.customer(id)) }
         case .customerRemoved(let id):
             for (text, mark) in marks where mark.places.contains(.customer(id)) {
@@ -38,9 +42,12 @@ extension Oracle {
         case .userMoved(let mail, let customer):
             // A user that is only linked to the receiving carrier's record stays where it is.
             guard customer.hasPrefix(to) else { return }
-            guard let account = accounts[mail], account.party == .customer(from + customer.dropFirst(4)) else {
+            let source = from + customer.dropFirst(4)
+            guard let account = accounts[mail], account.party == .customer(source) else {
                 return report(.merger("gave a user to another customer"), "", about: mail)
             }
+            let earlier = linkedCustomers[source, default: []].union([source])
+            linkedCustomers[customer, default: []].formUnion(earlier)
             accounts[mail] = Account(
                 party: .customer(customer),
                 carrier: to,
@@ -52,6 +59,12 @@ extension Oracle {
                 marks[text]?.places.insert(.carrier(from), at: 0)
             }
         }
+    }
+
+    /// Whether somebody reads as a user of this customer, which a merger may have split or given another id.
+    func isUser(_ party: Party, of customer: String?) -> Bool {
+        guard case .customer(let own) = party, let customer else { return false }
+        return own == customer || linkedCustomers[own]?.contains(customer) == true
     }
 
     /// A merger changes only whose number it is. Its owner, PIN and pending port stay.

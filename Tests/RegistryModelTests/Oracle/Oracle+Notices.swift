@@ -84,13 +84,12 @@ extension Oracle {
         // Anybody might be holding the phone.
         default: reader = .stranger
         }
-        if case .customer(let id) = reader {
+        if case .customer = reader {
             for number in numbers.keys.sorted() where message.text.contains(number) {
                 // After a partial merger, the same customer has a record at both carriers.
                 let owners = [numbers[number], before[number]].compactMap { $0?.facts.customer }
-                if owners.contains(where: { address?.mark.places.contains(.customer($0)) == true || $0 == id }) {
-                    continue
-                }
+                let places = address?.mark.places ?? []
+                if owners.contains(where: { places.contains(.customer($0)) || isUser(reader, of: $0) }) { continue }
                 report(.misdirectedNotice, "\(message.event) went to \(message.recipient).", about: number)
             }
         }

@@ -88,7 +88,7 @@ extension Oracle {
             let stored = periods[index]
             // A party that was entitled to a value while it applied may remember it.
             func served(_ period: NumberModel.Period) -> Bool {
-                reader == period.carrier.map(Party.carrier) || reader == period.customer.map(Party.customer)
+                reader == period.carrier.map(Party.carrier) || isUser(reader, of: period.customer)
                     || reader == .subscriber(of: number, owner: period.owner)
             }
             switch kind {

@@ -35,6 +35,8 @@ final class Oracle {
     var sessions: [String: Session] = [:]
     var keys: [String: Key] = [:]
     var customerCarriers: [String: String] = [:]
+    /// For a customer, the other ids that mergers have given it and whose numbers its users may read.
+    var linkedCustomers: [String: Set<String>] = [:]
     var carrierContacts: [String: [String]] = [:]
     var portOrders: [String: PortOrderModel] = [:]
     /// The merger that was started last.
