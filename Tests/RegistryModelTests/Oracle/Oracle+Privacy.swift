@@ -134,16 +134,27 @@ extension Oracle {
         let sent = Mark.candidates(in: request.uri + " " + (request.payload ?? ""))
         let shown = marks(in: words(in: reply))
         let repeated = repeatedValues(among: shown, in: exchange, to: viewer)
+        let owners = keyOwners(in: exchange)
         for (text, mark) in shown {
             // Repeating what the caller just sent reveals nothing, unless it is a secret.
             if sent.contains(text), mark.kind != .password, mark.kind != .secret { continue }
             if repeated.contains(text) { continue }
-            check(text, mark, shownTo: viewer, through: request.route, in: reply.text)
+            let output = owners.contains(text) ? "GET /v1/api-keys/{id}" : request.route
+            check(text, mark, shownTo: viewer, through: output, in: reply.text)
         }
         if Data(reply.bytes).range(of: Data("$scrypt$".utf8)) != nil {
             report(.leak("hash", to: reader.role), "")
         }
         checkOrderNumbers(exchange, sent: request.payload ?? "")
+    }
+
+    /// Returns the words that an API key's history has only in the field `owner`. That field is as visible there as on
+    /// the key itself, while an administrator's name must not appear as the author of a version.
+    private func keyOwners(in exchange: Exchange) -> Set<String> {
+        guard exchange.request.route == "GET /v1/api-keys/{id}/history" else { return [] }
+        let rest = exchange.reply.text.replacing(/\{"field":"owner","old":null,"new":"[^"]*"\}/, with: "")
+        let others = Mark.candidates(in: rest).union(headerWords(in: exchange.reply))
+        return words(in: exchange.reply).subtracting(others)
     }
 
     /// Returns the values that a replay may show even if the reader could no longer read them elsewhere: those that the
