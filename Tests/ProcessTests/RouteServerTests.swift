@@ -21,6 +21,7 @@ struct RouteServerTests {
         for number in ordered { try await world.require("/v1/numbers/\(number)/allocate", #"{"ocn": "9104"}"#) }
         let order = #"{"ocn": "5274", "numbers": \#(ordered), "dueAt": "\#(RouteWorld.time(in: 66))"}"#
         try await world.require("/v1/port-orders/\(try await world.require("/v1/port-orders", order))/approve")
+        let routed = try await world.placeRoutedOrder()
         // Two area codes that close and reopen: one with a number and a block, and one outside +1.
         let (areaCodes, inAreas) = (["303", "44-20"], ["+13037360001", "+442079460958"])
         try await world.require("/v1/area-codes", #"{"areaCode": "44-20", "status": "open"}"#)
@@ -48,10 +49,15 @@ struct RouteServerTests {
         try await cluster.wait("the port order to be due", seconds: 90) {
             server.rules(of: ordered[0]) == ["tel:\(ordered[0]);npdi;rn=+19175550000"]
         }
-        try await world.expectSameAnswers("after the port order")
+        try await cluster.wait("the port order with routing to be due", seconds: 90) {
+            routed.keys.allSatisfy { server.rules(of: $0)?.contains { $0.contains(";rn=+1917") } == true }
+        }
+        for (number, rules) in routed { #expect(Set(server.rules(of: number) ?? []) == rules) }
+        try await world.expectSameAnswers("after the port orders")
         for number in inAreas { #expect(server.rules(of: number)?.first?.hasPrefix("tel:\(number);npdi") == true) }
         let kinds: Set = [
             "allocation", "release", "port", "scheduled port", "number LRN", "SIP address", "block transfer",
+            "routed port", "scheduled routed port", "port routing",
         ]
         #expect(kinds.subtracting(world.succeeded) == [], "these changes never succeeded")
     }

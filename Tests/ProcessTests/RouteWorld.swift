@@ -63,6 +63,7 @@ final class RouteWorld {
         let lrn = pick((0..<5).map { "\"+1312555000\($0)\"" } + ["null"])
         let voicemail = "10 10 voicemsg:sip sip:voicemail@b.example|sip:jane@b.example|sip:jane@b.example"
         let sip = pick(["sip:\(number)@a.example", "sips:jane@b.example", "mailto:jane@b.example", voicemail])
+        let routed = #"{"ocn": "\#(ocn)", "routing": {"routingNumber": \#(lrn), "reachability": "\#(sip)"}}"#
         let changes: [(kind: String, method: TestCluster.Method, path: String, body: String)] = [
             ("allocation", .POST, path + "/allocate", carrier),
             ("allocation", .POST, path + "/allocate", #"{"ocn": "\#(ocn)", "type": "mobile"}"#),
@@ -71,6 +72,8 @@ final class RouteWorld {
             ("reclaim", .POST, path + "/reclaim", "{}"),
             ("port", .POST, path + "/port/hand-over", carrier),
             ("scheduled port", .POST, path + "/port", carrier),
+            ("routed port", .POST, path + "/port/hand-over", routed),
+            ("scheduled routed port", .POST, path + "/port", routed),
             ("number LRN", .PATCH, path, #"{"routingNumber": \#(lrn)}"#),
             ("SIP address", .PATCH, path, #"{"reachability": "\#(sip)"}"#),
             ("carrier LRN", .PATCH, "/v1/ocns/" + ocn, #"{"routingNumber": \#(lrn)}"#),
@@ -87,8 +90,40 @@ final class RouteWorld {
         let node = pick(liveNodes)
         guard try await cluster.call(change.method, node, change.path, body: change.body).status < 300 else { return }
         succeeded.insert(change.kind)
-        guard change.kind == "scheduled port" else { return }
+        guard change.path == path + "/port" else { return }
         _ = try await cluster.call(.POST, node, path + "/port/approve", body: #"{"dueAt": "\#(Self.time(in: 1.5))"}"#)
+        // A port is pending too briefly for a later random change to find it.
+        let routings = [#"{"routingNumber": "+13125550009"}"#, #"{"reachability": null}"#, nil, nil]
+        guard let routing = pick(routings),
+            try await cluster.call(.POST, node, path + "/port/routing", body: routing).status < 300
+        else { return }
+        succeeded.insert("port routing")
+    }
+
+    /// Places and approves a port order with routing, and then changes that routing in both ways.
+    ///
+    /// - Returns: For each of its numbers, the ENUM rules that it must have once the order is due.
+    func placeRoutedOrder() async throws -> [String: Set<String>] {
+        let numbers = (1...4).map { "+1212739100\($0)" }
+        watched += numbers
+        for number in numbers { try await require("/v1/numbers/\(number)/allocate", #"{"ocn": "9104"}"#) }
+        // The routing can change until a minute before the order is due.
+        let order = """
+            {"ocn": "5274", "numbers": \(numbers), "dueAt": "\(Self.time(in: 75))",
+             "routing": {"routingNumber": "+19175550001", "reachability": "sip:all@c.example"},
+             "numberRouting": [{"numbers": ["\(numbers[1])"], "reachability": "sip:\(numbers[1])@c.example"},
+                               {"numbers": ["\(numbers[2])"], "routingNumber": "+19175550003"}]}
+            """
+        let path = "/v1/port-orders/" + (try await require("/v1/port-orders", order))
+        try await require(path + "/approve")
+        try await require(path + "/routing", #"{"routing": {"routingNumber": "+19175550002"}}"#)
+        try await require("/v1/numbers/\(numbers[3])/port/routing", #"{"routingNumber": "+19175550004"}"#)
+        return [
+            numbers[0]: ["tel:\(numbers[0]);npdi;rn=+19175550002", "sip:all@c.example"],
+            numbers[1]: ["tel:\(numbers[1]);npdi;rn=+19175550002", "sip:\(numbers[1])@c.example"],
+            numbers[2]: ["tel:\(numbers[2]);npdi;rn=+19175550003", "sip:all@c.example"],
+            numbers[3]: ["tel:\(numbers[3]);npdi;rn=+19175550004", "sip:all@c.example"],
+        ]
     }
 
     /// Opens or closes area codes, and waits until that is done. Closing needs every node.
