@@ -67,6 +67,15 @@ struct FeedTests {
         #expect(node.status.isCaughtUp)
     }
 
+    @Test("A quarantined peer's log does not show that a node is caught up")
+    func quarantinedPeer() {
+        var node = TestReplica(voters: 3)
+        node.wait(milliseconds: 2_000)
+        node.heartbeat(from: peer, settledThrough: 0, isQuarantined: true)
+        node.wait(milliseconds: 100)
+        #expect(!node.status.isCaughtUp)
+    }
+
     @Test("A node that trails a peer's log for long is behind only if it lacks versions", arguments: [false, true])
     func trailing(lacksVersions: Bool) {
         var node = lacksVersions ? catchingUp() : TestReplica(voters: 3)

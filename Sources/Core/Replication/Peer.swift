@@ -19,6 +19,8 @@ public struct Peer: Hashable, Sendable {
     /// When this node last reached the end of the peer's replication log, or `nil` if it has not since the peer became
     /// reachable.
     var caughtUpAt: Moment?
+    /// Whether this node has read the peer's whole log. A quarantined peer may have lost the end of it.
+    var vouches: Bool { caughtUpAt != nil && !isQuarantined }
     /// The latest round-trip time measured with heartbeats.
     public internal(set) var roundTripMicroseconds: UInt64?
     /// The time at which the peer sent its latest heartbeat, on the peer's monotonic clock.

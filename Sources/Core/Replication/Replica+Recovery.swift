@@ -36,7 +36,7 @@ extension Replica {
             }
         }
         let read = configuration.quorum.voters.count {
-            $0 == configuration.node || (isReachable($0) && peers[$0]?.caughtUpAt != nil)
+            $0 == configuration.node || (isReachable($0) && peers[$0]?.vouches == true)
         }
         return read >= configuration.quorum.size
     }
