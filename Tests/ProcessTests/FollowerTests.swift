@@ -34,7 +34,7 @@ struct FollowerTests {
         }
         try await receives("1002", from: 1)
         let stream = try Self.request(
-            "GET /v1/changes?after=latest",
+            "GET /v1/changes?after=latest&staleEvent=true",
             ["Accept: text/event-stream", "Authorization: Bearer \(cluster.firstKey)"],
             cluster
         )

@@ -81,7 +81,14 @@ struct ChangeTests {
         let cursor = try #require(page["next"]?.string)
         let stream = try await api.ask(.get, path, as: token, headers: [.accept: "text/event-stream"])
         #expect(stream.status == 200 && stream.text.contains("event: number"))
-        #expect(stream.text.contains("\nid: \(cursor)\n\nevent: stale\ndata: {"))
+        #expect(stream.text.hasSuffix("\nid: \(cursor)\n\n: stale\n\n"))
+        let told = try await api.ask(
+            .get,
+            path + "&staleEvent=true",
+            as: token,
+            headers: [.accept: "text/event-stream"]
+        )
+        #expect(told.text.contains("\nid: \(cursor)\n\nevent: stale\ndata: {"))
     }
 
     @Test("A stream that starts at the end gives a cursor at once, and asks proxies not to buffer it")

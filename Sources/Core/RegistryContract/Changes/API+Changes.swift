@@ -57,6 +57,10 @@ extension API {
             "The `next` value of a previous page from any node, or latest. Omit it to get all records."
         )
         public let kind = Member("kind", optional: .choice(Change.Kind.self), "Only changes of this kind.")
+        public let wantsStaleEvent = Member(
+            "staleEvent", .boolean, default: false,
+            "Whether a stream that ends on a stale node sends the event `stale`."
+        )
         public let limit = Member.limit()
     }
 

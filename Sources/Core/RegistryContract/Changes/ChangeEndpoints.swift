@@ -8,7 +8,7 @@ public struct ChangeEndpoints: EndpointGroup {
                 """
                 Server-sent events. An event's ID is a cursor, its type is the kind of change, and its data is a \
                 Change. Two other types have a FeedRestart as their data: `restart` says that every record will be \
-                sent again, and `stale` that the stream ends because the node is not current.
+                sent again, and `stale`, if asked for, that the stream ends because the node is not current.
                 """
             )
         ],

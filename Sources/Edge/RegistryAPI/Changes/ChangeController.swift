@@ -41,7 +41,8 @@ struct ChangeController: Controller {
             writer: writer,
             settings: configuration.streams,
             caller: caller,
-            kinds: kinds
+            kinds: kinds,
+            wantsStaleEvent: query.wantsStaleEvent
         )
         let body = Hummingbird.ResponseBody { writer in
             try await stream.run(from: first, &writer)

@@ -15,6 +15,8 @@ struct ChangeStream: Sendable {
     let settings: StreamSettings
     let caller: Caller
     let kinds: Set<RegistryChange.Kind>
+    /// Other clients get a comment, because released ones take every event but `restart` for a change.
+    let wantsStaleEvent: Bool
 
     @concurrent
     func run(from first: ChangePage, _ output: inout any ResponseBodyWriter) async throws {
@@ -34,7 +36,11 @@ struct ChangeStream: Sendable {
             }
             // Ending the stream lets a load balancer choose another node. An error status would not do, even at the
             // start, because a browser never reconnects after one.
-            if isStale { return try await output.write(Self.notice("stale", page)) }
+            if isStale {
+                return try await output.write(
+                    wantsStaleEvent ? Self.notice("stale", page) : ByteBuffer(string: ": stale\n\n")
+                )
+            }
             guard ContinuousClock.now < end, !Task.isShuttingDownGracefully else { return }
             if !page.hasMore { try await Task.sleep(for: settings.pause) }
             let answer = await changes.list(
