@@ -144,12 +144,15 @@ extension API {
         public static let shape = Shape(Self())
         public let work = Member(
             "for", .choice(ReadinessKind.self), default: .changes,
-            "Use `reads` to check that the node can serve all reads, even if it cannot commit writes."
+            """
+            Use `reads` to check that the node can serve all reads, even if it cannot commit writes, or `current` to \
+            also check that it has caught up.
+            """
         )
     }
 
     public enum ReadinessKind: String, CaseIterable, Sendable {
-        case changes, reads
+        case changes, reads, current
     }
 }
 

@@ -26,10 +26,11 @@ struct OperationsController: Controller {
 
     private func ready(_ call: APIRequest, _ query: Model<API.ReadinessQuery>) throws(Problem) -> Reply<API.Unparsed> {
         let readiness = records.readiness
-        guard query.work == .reads ? readiness.reads : readiness.changes else {
+        let isBehind = query.work == .current && readiness.changes && !readiness.isCurrent
+        guard query.work == .reads ? readiness.reads : readiness.changes, !isBehind else {
             throw Problem(
                 .notReady,
-                configuration.problem(of: records),
+                isBehind ? "this node is still catching up" : configuration.problem(of: records),
                 [.init("reads", .bool(readiness.reads)), .init("changes", .bool(readiness.changes))]
             )
         }
