@@ -149,6 +149,7 @@ public final class Registry: Sendable {
         identityProviders = IdentityProviders(records: records, access: access)
         sessions = Sessions(
             records: records,
+            orderBook: orderBook,
             apiKeys: apiKeys,
             secrets: secrets,
             messenger: messenger,

@@ -199,7 +199,36 @@ struct PortRoutingTests: MergerFixture {
         #expect(try record(number).routingNumber == lrn && (record(number).cnam == "ACME SALES") == isLocked)
     }
 
+    @Test("The subscriber's session ends when the port is due, before anything is written")
+    func subscriberSession() async throws {
+        try await request()
+        let due = api.core.clock.now.adding(milliseconds: 10_000)
+        try await api.must(.post, port + "/approve", as: verizon, #"{"dueAt": "\#(due)"}"#)
+        let token = try await owned.subscriber()
+        api.core.clock.advance(seconds: 10)
+        #expect(try await api.ask(.post, OwnedNumber.path + "/pin", as: token).status == 401)
+    }
+
     // MARK: - Who may set and see it
+
+    @Test("The losing carrier's route servers get the SIP addresses only once it has approved the port")
+    func routeFeed() async throws {
+        func showsAddress(to token: String) async throws -> Bool {
+            var (cursor, isShown) = ("", false)
+            while true {
+                let reply = try await api.must(.get, "/v1/routes/feed" + cursor, as: token)
+                let page = try reply.bytes.withUnsafeBytes { try RoutePage(bytes: $0) }
+                isShown = isShown || reply.text.contains("hidden")
+                guard page.hasMore else { return isShown }
+                cursor = "?cursor=" + page.cursor
+            }
+        }
+        try await request()
+        #expect(try await [showsAddress(to: verizon), showsAddress(to: telnyx)] == [false, true])
+        let due = api.core.clock.now.adding(days: 1)
+        try await api.must(.post, port + "/approve", as: verizon, #"{"dueAt": "\#(due)"}"#)
+        #expect(try await showsAddress(to: verizon))
+    }
 
     @Test("Only the gaining carrier and administrators set it, to values that an update would accept")
     func refusals() async throws {
@@ -361,6 +390,8 @@ struct PortRoutingTests: MergerFixture {
         )
         try await api.must(.post, path + "/cancel", as: telnyx)
         #expect(await isStored("hidden"))
+        // An older release would report the order as erased, and keep its routing.
+        #expect(await api.core.registry.nodes.featuresInUse().names.contains("ports with routing") == isOrder)
         let scopes = #""ocn": "073H", "role": "carrier", "scopes": ["eraseData"],"#
         let eraser = try await api.makeKey(scopes, as: root).token
         try await api.must(.post, (isOrder ? path : OwnedNumber.path) + "/erase", as: eraser)

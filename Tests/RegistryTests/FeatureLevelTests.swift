@@ -123,7 +123,7 @@ struct FeatureLevelTests {
         #expect(refusal(await registry.ports.request(of: number, to: nil, pin: nil, routing: routing, ask)) == refused)
         peers.connect(.fourth)
         #expect(refusal(await registry.ports.request(of: number, to: nil, pin: nil, routing: routing, ask)) == nil)
-        #expect(await registry.nodes.featuresInUse().names == ["pending ports with routing"])
+        #expect(await registry.nodes.featuresInUse().names == ["ports with routing"])
         _ = await registry.ports.move(of: number, .cancel, request("cancel"))
         #expect(await registry.nodes.featuresInUse().level == .second)
         peers.connect(.third)

@@ -25,7 +25,7 @@ public struct FeaturesInUse: Hashable, Sendable {
         if has(RegisterKeys.portReversalPrefix) { found.append(("port reversals", .third)) }
         if view.hasErasures { found.append(("erasure", .third)) }
         let routed = RegistryIndex.routedPorts
-        if view.index(prefix: routed, from: routed).row != nil { found.append(("pending ports with routing", .fourth)) }
+        if view.index(prefix: routed, from: routed).row != nil { found.append(("ports with routing", .fourth)) }
         // A node that can't read a key doesn't accept it, which is right for a revoked key.
         let keys = Self.level(of: .apiKey, in: view) { (key: APIKeyRecord) in key.revokedAt == nil }
         found.append(("API keys with newer scopes", keys))

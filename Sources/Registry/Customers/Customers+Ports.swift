@@ -29,7 +29,7 @@ extension Customers {
             return .single(record)
         }
         guard let order = records.local(RegisterKeys.key(portOrder: orderID), as: PortOrderRecord.self)?.record,
-            order.state.isOpen, order.numbers.contains(where: { order.routing.routing(of: $0).customer == id })
+            order.state.isOpen, order.routing.customers.contains(id)
         else { return nil }
         return .order(order)
     }

@@ -73,7 +73,7 @@ package enum IndexPrefix: String, CaseIterable, Sendable {
     case failedPortOrder = "eZ"
     /// `id id`: a port order, by the order that it corrects.
     case correction = "ek"
-    /// `customer " " subject`: a pending port (`digits`) or port order (`id`) that has routing, by each customer that
+    /// `customer " " subject`: a pending port (`digits`) or a port order (`id`) with routing, by each customer that
     /// the routing names, or by an empty text.
     case routedPort = "eR"
 

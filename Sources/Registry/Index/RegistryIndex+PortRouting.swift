@@ -1,6 +1,6 @@
 import Numbering
 
-/// Index rows for pending ports and port orders that have routing.
+/// Index rows for the ports and port orders whose routing is pending, or has yet to be erased from an order.
 extension RegistryIndex {
     /// The row prefix for all of them.
     static let routedPorts = IndexPrefix.routedPort.bytes
@@ -13,7 +13,7 @@ extension RegistryIndex {
     }
 
     static func routingRows(of order: PortOrderRecord) -> [[UInt8]] {
-        order.hasPendingRouting ? rows(order.routing.customers, order.id.base32) : []
+        order.needsRouting ? rows(order.routing.customers, order.id.base32) : []
     }
 
     private static func rows(_ customers: Set<CustomerID>, _ subject: String) -> [[UInt8]] {
@@ -28,5 +28,10 @@ extension NumberPort {
 }
 
 extension PortOrderRecord {
-    var hasPendingRouting: Bool { state.isOpen && routing != .none }
+    /// Whether a node must know routing, either to apply it or to erase it.
+    var needsRouting: Bool {
+        guard !state.isOpen else { return routing != .none }
+        let values = [routing.common] + routing.columns.flatMap(\.values)
+        return values.contains { $0 != PortRouting(routingNumber: $0.routingNumber) }
+    }
 }

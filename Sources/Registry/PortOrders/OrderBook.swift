@@ -82,7 +82,12 @@ public final class OrderBook: Sendable {
     /// Returns a number's current state from the local replica, for routing queries. The lookup needs no quorum, and
     /// reads a port order at most once per second.
     func localNumber(_ key: RegisterKey, at now: Timestamp) -> NumberRecord? {
-        guard let record = records.localForRouting(key, as: NumberRecord.self)?.settled(at: now) else { return nil }
+        records.localForRouting(key, as: NumberRecord.self).map { locallySettled($0, at: now) }
+    }
+
+    /// Returns a record with the effects of its port up to `now`, as far as the local replica knows its order.
+    func locallySettled(_ record: NumberRecord, at now: Timestamp) -> NumberRecord {
+        let record = record.settled(at: now)
         guard let id = record.boundOrder, let order = localPortOrder(id) else { return record }
         return record.settled(at: now, under: order)
     }

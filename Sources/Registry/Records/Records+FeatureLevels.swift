@@ -38,7 +38,7 @@ extension StoredRecord {
         case let number as NumberRecord: number.contentLevel
         case let key as APIKeyRecord: key.scopes.map(\.featureLevel).reduce(key.role.featureLevel, max)
         case let account as AccountRecord: account.role.featureLevel
-        case let order as PortOrderRecord: order.hasPendingRouting ? .fourth : max(.second, order.details.featureLevel)
+        case let order as PortOrderRecord: order.needsRouting ? .fourth : max(.second, order.details.featureLevel)
         case let provider as IdentityProviderRecord: provider.acceptsUnverifiedEmail ? .third : .second
         case is BlockRecord, is AreaCodeRecord, is OCNRecord, is SessionRecord: .first
         case is CustomerRecord, is BlockRequestRecord, is HookRecord, is CarrierCertificate: .second

@@ -21,10 +21,10 @@ extension Routes {
         guard isReady else { return .done(nil, isReplay: false) }
         let deadline = ContinuousClock.now + timeout
         var cursor = relevantPart(of: cursor)
-        var found = await read(&cursor)
+        var found = await read(&cursor, for: caller.ocn)
         while found.map({ $0.isEmpty && !$0.hasMore }) ?? true, ContinuousClock.now < deadline {
             guard (try? await Task.sleep(for: Self.pollInterval)) != nil else { break }
-            found = await read(&cursor)
+            found = await read(&cursor, for: caller.ocn)
         }
         // A page that skipped an unreadable record would leave the reader with a wrong route for good.
         guard var page = found, isReady else { return .done(nil, isReplay: false) }
@@ -46,29 +46,37 @@ extension Routes {
     }
 
     /// Returns the next page and advances the cursor, or returns `nil` if a snapshot cannot begin yet.
-    private func read(_ cursor: inout RouteCursor) async -> RoutePage? {
+    private func read(_ cursor: inout RouteCursor, for reader: OCN?) async -> RoutePage? {
         let status = records.status
         if let start = cursor.log.pending, let snapshot = cursor.snapshot {
-            return await scan(snapshot, start, &cursor)
+            return await scan(snapshot, start, &cursor, for: reader)
         }
         if let position = cursor.log[status.store] {
             let feed = await records.registers.changes(after: position, limit: records.limits.routeChanges)
             // A store that is behind the cursor was restored from a copy, so its positions have new meanings.
-            if position <= feed.head { return await follow(feed, after: position, of: status.store, &cursor) }
+            if position <= feed.head {
+                return await follow(feed, after: position, of: status.store, &cursor, for: reader)
+            }
             cursor = RouteCursor()
         }
         // The settled position can be ahead of this node's disk, where a scan would not see its changes yet.
         let start = status.settledThrough
         let stored = start == 0 ? 0 : await records.registers.changes(after: start - 1, limit: 1).next
         guard stored >= start else { return nil }
-        return await scan(RouteSnapshot(), ChangeCursor.Pending(store: status.store, position: start), &cursor)
+        return await scan(
+            RouteSnapshot(),
+            ChangeCursor.Pending(store: status.store, position: start),
+            &cursor,
+            for: reader
+        )
     }
 
     /// Returns the next page of a snapshot that began at `start` in the log.
     private func scan(
         _ snapshot: RouteSnapshot,
         _ start: ChangeCursor.Pending,
-        _ cursor: inout RouteCursor
+        _ cursor: inout RouteCursor,
+        for reader: OCN?
     ) async -> RoutePage {
         let (limit, newerData, registers) = (records.limits.routeSnapshotRecords, records.newerData, records.registers)
         var (page, snapshot) = (RoutePage(), snapshot)
@@ -76,7 +84,7 @@ extension Routes {
             let scans = snapshot.sections.prefix(Self.scanCount).map { section in
                 Task {
                     await registers.reading { view in
-                        var builder = RoutePageBuilder(view, newerData)
+                        var builder = RoutePageBuilder(view, newerData, reader: reader)
                         return (rest: builder.add(section, limit: limit), page: builder.page)
                     }
                 }
@@ -95,7 +103,7 @@ extension Routes {
         }
         // The last page includes the first changes. A request of their own would wait if there were none.
         (cursor.log, cursor.snapshot) = (cursor.log.at(start.position, of: start.store), nil)
-        let changes = await read(&cursor)
+        let changes = await read(&cursor, for: reader)
         if let changes { page.append(changes) }
         page.hasMore = changes?.hasMore ?? true
         return page
@@ -105,13 +113,14 @@ extension Routes {
         _ feed: FeedPage,
         after position: UInt64,
         of store: StoreID,
-        _ cursor: inout RouteCursor
+        _ cursor: inout RouteCursor,
+        for reader: OCN?
     ) async -> RoutePage {
         let (limit, newerData) = (records.limits.routeSnapshotRecords, records.newerData)
         var (page, next) = (RoutePage(), feed.next)
         if !feed.entries.isEmpty {
             (page, next) = await records.registers.reading { view in
-                var builder = RoutePageBuilder(view, newerData)
+                var builder = RoutePageBuilder(view, newerData, reader: reader)
                 for entry in feed.entries {
                     builder.add(entry.register)
                     // One port order can add thousands of numbers.

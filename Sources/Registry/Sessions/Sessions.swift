@@ -12,6 +12,7 @@ public struct Authentication: Sendable {
 /// Authenticates logged-in users and API keys.
 public final class Sessions: Sendable {
     let records: Records
+    let orderBook: OrderBook
     let apiKeys: APIKeys
     let secrets: Secrets
     let messenger: any Messenger
@@ -21,6 +22,7 @@ public final class Sessions: Sendable {
 
     init(
         records: Records,
+        orderBook: OrderBook,
         apiKeys: APIKeys,
         secrets: Secrets,
         messenger: any Messenger,
@@ -28,6 +30,7 @@ public final class Sessions: Sendable {
         identityProviders: IdentityProviders
     ) {
         self.records = records
+        self.orderBook = orderBook
         self.apiKeys = apiKeys
         self.secrets = secrets
         self.messenger = messenger
@@ -87,14 +90,16 @@ public final class Sessions: Sendable {
             return found.record.caller
         case .number(let number, let gusi):
             let key = RegisterKeys.key(number)
-            let known = records.local(key, as: NumberRecord.self)?.record
-            if let known, known.gusi == gusi, known.sessionGeneration >= session.generation {
-                return known.holds(session, at: now) ? known.subscriber : nil
+            var record = records.local(key, as: NumberRecord.self)?.record
+            if record?.gusi != gusi || record?.sessionGeneration ?? 0 < session.generation {
+                guard case .done(let found, _) = await records.latest(key, as: NumberRecord.self) else { return nil }
+                record = found?.record
             }
-            guard case .done(let found?, _) = await records.latest(key, as: NumberRecord.self),
-                found.record.gusi == gusi
-            else { return nil }
-            return found.record.holds(session, at: now) ? found.record.subscriber : nil
+            // A port that names a customer ends the session when it is due, which can be before it is stored.
+            guard let record = record.map({ orderBook.locallySettled($0, at: now) }), record.gusi == gusi else {
+                return nil
+            }
+            return record.holds(session, at: now) ? record.subscriber : nil
         }
     }
 
