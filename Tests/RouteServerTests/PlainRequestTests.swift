@@ -7,7 +7,10 @@ struct PlainRequestTests {
 
     private func read(_ text: String) -> PlainRequest? { Array(text.utf8).withUnsafeBytes(PlainRequest.init) }
 
-    @Test("A request ends at its empty line", arguments: ["", "Host: a\r\nAccept: */*\r\n", "CONNECTION: Keep-Alive\r\n"])
+    @Test(
+        "A request ends at its empty line",
+        arguments: ["", "Host: a\r\nAccept: */*\r\n", "CONNECTION: Keep-Alive\r\n"]
+    )
     func whole(headers: String) throws {
         let text = Self.line + headers + "\r\n"
         let request = try #require(read(text + Self.line))
@@ -31,7 +34,9 @@ struct PlainRequestTests {
 
     @Test(
         "So is any other request line",
-        arguments: ["HEAD / HTTP/1.1", "POST / HTTP/1.1", "GET / HTTP/1.0", "GET http://a/ HTTP/1.1", "GET /a b HTTP/1.1"]
+        arguments: [
+            "HEAD / HTTP/1.1", "POST / HTTP/1.1", "GET / HTTP/1.0", "GET http://a/ HTTP/1.1", "GET /a b HTTP/1.1",
+        ]
     )
     func lines(line: String) {
         #expect(read(line + "\r\n\r\n") == nil)

@@ -1,4 +1,5 @@
 import NIOCore
+import NIOHTTP1
 
 /// Answers the requests that nearly all switches send, at a third of the cost of the full HTTP pipeline.
 ///
