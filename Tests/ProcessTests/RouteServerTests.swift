@@ -188,7 +188,14 @@ struct RouteServerTests {
         let head = "POST /v1/routes HTTP/1.1\r\nHost: a\r\nContent-Length: 65537\r\n\r\n"
         let large = try RawConnection(port: server.httpPort, sending: head + String(repeating: " ", count: 65_537))
         try await cluster.wait("the refusal") { large.status == 413 }
-        #expect(await server.call("/v1/routes", body: "{").status == 400)
+        let plain = "GET /v1/numbers/%2B12127360001/route HTTP/1.1\r\nHost: a\r\n\r\n"
+        let posted = "POST /v1/routes HTTP/1.1\r\nHost: a\r\nContent-Length: 1\r\n\r\n{"
+        let mixed = try RawConnection(port: server.httpPort, sending: plain + posted + plain)
+        try await cluster.wait("three answers in order") {
+            mixed.read().received.components(separatedBy: "HTTP/1.1 ").map { $0.prefix(3) } == [
+                "", "200", "400", "200",
+            ]
+        }
         #expect(await server.call("/v1/numbers/--/route").status == 422)
         #expect(await server.call("/v1/numbers/" + number).status == 404)
     }

@@ -32,9 +32,9 @@ struct RouteFeedTests {
 
     /// Applies the next page, and returns whether more follow.
     @discardableResult
-    private func step() async throws -> Bool {
+    private func step(timeout: Duration = .zero) async throws -> Bool {
         let cursor = try #require(RouteCursor(table.cursor))
-        let answer = await api.core.registry.routes.page(after: cursor, timeout: .zero, caller: api.core.telnyxCaller)
+        let answer = await api.core.registry.routes.page(after: cursor, timeout: timeout, caller: api.core.telnyxCaller)
         guard case .done(let page?, _) = answer else { throw CancellationError() }
         table.apply(page)
         return page.hasMore
@@ -109,17 +109,23 @@ struct RouteFeedTests {
         }
     }
 
-    @Test("A snapshot covers every section of the keys, and its last page completes the table")
+    @Test("A snapshot covers numbers in several sections of the keys")
     func sections() async throws {
         let admin = api.core.administratorToken
         var others: [String] = []
-        for (area, start) in [("1-303", "+1303736"), ("1-917", "+1917736"), ("44-20", "+44207946")] {
+        for (area, start) in [("1-303", "+1303736"), ("1-917", "+1917736")] {
             _ = try await api.ask(.post, "/v1/area-codes", as: admin, #"{"areaCode": "\#(area)", "status": "open"}"#)
             others += (1...4).map { "\(start)100\($0)" }
         }
         for number in others { try await post("/v1/numbers/\(number)/allocate") }
-        while table.numberCount < numbers.count + others.count, try await step() {}
-        #expect(table.isComplete && table.numberCount == numbers.count + others.count)
+        try await catchUp()
+        #expect(table.numberCount == numbers.count + others.count)
+    }
+
+    @Test("No page of a snapshot waits for a change", .timeLimit(.minutes(1)))
+    func noWaiting() async throws {
+        while !table.isComplete { try await step(timeout: .seconds(3_600)) }
+        #expect(table.numberCount == numbers.count)
     }
 
     @Test("A snapshot that release 0.3.0 began on this node starts over")

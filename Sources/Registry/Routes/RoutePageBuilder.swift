@@ -82,7 +82,9 @@ struct RoutePageBuilder {
     }
 
     private mutating func add(_ number: TelephoneNumber, version: UInt64, _ profile: RouteProfile) {
-        let index = profileIndexes[profile] ?? page.profiles.count
+        // Neighbors often have the same profile.
+        let previous = page.numbers.last.flatMap { page.profiles[$0.profile] == profile ? $0.profile : nil }
+        let index = previous ?? profileIndexes[profile] ?? page.profiles.count
         if index == page.profiles.count {
             profileIndexes[profile] = index
             page.profiles.append(profile)

@@ -19,8 +19,9 @@ extension Routes {
     public func page(after cursor: RouteCursor, timeout: Duration, caller: Caller) async -> Answer<RoutePage?> {
         if let denial = records.denial(of: .readRoutes, caller: caller, resource: .common) { return .rejected(denial) }
         guard isReady else { return .done(nil, isReplay: false) }
-        let deadline = ContinuousClock.now + timeout
         var cursor = relevantPart(of: cursor)
+        // The end of a snapshot is news, even on an empty page.
+        let deadline = ContinuousClock.now + (cursor.snapshot == nil ? timeout : .zero)
         var found = await read(&cursor, for: caller.ocn)
         while found.map({ $0.isEmpty && !$0.hasMore }) ?? true, ContinuousClock.now < deadline {
             guard (try? await Task.sleep(for: Self.pollInterval)) != nil else { break }

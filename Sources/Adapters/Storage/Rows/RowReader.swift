@@ -21,7 +21,7 @@ package struct RowReader {
 
     mutating func byte() throws(MalformedRow) -> UInt8 {
         guard let first = rest.first else { throw malformed }
-        rest = UnsafeRawBufferPointer(rebasing: rest.dropFirst())
+        rest = UnsafeRawBufferPointer(rebasing: rest[1...])
         return first
     }
 
@@ -40,7 +40,7 @@ package struct RowReader {
     mutating func ordered() throws(MalformedRow) -> UInt64 {
         guard rest.count >= 8 else { throw malformed }
         let value = UInt64(bigEndian: rest.loadUnaligned(as: UInt64.self))
-        rest = UnsafeRawBufferPointer(rebasing: rest.dropFirst(8))
+        rest = UnsafeRawBufferPointer(rebasing: rest[8...])
         return value
     }
 

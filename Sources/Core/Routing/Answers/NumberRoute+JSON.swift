@@ -5,27 +5,18 @@ public import Numbering
 extension NumberRoute {
     /// The response to a lookup. None of its values needs escaping.
     public var json: [UInt8] {
-        var bytes: [UInt8] = []
-        bytes.reserveCapacity(192)
-        func put(_ name: StaticString, _ text: String? = nil) {
-            name.withUTF8Buffer { bytes += $0 }
-            if var text { text.withUTF8 { bytes += $0 } }
+        [UInt8](unsafeUninitializedCapacity: RouteText.capacity) { buffer, count in
+            var text = RouteText(buffer: buffer)
+            text.put(#"{"number":"#, number)
+            text.put(#","ocn":"#, ocn)
+            text.put(isPorted ? #","isPorted":true"# : #","isPorted":false"#)
+            text.put(#","routingNumber":"#, routingNumber)
+            text.put(#","routedBy":"#, routedBy.map(\.rawValue.utf8))
+            text.put(#","blockHolder":"#, blockHolder)
+            text.put(#","lrn":"#, lrn)
+            text.put("}")
+            count = text.count
         }
-        func member(_ name: StaticString, _ text: String?) {
-            put(name)
-            guard let text else { return put("null") }
-            put("\"", text)
-            put("\"")
-        }
-        member(#"{"number":"#, number.description)
-        member(#","ocn":"#, ocn?.description)
-        put(isPorted ? #","isPorted":true"# : #","isPorted":false"#)
-        member(#","routingNumber":"#, routingNumber?.description)
-        member(#","routedBy":"#, routedBy?.rawValue)
-        member(#","blockHolder":"#, blockHolder?.description)
-        member(#","lrn":"#, lrn?.description)
-        put("}")
-        return bytes
     }
 
     /// Returns the response to a bulk lookup.
@@ -54,5 +45,39 @@ extension NumberRoute {
             "OCN": .string(carrier.description), "LATA": "", "CITY": "", "STATE": .string(state ?? ""),
             "JURISDICTION": "INDETERMINATE", "LEC": .string(company(carrier) ?? ""), "LINETYPE": .string(lineType),
         ]
+    }
+}
+
+/// Writes the members of a route's JSON.
+private struct RouteText {
+    /// The longest route has 168 bytes.
+    static let capacity = 192
+
+    let buffer: UnsafeMutableBufferPointer<UInt8>
+    var count = 0
+
+    mutating func put(_ text: StaticString) {
+        put(bytes: UnsafeBufferPointer(start: text.utf8Start, count: text.utf8CodeUnitCount))
+    }
+
+    mutating func put(_ name: StaticString, _ number: TelephoneNumber?) {
+        guard let number else { return put(name, [UInt8]?.none) }
+        number.withDigits(after: UInt8(ascii: "+")) { put(name, Optional($0)) }
+    }
+
+    mutating func put(_ name: StaticString, _ ocn: OCN?) {
+        withUnsafeBytes(of: (ocn?.packed ?? 0).bigEndian) { put(name, ocn == nil ? nil : $0) }
+    }
+
+    mutating func put(_ name: StaticString, _ value: (some Sequence<UInt8>)?) {
+        put(name)
+        guard let value else { return put("null") }
+        put("\"")
+        put(bytes: value)
+        put("\"")
+    }
+
+    private mutating func put(bytes: some Sequence<UInt8>) {
+        count += UnsafeMutableBufferPointer(rebasing: buffer[count...]).initialize(from: bytes).1
     }
 }

@@ -7,7 +7,7 @@ package struct PlainRequest {
 
     /// Reads the request at the start of the bytes. Returns `nil` for anything else, including many valid requests.
     package init?(_ bytes: UnsafeRawBufferPointer) {
-        var text = Text(bytes: bytes)
+        var text = RequestText(bytes: bytes)
         guard text.skip("GET ") else { return nil }
         let target = text.take { $0 > 0x20 && $0 < 0x7F }
         guard target.first == UInt8(ascii: "/"), text.skip(" HTTP/1.1\r\n") else { return nil }
@@ -21,25 +21,6 @@ package struct PlainRequest {
         }
         self.target = String(decoding: target, as: UTF8.self)
         length = text.place
-    }
-
-    private struct Text {
-        let bytes: UnsafeRawBufferPointer
-        var place = 0
-
-        mutating func skip(_ word: StaticString) -> Bool {
-            let count = word.utf8CodeUnitCount
-            guard count <= bytes.count - place, (0..<count).allSatisfy({ bytes[place + $0] == word.utf8Start[$0] })
-            else { return false }
-            place += count
-            return true
-        }
-
-        mutating func take(while isTaken: (UInt8) -> Bool) -> UnsafeRawBufferPointer {
-            let start = place
-            while place < bytes.count, isTaken(bytes[place]) { place += 1 }
-            return UnsafeRawBufferPointer(rebasing: bytes[start..<place])
-        }
     }
 }
 

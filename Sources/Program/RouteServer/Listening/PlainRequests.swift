@@ -1,7 +1,7 @@
 import NIOCore
 import NIOHTTP1
 
-/// Answers the requests that nearly all switches send, at a third of the cost of the full HTTP pipeline.
+/// Answers the requests that nearly all switches send, without the cost of the full HTTP pipeline.
 ///
 /// At the first request of any other kind, or one that arrives in pieces, the handler passes the rest of the connection
 /// to that pipeline. Only one of the two ever decides where a request ends.
@@ -12,6 +12,8 @@ final class PlainRequests: ChannelInboundHandler {
 
     private let calls: RouteCalls
     private var hasPassedOn = false
+    /// The last response, whose memory is used again.
+    private var message = ByteBuffer()
 
     init(calls: RouteCalls) {
         self.calls = calls
@@ -22,26 +24,25 @@ final class PlainRequests: ChannelInboundHandler {
         var received = unwrapInboundIn(data)
         while let request = received.withUnsafeReadableBytes(PlainRequest.init) {
             received.moveReaderIndex(forwardBy: request.length)
-            let response = calls.respond(to: .GET, request.target, body: [])
-            context.writeAndFlush(wrapOutboundOut(Self.message(response)), promise: nil)
+            Self.write(calls.respond(to: .GET, request.target, body: []), to: &message)
+            context.writeAndFlush(wrapOutboundOut(message), promise: nil)
         }
         guard received.readableBytes > 0 else { return }
         hasPassedOn = true
         context.fireChannelRead(wrapInboundOut(received))
     }
 
-    private static func message(_ response: RouteCalls.Response) -> ByteBuffer {
-        var message = ByteBufferAllocator().buffer(capacity: 160 + response.body.count)
+    private static func write(_ response: RouteCalls.Response, to message: inout ByteBuffer) {
+        message.clear()
         if response.status == .ok {
-            message.writeStaticString("HTTP/1.1 200 OK\r\nCache-Control: no-store\r\nContent-Type: ")
+            message.writeStaticString("HTTP/1.1 200 OK\r\nContent-Type: ")
         } else {
-            message.writeString("HTTP/1.1 \(response.status)\r\nCache-Control: no-store\r\nContent-Type: ")
+            message.writeString("HTTP/1.1 \(response.status)\r\nContent-Type: ")
         }
         message.writeString(response.type)
-        message.writeStaticString("\r\nConnection: keep-alive\r\nContent-Length: ")
+        message.writeStaticString("\r\nCache-Control: no-store\r\nConnection: keep-alive\r\nContent-Length: ")
         message.writeString(String(response.body.count))
         message.writeStaticString("\r\n\r\n")
-        message.writeBytes(response.body)
-        return message
+        response.body.withUnsafeBytes { _ = message.writeBytes($0) }
     }
 }

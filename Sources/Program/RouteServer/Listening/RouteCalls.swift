@@ -116,15 +116,16 @@ struct RouteCalls: Sendable {
     /// Returns the number in a target such as `/v1/numbers/+12125550123/route`, or `nil` for any other path.
     private static func numberText(in target: String) -> String? {
         var target = target
-        let text: String? = target.withUTF8 { bytes in
-            var path = bytes.prefix { $0 != UInt8(ascii: "?") }
-            if path.last == UInt8(ascii: "/") { path.removeLast() }
-            guard path.count > 18, path.starts(with: "/v1/numbers/".utf8), path.suffix(6).elementsEqual("/route".utf8)
+        return target.withUTF8 { bytes in
+            var path = RequestText(bytes: UnsafeRawBufferPointer(bytes))
+            guard path.skip("/v1/numbers/") else { return nil }
+            let number = path.take { $0 != UInt8(ascii: "/") && $0 != UInt8(ascii: "?") }
+            guard !number.isEmpty, path.skip("/route/") || path.skip("/route"),
+                path.place == bytes.count || path.skip("?")
             else { return nil }
-            let number = UnsafeBufferPointer(rebasing: path.dropFirst(12).dropLast(6))
-            return number.contains(UInt8(ascii: "/")) ? nil : String(decoding: number, as: UTF8.self)
+            let text = String(decoding: number, as: UTF8.self)
+            return number.contains(UInt8(ascii: "%")) ? text.removingPercentEncoding ?? text : text
         }
-        return text.map { $0.utf8.contains(UInt8(ascii: "%")) ? $0.removingPercentEncoding ?? $0 : $0 }
     }
 
     /// Parses a number in any common format. A trailing extension is ignored, as on a node.
