@@ -19,6 +19,11 @@ extension Oracle {
         else { return }
         if exchange.party != .administrator { report(.unauthorizedChange(route: exchange.request.route), "") }
         merger = (from, to)
+        let blocks = exchange.reply.json?["blocks"]?.elements?.compactMap(\.string) ?? []
+        for (number, model) in numbers where model.losers.contains(from) {
+            let isIncluded = blocks.isEmpty || blocks.contains { number.hasPrefix("+" + $0.filter(\.isNumber)) }
+            if isIncluded { numbers[number]?.losers.insert(to) }
+        }
     }
 
     /// The receiving carrier may see the customers and users that it got. A removed customer leaves no data behind.
@@ -122,7 +127,7 @@ extension Oracle {
     /// A reversal needs both carriers or an administrator, and brings back what the number had, unless it was erased.
     func observeReversal(of facts: NumberFacts, _ model: inout NumberModel, during exchange: Exchange?) {
         let number = facts.number
-        guard let former = model.beforePort, former.facts.carrier == facts.carrier, let portedAt = model.portedAt else {
+        guard let former = model.beforePort, model.losers.contains(facts.carrier), let portedAt = model.portedAt else {
             return report(.theft("in a reversal to a carrier that had not lost it"), "", about: number)
         }
         let consents = exchange?.reply["id"].flatMap { reversalConsents[$0] } ?? []
@@ -145,7 +150,8 @@ extension Oracle {
             names.contains(facts.fields[0]) && facts.fields.dropFirst() == former.facts.fields.dropFirst()
             && hasContacts
         if !isBack && !(wasErased && facts.values.isEmpty) || facts.state != former.facts.state
-            || facts.customer != nil && facts.customer != former.facts.customer
+            || facts.customer != nil
+                && facts.customer != former.facts.customer.map({ (facts.carrier ?? "") + $0.dropFirst(4) })
         {
             report(.reversal("did not return a number as it was"), "", about: number)
         }

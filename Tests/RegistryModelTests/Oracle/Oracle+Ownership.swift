@@ -34,6 +34,8 @@ struct NumberModel {
     /// When the number was last ported, and its version before that.
     var portedAt: Timestamp?
     var beforePort: (facts: NumberFacts, holder: Int)?
+    /// The carrier that lost that port, and those that it has been merged into since.
+    var losers: Set<String?> = []
 
     var periods: [Period] { past + [present] }
 }
@@ -84,6 +86,7 @@ extension Oracle {
         let isNewSubscriber = exchange.map(replacesSubscriber) ?? false
         if isPort {
             (model.portedAt, model.beforePort) = (now, model.versions.last)
+            model.losers = [model.beforePort?.facts.carrier]
             observeRouting(of: facts, model)
             if exchange?.party != .administrator, let fault = faultOfMove(model, to: facts.carrier) {
                 report(

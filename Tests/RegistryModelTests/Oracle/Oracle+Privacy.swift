@@ -249,9 +249,18 @@ extension Oracle {
         guard !dryRun.request.isPreview else { return }
         let sent = Mark.candidates(in: real.request.uri + " " + (real.request.payload ?? ""))
         let shown = words(in: dryRun.reply).subtracting(overwrittenValues(in: dryRun, by: real))
+            .subtracting(nameReplacedByPort(in: real))
         if let extra = marks(in: shown.subtracting(words(in: real.reply)).subtracting(sent)).first {
             report(.dryRun("of \(route) revealed more than the real call"), extra.text, about: extra.text)
         }
+    }
+
+    /// The dry run of an approval must not show the port's caller name, so it shows the one that the port replaces.
+    private func nameReplacedByPort(in real: Exchange) -> Set<String> {
+        guard real.request.route == "POST /v1/numbers/{number}/port/approve", let ported = real.effects.numbers.last,
+            ported.isPorted, let name = numbers[ported.number]?.beforePort?.facts.fields[0], name != ported.fields[0]
+        else { return [] }
+        return Mark.candidates(in: name)
     }
 
     /// Returns the values that an import's preview may show although the real import does not: each appears only as an
