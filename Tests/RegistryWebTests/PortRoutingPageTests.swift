@@ -130,7 +130,7 @@ struct PortRoutingPageTests {
         #expect(changed.contains("<dd>OTHER</dd>") && changed.contains("New customer"))
         #expect(!changed.contains("private.example"))
 
-        _ = try world.value(await registry.ports.move(of: numbers[0], .reject(.accountNumberMismatch), telnyx))
+        _ = try world.value(await registry.ports.move(of: numbers[0], .reject(.notAuthorised), telnyx))
         let rejected = try await page(path)
         #expect(!rejected.contains(path + "/routing"))
         let resubmitted = try await submit(path + "/resubmit", on: rejected, ["routingNumber": "+12125550001"])
@@ -155,7 +155,7 @@ struct PortRoutingPageTests {
         let original = try await order(at: path)
         #expect(original.routing.common.cnam == "OTHER" && original.routing.common.routingNumber == Self.lrn)
 
-        let step = ChangePortOrder.Step.reject(.accountNumberMismatch)
+        let step = ChangePortOrder.Step.reject(.notAuthorised)
         _ = try world.value(await registry.portOrders.change(original.id, step, numbers: [numbers[0]], telnyx))
         let edits = ["csv": "\(numbers[0])", "due": "2026-02-20T22:00", "run": "real", "cnam": ""]
         let resubmitted = try await submit(new, on: try await page(path), edits)
