@@ -16,7 +16,7 @@ struct ConfirmationTests {
         "customer add",
         "customer ports", "block request", "block requests", "block grant", "ocn activate", "ocn contacts",
         "ocn certificate add", "area open", "account add", "account enable", "account password", "key add", "hook add",
-        "hook deliveries", "hook resend", "account invite", "merger stop",
+        "hook deliveries", "hook resend", "account invite", "merger stop", "port routing", "port order routing",
     ]
 
     /// Groups of commands whose checks are described on pages of their own.
@@ -116,8 +116,8 @@ struct ConfirmationTests {
         }
         let due = ISO8601DateFormatter().string(from: Date() + 14 * 86_400)
         let place = ["port", "order", "place", "+12122100100", "+12122100101", "--ocn", "073H", "--due", due]
-        let declined = try await cluster.runOnTerminal(place + ["--leave-out"], answer: "n")
-        for line in ["would port +12122100100.", "left out: +12122100101.", "Nothing was changed"] {
+        let declined = try await cluster.runOnTerminal(place + ["--leave-out", "--lrn", "212-739-0000"], answer: "n")
+        for line in ["would port +12122100100.", "left out: +12122100101.", "+12127390000", "Nothing was changed"] {
             #expect(declined.contains(line), "\(declined)")
         }
         let refused = try await cluster.runOnTerminal(place, answer: "y")

@@ -86,7 +86,7 @@ public struct NumberGrid: Sendable {
     }
 
     /// Returns the numbers in the columns that `mapping` chooses, with their ranges expanded.
-    func texts(_ mapping: ColumnMapping, limit: Int, _ visit: (NumberTexts.TableRow) -> Void)
+    func texts(_ mapping: ColumnMapping, limit: Int, _ onRow: (NumberTexts.TableRow) -> Void)
         throws(NumberTexts.Problem) -> [String]
     {
         let width = min(rows.lazy.map(\.fields.count).max() ?? 0, TableReader.maximumColumns)
@@ -109,7 +109,7 @@ public struct NumberGrid: Sendable {
             for record in range.map(Array.init) ?? [row] {
                 guard let text = try list.text(in: record), text.contains(where: \.isNumber) else { continue }
                 texts.append(text)
-                visit(NumberTexts.TableRow(text: text, record: record, list: list, headings: headings))
+                onRow(NumberTexts.TableRow(text: text, record: record, list: list, headings: headings))
             }
         }
         guard texts.count <= limit else { throw .tooMany(limit: limit) }

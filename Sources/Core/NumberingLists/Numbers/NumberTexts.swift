@@ -65,22 +65,22 @@ public enum NumberTexts {
         let headings: [String]
     }
 
-    /// Also calls `visit` for each number, unless the text is a plain list.
+    /// Also calls `onRow` for each number, unless the text is a plain list.
     static func read(
         _ text: String,
         limit: Int,
         mapping: ColumnMapping,
         doubt: (String) -> Void,
-        visit: (TableRow) -> Void
+        onRow: (TableRow) -> Void
     ) throws(Problem) -> [String] {
         guard !mapping.namesPositions, let table = try table(text, limit: limit, mapping) else {
-            return try readWithoutKnownHeading(text, limit: limit, mapping, doubt, visit)
+            return try readWithoutKnownHeading(text, limit: limit, mapping, doubt, onRow)
         }
         var texts: [String] = []
         for record in table.records {
             guard let text = try table.list.text(in: record) else { continue }
             texts.append(text)
-            visit(TableRow(text: text, record: record, list: table.list, headings: table.list.places.header.columns))
+            onRow(TableRow(text: text, record: record, list: table.list, headings: table.list.places.header.columns))
         }
         table.list.doubt.map(doubt)
         return texts
@@ -143,14 +143,14 @@ public enum NumberTexts {
         limit: Int,
         _ mapping: ColumnMapping,
         _ doubt: (String) -> Void,
-        _ visit: (TableRow) -> Void
+        _ onRow: (TableRow) -> Void
     ) throws(Problem) -> [String] {
         let grid = NumberGrid(text)
-        if mapping.choosesColumns { return try grid.texts(mapping, limit: limit, visit) }
+        if mapping.choosesColumns { return try grid.texts(mapping, limit: limit, onRow) }
         guard grid.isTable || mapping != ColumnMapping() else { return try expand(try cells(of: text), limit: limit) }
         let column = try grid.onlyColumn(mapping)
         if column.heading != nil { doubt("the numbers are read from the column \(column)") }
-        return try grid.texts(ColumnMapping(numbersAt: column.position), limit: limit, visit)
+        return try grid.texts(ColumnMapping(numbersAt: column.position), limit: limit, onRow)
     }
 
     private static func cells(of text: String) throws(Problem) -> [(line: Int?, text: String)] {

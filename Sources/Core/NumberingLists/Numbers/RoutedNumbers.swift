@@ -8,7 +8,7 @@ public struct RoutedNumbers: Sendable {
         public fileprivate(set) var numbers: [String] = []
         /// A blank cell clears the number's own value, so that the number gets the order's.
         public let changes: PortRouting.Changes
-        /// The cells that `changes` was read from.
+        /// The same changes as text.
         public let values: [NumberField: String]
     }
 
@@ -134,6 +134,10 @@ private struct RoutingColumns {
         for (field, place) in fields {
             let isBlank = place >= record.fields.count || places.text(place, record).isEmpty
             values[field] = isBlank ? "" : try places.text(of: field, place, record)
+        }
+        // Two spellings of an LRN are the same routing.
+        if let lrn = values[.routingNumber].flatMap({ TelephoneNumber(routing: $0) }) {
+            values[.routingNumber] = lrn.description
         }
         do throws(FieldError) {
             let changes = try PortRouting.Changes(
