@@ -9,7 +9,7 @@ public enum Gzip {
 
     /// Compresses one chunk of a larger file as a gzip member. Concatenated members form a valid gzip file.
     ///
-    /// Such a file is compressed while a client waits. The fastest level makes a snapshot a sixth larger than the
+    /// Such a file is compressed while a client waits. The fastest level makes a snapshot a fifth larger than the
     /// default level does, in less than half the time.
     public static func member(_ bytes: ArraySlice<UInt8>) -> [UInt8] {
         // Incompressible data grows by 5 bytes per 65,535 (RFC 1951, section 3.2.4). The extra 64 bytes leave room for
