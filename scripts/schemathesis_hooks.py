@@ -24,6 +24,9 @@ OWN_KEY = os.environ["E164_API_KEY_ID"]
 
 @schemathesis.hook
 def filter_case(context, case):
+    # A PBX's lookup accepts any caller ID and has empty errors, which OpenAPI can't state for one parameter value.
+    if case.operation.path.endswith("/cnam") and "text" in str((case.query or {}).get("format")):
+        return False
     own = (case.path_parameters or {}).get("id") == OWN_KEY
     return not (own and case.method in ("PATCH", "DELETE", "POST"))
 
