@@ -136,7 +136,7 @@ struct SenderTests {
         }
     }
 
-    @Test("A message is not sent unless its state was persisted first")
+    @Test("A message is not sent unless its state was persisted first, and is tried again soon")
     func brokenStore() async throws {
         let sender = sender()
         _ = try await sender.enqueue(Sample.message("a"))
@@ -145,7 +145,7 @@ struct SenderTests {
         #expect(provider.sent.isEmpty)
         await #expect(throws: TestStore.Broken.self) { try await sender.enqueue(Sample.message("b")) }
         store.setBroken(false)
-        clock.advance(seconds: 60)
+        clock.advance(seconds: 5)
         await sender.sendDue()
         #expect(provider.sent.contains { $0.id == Sample.message("a").id })
     }

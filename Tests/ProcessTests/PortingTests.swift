@@ -194,6 +194,22 @@ struct PortingTests {
             let outbox = try await cluster.call(.GET, node, "/v1/outbox").body
             #expect(outbox.ranges(of: #""event":"pin-changed""#).count == count, "node \(node): \(outbox)")
         }
+
+        // A node can find a message before it finds its peers, without which it can't record the attempt.
+        try await restart(withOutbox: false)
+        _ = try await Self.pin(cluster, 2, number)
+        cluster.stop(2)
+        try setOutbox(true, at: 2)
+        for node in [1, 3] { cluster.signal(node, SIGSTOP) }
+        try cluster.start(2)
+        try await cluster.wait("node 2 to try to send") {
+            (try? await cluster.call(.GET, 2, "/v1/messages"))?.body.contains(#""state":"waiting","attempts":1"#)
+                == true
+        }
+        for node in [1, 3] { cluster.signal(node, SIGCONT) }
+        try await cluster.wait("node 2 to send") {
+            try await cluster.call(.GET, 2, "/v1/outbox").body.contains(#""event":"pin-changed""#)
+        }
     }
 
     /// No PIN appears in any log, history, list, feed, outbox, or metric.

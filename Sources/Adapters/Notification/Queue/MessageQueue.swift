@@ -98,10 +98,12 @@ public struct MessageQueue: Sendable {
         return entry
     }
 
-    /// Postpones a message whose sending state could not be persisted.
+    /// Postpones a message whose sending state could not be persisted. The first delays are short, because a node that
+    /// has just started finds its messages before it finds its peers.
     public mutating func postpone(_ id: MessageID, now: Timestamp) {
         guard var entry = entries[id], !entry.isDone else { return }
-        entry.state = .waiting(until: now.adding(milliseconds: policy.lease))
+        let delay = min(policy.retry(after: entry.attempts), policy.lease)
+        entry.state = .waiting(until: now.adding(milliseconds: delay))
         set(entry)
     }
 
