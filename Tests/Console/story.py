@@ -76,6 +76,7 @@ def status(address: str, host: str | None = None, body: bytes | None = None) -> 
 
 
 def tell_story(demo: Demo, page: Page) -> None:
+    assert "sample data is missing" not in demo.output(), demo.output()
     follow_checklist(page, lambda _: None)
     for path in ["/", "/login", "/demo/number", "/demo/route"]:
         check_page(page, path)

@@ -6,6 +6,7 @@
  *         fail-sync       the next fsync or fdatasync fails with EIO, once; the file goes
  *         fail-write      the next write fails with EIO, once; the file goes
  *         room            bytes that are free, as decimal digits: writes use them up, then ENOSPC; statvfs tells what is left
+ *         slow            milliseconds that each fsync and fdatasync takes longer, as decimal digits
  *         lie             fsync and fdatasync succeed and do nothing
  *         power-failed    at the start of the process: what was not synced is lost, but for a random part; the file goes.
  *                         With `everything` in it no part is kept
@@ -350,6 +351,8 @@ static int syncing(int file, int (*real)(int)) {
         return -1;
     }
     if (isOn("lie")) return 0;
+    char delay[16];
+    if (readText("slow", delay, sizeof delay) > 0) usleep((useconds_t)atoi(delay) * 1000);
     int result = real(file);
     if (result == 0) synced(file, path);
     return result;

@@ -44,6 +44,19 @@ struct DiskFaultTests {
         try await cluster.call(.GET, node, "/v1/numbers/\(number)").json["state"] == "assigned"
     }
 
+    @Test("A node finds what it has just acknowledged, although its peers stored it first", .timeLimit(.minutes(3)))
+    func slowDisk() async throws {
+        let cluster = try await Self.started()
+        defer { cluster.stopAllAndRemove() }
+        try cluster.begin(.slow, at: 1, "50")
+        for index in 0..<10 {
+            let number = Self.number(1, index)
+            try #require(try await Self.claim(number, at: 1, cluster).status == 201)
+            let local = try await cluster.call(.GET, 1, "/v1/numbers/\(number)?consistency=local")
+            #expect(local.json["state"] == "assigned", "\(local.body)")
+        }
+    }
+
     @Test(
         "A failed write or sync stops the node with a clear message; it sends nothing more, and the others continue",
         .timeLimit(.minutes(3)),

@@ -8,6 +8,7 @@ extension TestCluster {
         case failSync = "fail-sync"
         case failWrite = "fail-write"
         case room
+        case slow
         case lie
         case powerFailed = "power-failed"
         case clock
