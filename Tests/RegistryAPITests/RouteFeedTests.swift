@@ -15,7 +15,7 @@ struct RouteFeedTests {
     /// Allocates the numbers. Pages are tiny, so that a snapshot takes several.
     init() async throws {
         var limits = RegistryFixture.limits
-        limits.routeSnapshotRecords = 3
+        limits.routePageRecords = 6
         limits.routeChanges = 2
         api = try await APIFixture(limits: limits)
         for number in numbers {

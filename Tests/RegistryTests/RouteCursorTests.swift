@@ -25,6 +25,13 @@ struct RouteCursorTests {
         #expect(cursor.description == "0000000000000001-20.0000000000000002-7")
     }
 
+    @Test("A snapshot can be in the middle of the longest numbers in all of its sections")
+    func longestSnapshot() {
+        let keys = (Array(10...19) + Array(2...9)).map { "n" + "\($0)55555555555555".prefix(15) + "," }.joined()
+        let text = "~0000000000000001-14~~" + keys
+        #expect(RouteCursor(text)?.description == text)
+    }
+
     @Test("A log that grows without omitting a record does not delay the positions in other stores' logs")
     func logGrows() {
         var cursor = RouteCursor()

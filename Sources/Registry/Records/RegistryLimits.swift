@@ -43,8 +43,8 @@ public struct RegistryLimits: Hashable, Sendable {
     /// The maximum number of contaminated numbers (those held by other carriers) that are listed when a block is
     /// granted.
     public var contaminatedNumbers = 1_000
-    /// The maximum number of records that one section adds to a page of a route server's snapshot.
-    public var routeSnapshotRecords = 20_000
+    /// The number of records in a full page of a route server's snapshot.
+    public var routePageRecords = 40_000
     /// The maximum number of changes that are read for a page of the route feed.
     public var routeChanges = 2_000
 

@@ -18,9 +18,9 @@ public struct RouteCursor: Hashable, Sendable, CustomStringConvertible {
         else { return nil }
         self.log = log
         guard let rest = end.map({ text[$0...].dropFirst() }), !rest.isEmpty else { return }
-        guard RegisterKey(checking: String(rest)) != nil else { return nil }
-        // A snapshot that release 0.3.0 began starts over.
-        snapshot = RouteSnapshot(String(rest)) ?? RouteSnapshot()
+        // Release 0.3.0 wrote a single key. A snapshot that it began starts over.
+        snapshot = RouteSnapshot(String(rest)) ?? RegisterKey(checking: String(rest)).map { _ in RouteSnapshot() }
+        if snapshot == nil { return nil }
     }
 
     public var description: String { log.pending == nil ? log.description : "\(log)~\(snapshot?.description ?? "")" }
