@@ -283,6 +283,16 @@ struct ResourceTests {
         #expect(cluster["serves"]?["changes"] == .bool(false))
     }
 
+    @Test("A node that is catching up is ready for changes, but not for followers")
+    func catchingUp() async throws {
+        let api = try await APIFixture()
+        #expect(try await api.ask(.get, "/readyz?for=current").status == 200)
+        api.core.registers.setBehind(true)
+        #expect(try await api.ask(.get, "/readyz").status == 200)
+        let reply = try await api.ask(.get, "/readyz?for=current")
+        #expect(reply.status == 503 && reply["detail"]?.text == "this node is still catching up")
+    }
+
     @Test("A node without a vote cannot read single numbers, so it is not ready for reads either, and says why")
     func learner() async throws {
         let api = try await APIFixture()

@@ -51,6 +51,7 @@ public final class MemoryRegisters: Registers {
         /// Nodes with skewed clocks.
         var withWrongClock: Set<NodeID> = []
         var isDiskFull = false
+        var isBehind = false
         var learners: Set<NodeID> = []
         var proposals = 0
         var lookUps = 0
@@ -116,6 +117,11 @@ public final class MemoryRegisters: Registers {
     /// Whether reads and writes get a quorum.
     public func setQuorumReachable(_ isReachable: Bool) {
         state.withLock { $0.isQuorumReachable = isReachable }
+    }
+
+    /// Whether the node's status shows peers whose changes it has yet to fetch.
+    public func setBehind(_ isBehind: Bool) {
+        state.withLock { $0.isBehind = isBehind }
     }
 
     /// Whether a majority's clocks agree with this node's.
@@ -448,14 +454,14 @@ public final class MemoryRegisters: Registers {
         let (isReachable, members, learners, lastPosition) = state.withLock {
             ($0.isQuorumReachable && $0.learners.isEmpty, $0.voters, $0.learners, $0.store.lastPosition)
         }
-        // Without a supervisor, a node that has peers never hears from them.
-        let voters = supervisor == nil && isReachable ? members : [NodeID(1), NodeID(2), NodeID(3)]
-        let isFull = state.withLock { $0.isDiskFull }
+        let (isFull, isBehind) = state.withLock { ($0.isDiskFull, $0.isBehind) }
+        // Without a supervisor, a node that has peers hears from them only if it is behind.
+        let voters = supervisor == nil && isReachable && !isBehind ? members : [NodeID(1), NodeID(2), NodeID(3)]
         return ReplicaStatus.of(
             node,
             among: voters,
             learners: learners,
-            hearsPeers: supervisor != nil,
+            peersPosition: isBehind ? 1 : supervisor.map { _ in 0 },
             at: lastPosition,
             isDiskFull: isFull
         )

@@ -3,12 +3,13 @@ import Replication
 import Wire
 
 extension ReplicaStatus {
-    /// Returns the status of a real replica that has just started.
+    /// Returns the status of a real replica that has just started. `peersPosition` is the end of its peers' logs, or
+    /// `nil` if it doesn't hear from them.
     static func of(
         _ node: NodeID,
         among voters: [NodeID],
         learners: Set<NodeID>,
-        hearsPeers: Bool,
+        peersPosition: UInt64?,
         at lastPosition: UInt64,
         isDiskFull: Bool
     ) -> ReplicaStatus {
@@ -28,11 +29,12 @@ extension ReplicaStatus {
         let recovered = RecoveredState(feedSequence: lastPosition)
         let moment = Moment(microseconds: 0)
         var replica = Replica(configuration: configuration, recovered: recovered, reader: NoRegisters(), now: moment)
-        for peer in voters where hearsPeers && peer != node {
+        for peer in voters where peer != node {
+            guard let peersPosition else { break }
             let heartbeat = Heartbeat(
                 store: StoreID(UInt64(peer.rawValue)),
                 round: 0,
-                settledThrough: 0,
+                settledThrough: peersPosition,
                 sentAt: moment,
                 echo: nil,
                 run: 1,
