@@ -50,10 +50,18 @@ struct RoutedNumbersTests {
         #expect(list.groups.map(\.numbers.count) == [3, 1] && list.groups.map(\.changes) == [full, blank])
     }
 
+    @Test("Naming the LRN's column by its position keeps the ranges")
+    func position() throws {
+        let list = try Self.read("From,Count,Switch\n2385550100,50,2387770000", ["3=lrn"])
+        #expect(list.groups.map(\.numbers.count) == [50] && list.unusedColumns.isEmpty)
+    }
+
     @Test("A bad cell and a second routing name their lines")
     func mistakes() throws {
         #expect(Self.problem("number,LRN\n2385550100,2385550900\n2385550101,555").hasPrefix("line 3: lrn must"))
         #expect(Self.problem("number,cnam\n2385550100,#REF!").hasPrefix("line 2: cnam has a formula"))
+        #expect(Self.problem("number,Switch\n2385550100,2385550900", ["Switch=lnr"]).contains("customer, lrn"))
+        #expect(try Self.read("number,LRN\n").texts.isEmpty)
         let twice = "number,LRN\n2385550100-0102,2385550900\n+1 238 555 0101,"
         #expect(Self.problem(twice + "2385550901").hasPrefix("line 3: number has a different routing on line 2"))
         #expect(try Self.read(twice + "238-555-0900").groups.count == 1)

@@ -60,11 +60,22 @@ public struct ColumnMapping: Hashable, Sendable {
         return mapping
     }
 
-    /// Returns this mapping for a reader that has no use for some of the fields.
-    func ignoring(_ fields: Set<String>) -> ColumnMapping {
+    /// Returns this mapping for a reader that has a use for only these fields.
+    func keeping(_ fields: [String]) -> ColumnMapping {
         var mapping = self
-        mapping.columns = columns.mapValues { fields.contains($0) ? Self.ignore : $0 }
+        mapping.columns = columns.mapValues { fields.contains($0) ? $0 : Self.ignore }
         return mapping
+    }
+
+    /// Returns this mapping with headings in place of its positions, unless one of them has no heading of its own.
+    func naming(_ headings: [String]) -> ColumnMapping {
+        let names = headings.map(ColumnPlaces.plainName)
+        var mapping = self
+        mapping.columns = [:]
+        for (place, name) in names.enumerated() where !name.isEmpty && names.count(where: { $0 == name }) == 1 {
+            mapping.columns[name] = columns["\(place + 1)"]
+        }
+        return mapping.columns.count == columns.count ? mapping : self
     }
 
     /// The state that the user chose for a status value.

@@ -22,7 +22,7 @@ public struct NumberGrid: Sendable {
     public let columns: [Column]
     /// Whether the text is a table, as opposed to a plain list that has several numbers on a line.
     let isTable: Bool
-    private let headings: [String]
+    let headings: [String]
     /// The rows below the header row.
     private let rows: [CSVRecord]
     /// How many rows have a telephone number in each column.

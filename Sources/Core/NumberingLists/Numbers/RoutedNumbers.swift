@@ -25,11 +25,15 @@ public struct RoutedNumbers: Sendable {
     public init(_ text: String, limit: Int, mapping: ColumnMapping = ColumnMapping()) throws(NumberTexts.Problem) {
         var rows: [NumberTexts.TableRow] = []
         var doubt: String?
-        let forNumbers = mapping.ignoring(Set(RoutingColumns.targets.map(ColumnPlaces.plainName)))
+        var forNumbers = mapping.keeping(NumberColumns.targets)
+        if forNumbers.namesPositions, !forNumbers.choosesColumns {
+            // Positions bypass the header row, which may say that the rows are ranges.
+            forNumbers = forNumbers.naming(NumberGrid(text).headings)
+        }
         texts = try NumberTexts.read(text, limit: limit, mapping: forNumbers, doubt: { doubt = $0 }) { rows.append($0) }
         self.doubt = doubt
         guard let first = rows.first else {
-            try Self.checkPlainList(text)
+            if !texts.isEmpty { try Self.checkPlainList(text) }
             (groups, unusedColumns) = ([], [])
             return
         }
@@ -97,7 +101,7 @@ public struct RoutedNumbers: Sendable {
 
 /// Where a table has the fields of a port's routing.
 private struct RoutingColumns {
-    static let targets = PortRouting.Changes.fields.map(\.name) + ["lrn"]
+    private static let targets = PortRouting.Changes.fields.map(\.name) + ["lrn"]
 
     private(set) var fields: [(field: NumberField, place: Int)] = []
     private var places: ColumnPlaces
