@@ -54,7 +54,7 @@ extension PortReversals {
                 // If the port is due but not stored yet, the current record is the one before the port. If the number has
                 // moved on, `ReverseNumber` refuses.
                 let isStored = tenures.reversiblePort?.id == reversal.port
-                if let current, let former = isStored ? tenures.restorable : NumberRecord(content: current.content) {
+                if let current, let former = isStored ? restorable(tenures) : NumberRecord(content: current.content) {
                     found.append((former, current.number, tenures.lastPort))
                 } else if reversal.updatedAt.adding(milliseconds: Self.historyTimeout) < records.now {
                     refusals[number] = .notFound
@@ -78,17 +78,18 @@ extension PortReversals {
         return refusals
     }
 
+    private func restorable(_ tenures: Tenures) -> NumberRecord? {
+        let order = tenures.restorable?.boundOrder.flatMap(ports.orderBook.localPortOrder)
+        return tenures.restorable?.asHeld(by: tenures.lastPort?.losing, order: order)
+    }
+
     /// What a number's history says about its reversal, as of version `seen`.
     private typealias Returning = (former: NumberRecord, seen: UInt64, lastPort: NumberPort?)
 
     /// Returns the commands that give each number to the carrier that lost it, or to that carrier's successor.
     private func commands(for numbers: [Returning], _ port: CompletedPort) async throws -> [ReverseNumber] {
         let context = records.context(records.ownRequest)
-        let losers = numbers.map { former, _, _ in
-            // The version that ported a number away may also be the one that stored its port-in.
-            let earlier = former.port.flatMap { $0.isOpen && $0.gaining != port.gaining ? $0.gaining : nil }
-            return (number: former.number, carrier: earlier ?? former.ocn ?? port.losing)
-        }
+        let losers = numbers.map { (number: $0.former.number, carrier: $0.former.ocn ?? port.losing) }
         let chains = try await mergers.successions(at: port, of: losers)
         guard !chains.contains(where: { $0.last?.state == .running }) else {
             throw Setback.temporary("a merger must end first")
@@ -98,17 +99,8 @@ extension PortReversals {
             let merged = try await mergers.follow(chains[group[0]], with: group.map { formers[$0] })
             for (index, record) in zip(group, merged) { formers[index] = record }
         }
-        var owners = formers.map(\.customer)
-        for (index, former) in formers.enumerated() {
-            // A port-in that was never stored on its own comes back with its routing.
-            guard let earlier = former.port, earlier.isOpen, earlier.gaining != port.gaining else { continue }
-            let order = earlier.order.flatMap(ports.orderBook.localPortOrder)
-            let routing = order?.routing.routing(of: former.number) ?? earlier.routing
-            formers[index].port?.routing = routing
-            owners[index] = routing.customer
-        }
         var customers: Set<CustomerID> = []
-        for id in Set(owners.compactMap(\.self)) {
+        for id in Set(formers.compactMap(\.customer)) {
             let customer = try await records.latest(RegisterKeys.key(id), as: CustomerRecord.self).value()
             if customer?.record.isRemoved == false { customers.insert(id) }
         }
@@ -125,7 +117,7 @@ extension PortReversals {
                 losingRecord: records.tables.ocn(port.losing)?.record,
                 former: formers[index],
                 seen: numbers[index].seen,
-                hasCustomer: owners[index].map(customers.contains) ?? false
+                hasCustomer: formers[index].customer.map(customers.contains) ?? false
             )
             reverse.lastPort = numbers[index].lastPort
             return reverse

@@ -75,6 +75,15 @@ extension NumberRecord {
         return record
     }
 
+    /// Completes a pending port to `carrier`. The version that ported a number away from that carrier can be the first
+    /// to store its port-in, so that no version shows the number as the carrier held it. `order` is `boundOrder`.
+    public func asHeld(by carrier: OCN?, order: PortOrderRecord?) -> NumberRecord {
+        var record = order.map(withTerms) ?? self
+        guard let port = record.port, port.isOpen, port.gaining == carrier else { return self }
+        record.completePort(at: port.dueAt, by: nil)
+        return record
+    }
+
     /// Copies the order's carriers and routing. A merger may have changed a carrier in only one of the two records so far.
     private func withTerms(of order: PortOrderRecord) -> NumberRecord {
         var record = self

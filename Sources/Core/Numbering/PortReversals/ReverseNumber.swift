@@ -7,7 +7,8 @@ public struct ReverseNumber: Sendable {
     public var port: CompletedPort
     /// The OCN table's record of the carrier that the number returns to, or `nil` if the losing carrier has none.
     public var losingRecord: OCNRecord?
-    /// What the number's owner gets back (`Tenures.restorable`), with the erasures up to version `seen` applied.
+    /// What the number's owner gets back (`Tenures.restorable`), as the losing carrier held it, with the erasures up to
+    /// version `seen` applied.
     public var former: NumberRecord
     /// The number's version when `former` was read. An erasure is a new version, so requiring this version ensures that
     /// erased data never comes back.
@@ -48,14 +49,6 @@ public struct ReverseNumber: Sendable {
 
     private func restored(_ current: NumberRecord) -> NumberRecord {
         var record = former
-        if former.ocn != port.losing {
-            // The losing carrier got the number in the very version that ported it away, so it had stored nothing yet.
-            record.undergo(.port)
-            if let earlier = former.port, earlier.isOpen, earlier.gaining == port.losing {
-                record.take(earlier.routing, of: earlier.gaining)
-            }
-            record.portedFrom = former.ocn
-        }
         record.ocn = losingRecord?.ocn ?? port.losing
         // The PIN, password and sessions may be known to the number's owner in the meantime, and the port put the
         // certificate on the revocation list.
