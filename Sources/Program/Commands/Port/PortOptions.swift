@@ -29,8 +29,11 @@ struct PortOptions: ParsableArguments {
         guard output.format != .json else { return printer.show(status) }
         // Include the local times, so the reader can see which time zone a deadline is in.
         let local = (status.json.members ?? []).filter { $0.name.hasSuffix("Local") }
-        let members = (row(status.number).members ?? []).filter { $0.name != "routing" }
-        printer.show(.object(members + local + (status.number.port?.routing?.flattened ?? [])))
+        let routing = status.number.port?.routing
+        // The carrier's default LRN would only confuse a reader if the port has its own.
+        let hidden = ["routing"] + (output.format == .table && routing?.routingNumber != nil ? ["routingNumber"] : [])
+        let members = (row(status.number).members ?? []).filter { !hidden.contains($0.name) }
+        printer.show(.object(members + local + (routing?.flattened ?? [])))
     }
 
     /// Flattens a number and its port into one record.

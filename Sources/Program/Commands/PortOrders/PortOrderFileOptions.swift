@@ -33,6 +33,11 @@ struct PortOrderFileOptions: ParsableArguments, Sendable {
         }
         guard !list.texts.isEmpty else { throw PortOrderPrinter.noNumbers }
         if let doubt = list.doubt { Terminal.complain("\(path): \(doubt). \(NumberFile.columnAdvice)") }
+        if let values = list.groups.first?.values {
+            // The losing carrier's export has such columns too, with values that no longer apply.
+            let names = PortRouting.Changes.fields.filter(values.keys.contains).map(\.name).joined(separator: ", ")
+            Terminal.say("\(path): each row sets its own \(names). To skip a column, use --column NAME=ignore.")
+        }
         if !list.unusedColumns.isEmpty {
             let names = list.unusedColumns.joined(separator: ", ")
             Terminal.complain("\(path): these columns are not used: \(names). \(Self.advice)")

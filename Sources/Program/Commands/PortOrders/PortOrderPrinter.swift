@@ -22,7 +22,7 @@ struct PortOrderPrinter {
         let numbers = order.numbers
         guard !output.quiet, output.format == .table else {
             if output.format == .csv, !output.quiet {
-                return list(numbers, of: order, Self.stateColumns + Self.routingColumns)
+                return list(numbers, Self.stateColumns + Self.routingColumns)
             }
             return RecordPrinter("id", columns: PortOrderCommand.columns, output).show(order)
         }
@@ -33,28 +33,25 @@ struct PortOrderPrinter {
         // An order can have 20,000 numbers, so list only those whose state differs from the order's.
         let state = order.order.state
         let others = numbers.filter { $0.state != state && $0.state != "portable" }
-        if !others.isEmpty { list(others, of: order, Self.stateColumns) }
+        if !others.isEmpty { list(others, Self.stateColumns) }
         let routed = numbers.filter { $0.routing != nil }
-        if !routed.isEmpty { list(Array(routed.prefix(Self.sampleSize)), of: order, Self.routingColumns) }
-        if routed.count > Self.sampleSize {
-            Terminal.say("\(routed.count) numbers have their own routing. Use --format csv to list all.")
+        if !routed.isEmpty {
+            Terminal.say("With their own routing: \(routed.count) of the \(numbers.count) numbers.")
+            list(Array(routed.prefix(Self.sampleSize)), Self.routingColumns)
+            if routed.count > Self.sampleSize { Terminal.say("Use --format csv to list all.") }
         }
         let reversed = numbers.filter { $0.reversed == true }
         if !reversed.isEmpty { Terminal.say("Reversed: \(reversed.count) of the \(numbers.count) numbers.") }
     }
 
-    private func list(
-        _ numbers: [Model<API.PortOrderNumber>],
-        of order: Model<API.PortOrderStatus>,
-        _ columns: [String]
-    ) {
-        let common = order.order.routing?.texts ?? []
+    /// A row has only its number's own routing, so that the table can be edited and read again.
+    private func list(_ numbers: [Model<API.PortOrderNumber>], _ columns: [String]) {
         let rows = numbers.map { number -> JSONValue in
             let row: JSONValue = [
                 "number": .string(number.number), "state": .string(number.state),
                 "cause": number[json: \.cause] ?? .null, "obstacles": .string(Self.text(number.obstacles)),
             ]
-            return (common + (number.routing?.texts ?? [])).reduce(row) { $0.setting($1.name, $1.value) }
+            return (number.routing?.texts ?? []).reduce(row) { $0.setting($1.name, $1.value) }
         }
         RecordPrinter("number", columns: ["number"] + columns, output).show(list: rows)
     }

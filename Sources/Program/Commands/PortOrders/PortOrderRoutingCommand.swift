@@ -9,7 +9,8 @@ struct PortOrderRoutingCommand: AsyncParsableCommand {
         abstract: "Change the LRN, SIP addresses, caller name or customer of a port-in order.",
         discussion: """
             The options change the values of the whole order, and a file changes those of the numbers in it. A blank \
-            cell gives its number the order's value. The order needs no new approval.
+            cell gives its number the order's value. The order needs no new approval. To change one number, use \
+            e164 port routing.
 
             Examples:
               e164 port order routing 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10 --lrn +13125550000
