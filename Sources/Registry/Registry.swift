@@ -123,7 +123,8 @@ public final class Registry: Sendable {
             certificates: certificates,
             endedCertificates: ended
         )
-        ports = Ports(records: records, numbers: numbers, secrets: secrets, messenger: messenger)
+        routes = Routes(records: records, orderBook: orderBook)
+        ports = Ports(records: records, numbers: numbers, routes: routes, secrets: secrets, messenger: messenger)
         portOrders = PortOrders(records: records, ports: ports)
         portReversals = PortReversals(records: records, ports: ports, portOrders: portOrders)
         portQueue = PortQueue(records: records, customers: customers, portOrders: portOrders, reversals: portReversals)
@@ -140,7 +141,6 @@ public final class Registry: Sendable {
         areaCodes = AreaCodes(records: records, deactivations: deactivations)
         blocks = Blocks(records: records, deactivations: deactivations)
         blockRequests = BlockRequests(records: records, blocks: blocks, messenger: messenger)
-        routes = Routes(records: records, orderBook: orderBook)
         directory = NumberDirectory(records: records, routes: routes)
         freeNumbers = FreeNumbers(records: records, blockHolders: blockHolders, places: places)
         orders = Orders(records: records, numbers: numbers, freeNumbers: freeNumbers, scheduler: scheduler)

@@ -255,6 +255,18 @@ struct PortRoutingTests: MergerFixture {
         }
     }
 
+    @Test("Another carrier's LRN is refused, unless it is one of the gaining carrier's defaults")
+    func foreignLRN() async throws {
+        let lrn = #""routingNumber": "\#(others[2])""#
+        let own = orderBody(#""numbers": ["\#(number)"], "numberRouting": [{"numbers": ["\#(number)"], \#(lrn)}]"#)
+        for (path, body) in [(port, #"{"routing": {\#(lrn)}}"#), ("/v1/port-orders", own)] {
+            let refused = try await api.ask(.post, path, as: telnyx, body)
+            #expect(refused.status == 422 && refused.text.contains("belongs to 9104"), "\(refused.text)")
+        }
+        try await api.must(.patch, "/v1/ocns/073H", as: root, "{\(lrn)}")
+        try await api.must(.post, "/v1/port-orders", as: telnyx, own)
+    }
+
     @Test("The other parties see only the LRN, and administrators no customer", arguments: [true, false])
     func privacy(isOrder: Bool) async throws {
         var pages = [
@@ -303,6 +315,8 @@ struct PortRoutingTests: MergerFixture {
         let path = try await order()
         let rejection = #"{"cause": "not-authorised", "numbers": ["\#(others[0])", "\#(others[1])"]}"#
         try await api.must(.post, path + "/reject", as: verizon, rejection)
+        let again = #"{"numberRouting": [{"numbers": ["\#(others[1])"], "cnam": "HIDDEN DESK"}]}"#
+        try await api.must(.post, path + "/routing", as: telnyx, again)
         await api.passDueDate()
         try expectRouted(others[2])
         #expect(try record(others[0]).routingNumber == nil)
@@ -346,6 +360,45 @@ struct PortRoutingTests: MergerFixture {
         let back = try record(number)
         #expect(back.ocn == RegistryFixture.verizon && back.cnam == "ACME SALES" && back.routingNumber == nil)
         #expect(back.collect == ported.collect && back.port?.routing == PortRouting.none)
+    }
+
+    @Test(
+        "A reversal brings back a port-in that was never stored on its own",
+        arguments: [true, false],
+        [true, false]
+    )
+    func unstoredPortIn(isOrder: Bool, isMerged: Bool) async throws {
+        _ = try await owned.thirdCarrier()
+        if isOrder {
+            try await api.must(.post, try await order() + "/approve", as: verizon)
+            api.core.clock.advance(seconds: 14 * 86_400 - 30)
+            await api.core.registry.portOrders.workOnce()
+        } else {
+            try await request()
+        }
+        api.core.clock.advance(days: 14)
+        try await api.must(.post, port + "/hand-over", as: telnyx, #"{"ocn": "6529"}"#)
+        if isMerged {
+            await api.core.registry.portOrders.workOnce()
+            try await api.must(.post, "/v1/mergers", as: root, #"{"from": "073H", "to": "9104"}"#)
+            await api.core.registry.mergers.workOnce()
+        }
+        try await api.must(.post, port + "/reverse", as: root, "{}")
+        let (back, carrier) = (try record(number), isMerged ? "9104" : "073H")
+        #expect(back.ocn?.description == carrier)
+        try expectRouted(number, to: carrier + zenith.dropFirst(4))
+    }
+
+    @Test("A reversal gives nothing to a carrier whose port failed in the version that ported the number away")
+    func unstoredFailure() async throws {
+        _ = try await owned.thirdCarrier()
+        try await request()
+        try await api.must(.post, port + "/dispute", as: verizon, #"{"cause": "not-authorised"}"#)
+        api.core.clock.advance(days: 60)
+        try await api.must(.post, port + "/hand-over", as: verizon, #"{"ocn": "6529"}"#)
+        try await api.must(.post, port + "/reverse", as: root, "{}")
+        let back = try record(number)
+        #expect(back.ocn == RegistryFixture.verizon && back.cnam == "ACME SALES" && back.routingNumber == nil)
     }
 
     @Test("A merger of either carrier keeps the routing and moves its customer", arguments: [true, false], [0, 1, 2])

@@ -128,7 +128,7 @@ struct PortRoutingPageTests {
         #expect(first.location == path && second.location == path)
         let changed = try await page(path)
         #expect(changed.contains("<dd>OTHER</dd>") && changed.contains("New customer"))
-        #expect(!changed.contains("private.example"))
+        #expect(!changed.contains("private.example") && changed.ranges(of: "Routing changed").count == 2)
 
         _ = try world.value(await registry.ports.move(of: numbers[0], .reject(.notAuthorised), telnyx))
         let rejected = try await page(path)
@@ -152,6 +152,7 @@ struct PortRoutingPageTests {
         let path = try #require(placed.location)
         let saved = try await submit(path + "/routing", on: try await page(path), ["cnam": "OTHER"])
         #expect(saved.location == path)
+        #expect(try await page(path).ranges(of: "Routing changed").count == 1)
         let original = try await order(at: path)
         #expect(original.routing.common.cnam == "OTHER" && original.routing.common.routingNumber == Self.lrn)
 
@@ -188,6 +189,8 @@ struct PortRoutingPageTests {
         #expect(refused.status == 422 && refused.text.contains(#"data-problem="csv""#))
         // The table must not return in the form that removes numbers from the order.
         #expect(refused.text.ranges(of: "212-736-0000,nobody").count == 1)
+        let foreign = try await submit(path + "/routing", on: shown, ["csv": "Number,LRN\n212-736-0000,212-736-0002"])
+        #expect(foreign.status == 422 && foreign.text.contains(#"data-problem="csv""#))
         let rows = "Number,LRN\n212-736-0000,\n212-736-0001,212-555-0002"
         let saved = try await submit(path + "/routing", on: shown, ["csv": rows])
         #expect(saved.location == path)

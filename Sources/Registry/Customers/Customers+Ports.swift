@@ -40,14 +40,13 @@ extension Customers {
         ids.filter { local($0)?.record.isRemoved == true }
     }
 
-    /// Resolves the customers that routing changes name. A name that the caller may not look up, or that belongs to
-    /// another carrier, stays as it is, and the command refuses it.
+    /// Resolves the customers that routing changes name. Another carrier's customer stays as it is, and the command
+    /// refuses it.
     func naming(
         _ changes: PortOrderRouting.Changes,
         at gaining: OCN,
         for caller: Caller
     ) async throws(FieldError) -> PortOrderRouting.Changes {
-        guard caller.mayRoutePort(to: gaining) else { return changes }
         var ids: [CustomerName: CustomerID] = [:]
         for case let name? in ([changes.common] + changes.numbers.values).map(\.changes.customer)
         where ids[name] == nil {

@@ -14,6 +14,7 @@ public struct PortEvent: Sendable {
         case restored
         case resubmitted
         case rescheduled(to: Timestamp)
+        case rerouted
         case expired
         case completed
         case reversed
@@ -195,6 +196,9 @@ extension NumberPort {
             let party = state == .completed || isReversed || isMerged ? nil : changedBy
             events.append(PortEvent(kind: isMerged ? .merged : kind, time: changedAt, party: party, cause: cause))
         }
+        if let provenance, provenance.operation == .setRouting {
+            events.append(PortEvent(kind: .rerouted, time: provenance.time, party: provenance.party(.gaining)))
+        }
         if isDismissed, !former.isDismissed, let provenance {
             events.append(PortEvent(kind: .dismissed, time: provenance.time, party: provenance.party(.gaining)))
         }
@@ -243,6 +247,7 @@ extension PortOrderRecord {
                 add(.approved, isByUser ? provenance.time : former.respondBy, party, count: approved)
             }
             if dueAt != former.dueAt { add(.rescheduled(to: dueAt), provenance.time, changedBy) }
+            if provenance.operation == .setRouting { add(.rerouted, provenance.time, provenance.party(.gaining)) }
             if state == .completed, former.state != .completed { add(.completed, dueAt, nil, count: count) }
             if isDismissed, !former.isDismissed { add(.dismissed, provenance.time, provenance.party(.gaining)) }
         }

@@ -75,11 +75,25 @@ extension Ports {
         guard changes != .none, !isRetry else { return .done(changes, isReplay: false) }
         // The write would be refused too, but only after a PIN has been tried.
         if let refusal = records.upgradeNeeded(for: .fourth) { return .rejected(refusal) }
+        // The command refuses any other caller.
+        guard caller.mayRoutePort(to: gaining) else { return .done(changes, isReplay: false) }
         do throws(FieldError) {
+            for lrn in changes.routingNumbers { try check(lrn, of: gaining) }
             return .done(try await numbers.customers.naming(changes, at: gaining, for: caller), isReplay: false)
         } catch {
             return .rejected(.field(error))
         }
+    }
+
+    /// Refuses another carrier's LRN, such as the one in the losing carrier's export, which would keep the calls on the
+    /// old switch. A carrier that uses a partner's switch has that LRN among its defaults.
+    private func check(_ lrn: TelephoneNumber, of gaining: OCN) throws(FieldError) {
+        let route = routes.route(of: lrn)
+        guard let holder = route.ocn ?? route.blockHolder, holder != gaining else { return }
+        let own = records.tables.ocn(gaining)?.record.routing ?? .none
+        guard own.standard != lrn, !own.areas.contains(where: { $0.routingNumber == lrn }) else { return }
+        let rule = "must be an LRN of the gaining carrier, but belongs to \(holder)"
+        throw FieldError(field: NumberField.routingNumber.name, value: lrn.description, rule: rule)
     }
 }
 

@@ -7,13 +7,15 @@ public final class Ports: Sendable {
     let records: Records
     let numbers: Numbers
     var orderBook: OrderBook { numbers.orderBook }
+    let routes: Routes
     let secrets: Secrets
     let messenger: any Messenger
     public var policy: PortingPolicy { records.tables.policy.porting }
 
-    init(records: Records, numbers: Numbers, secrets: Secrets, messenger: any Messenger) {
+    init(records: Records, numbers: Numbers, routes: Routes, secrets: Secrets, messenger: any Messenger) {
         self.records = records
         self.numbers = numbers
+        self.routes = routes
         self.secrets = secrets
         self.messenger = messenger
     }

@@ -19,7 +19,10 @@ extension CommandContext {
         ocn: OCN?,
         customer: CustomerID? = nil
     ) throws(Refusal) {
-        let resource = AuthorizationTable.Resource(ocn: ocn, number: number, customer: customer)
+        try authorize(operation, .init(ocn: ocn, number: number, customer: customer))
+    }
+
+    func authorize(_ operation: Operation, _ resource: AuthorizationTable.Resource) throws(Refusal) {
         guard let denial = denial(of: operation, resource: resource) else {
             return
         }

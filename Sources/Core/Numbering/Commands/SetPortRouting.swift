@@ -22,7 +22,8 @@ public enum SetPortRouting {
             }
             do throws(Refusal) {
                 var record = try context.portable(current, for: .requestPort)
-                try context.authorizeRouting(to: record.port?.gaining)
+                // The resource names no number, which leaves out the number's subscriber and customer.
+                try context.authorize(.requestPort, .init(ocn: record.port?.gaining))
                 guard let port = record.port, port.isOpen else { throw .portState(record.portState) }
                 if let order = port.order { throw .portOrdered(order) }
                 if let refusal = changes.refusal(for: context.caller, gaining: port.gaining) { throw refusal }
@@ -54,11 +55,12 @@ public enum SetPortRouting {
             }
             do throws(Refusal) {
                 guard let former = current?.settled(at: context.now) else { throw .notFound }
-                try context.authorizeRouting(to: former.gaining)
+                try context.authorize(.requestPort, .init(ocn: former.gaining))
                 if let refusal = context.mismatch(with: version, of: former.provenance) { throw refusal }
                 try former.refuseIfClosed()
+                // The order's file still has the numbers that have left it.
                 let refusal = changes.refusal(for: context.caller, gaining: former.gaining) {
-                    former.fate(of: $0) == .waits
+                    former.fate(of: $0) != .left(nil)
                 }
                 if let refusal { throw refusal }
                 var order = former
@@ -75,13 +77,5 @@ public enum SetPortRouting {
                 return .refuse(error)
             }
         }
-    }
-}
-
-extension CommandContext {
-    /// The resource names no number, which leaves out the number's subscriber and customer.
-    fileprivate func authorizeRouting(to gaining: OCN?) throws(Refusal) {
-        guard let denial = denial(of: .requestPort, resource: .init(ocn: gaining)) else { return }
-        throw denial == .denied(.otherOCN) || denial == .denied(.otherNumber) ? .notHolder : denial
     }
 }

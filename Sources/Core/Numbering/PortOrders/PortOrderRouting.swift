@@ -118,6 +118,11 @@ extension PortOrderRouting {
             self.replacesAll = replacesAll
         }
 
+        /// The LRNs that the changes set, in ascending order.
+        public var routingNumbers: [TelephoneNumber] {
+            .sortedOnce(([common] + numbers.values).compactMap(\.routingNumber))
+        }
+
         /// Returns the reason that the caller can't make these changes to an order of the numbers that `contains`.
         func refusal(for caller: Caller, gaining: OCN, contains: (TelephoneNumber) -> Bool) -> Refusal? {
             if let stranger = numbers.keys.filter({ !contains($0) }).min() {
@@ -128,11 +133,11 @@ extension PortOrderRouting {
         }
 
         /// `all` are all of the order's numbers, in ascending order.
-        func applied(to former: PortOrderRouting, of all: [TelephoneNumber]) -> PortOrderRouting {
+        func applied(to former: PortOrderRouting, of all: @autoclosure () -> [TelephoneNumber]) -> PortOrderRouting {
             let former = replacesAll ? .none : former
             let common = common.applied(to: former.common)
             guard !numbers.isEmpty else { return PortOrderRouting(common: common, columns: former.columns) }
-            return PortOrderRouting(common: common, numbers: all) {
+            return PortOrderRouting(common: common, numbers: all()) {
                 (numbers[$0] ?? .none).applied(to: former.own(of: $0))
             }
         }

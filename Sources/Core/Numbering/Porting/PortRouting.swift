@@ -79,6 +79,9 @@ extension PortRouting {
 
         public var isEmpty: Bool { changes.edits.isEmpty }
 
+        /// The LRN that the changes set, if any.
+        public var routingNumber: TelephoneNumber? { applied(to: .none).routingNumber }
+
         /// Returns the same changes with the customer resolved to its ID. See `NumberChanges.naming`.
         public func naming(_ customer: CustomerID?) -> Changes {
             var named = self
@@ -125,7 +128,6 @@ extension NumberRecord {
     /// Gives a number that has just undergone a port the fields that the gaining carrier chose, as an update would.
     ///
     /// - Returns: Whether the caller name was set.
-    @discardableResult
     mutating func take(_ routing: PortRouting, of gaining: OCN) -> Bool {
         routingNumber = routing.routingNumber
         reachability = routing.reachability

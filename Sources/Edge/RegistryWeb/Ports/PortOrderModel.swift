@@ -56,9 +56,10 @@ struct PortOrderModel {
         model["reload"] = order.state == .placing || order.state == .moving ? "1000" : isNear ? "5000" : ""
         let lines = lines(from: first, limit: Self.rowLimit)
         let customers = await site.portQueue.customers(of: lines.map(\.number), caller: try request.person())
-        model["rows"] = rows(lines, customers)
+        let rows = rows(lines, customers)
+        model["rows"] = rows
         model["hasCustomers"] = !customers.isEmpty
-        model["hasOwnRouting"] = lines.contains { order.routing.own(of: $0.number) != PortRouting.none }
+        model["hasOwnRouting"] = rows.contains { $0["ownRouting"] as? String != "" }
         model["routingFacts"] = PortRoutingForm(request: request).facts(ofOrder: order.routing, order.numbers)
         let count = removedCount + order.count
         if count > Self.rowLimit {

@@ -128,6 +128,12 @@ struct PortRoutingForm {
         if error.field == NumberField.customer.name, error.value != sent.common.changes.customer?.text {
             throw Explanation.field("csv", "can't be used: the customer “\(error.value)” \(error.rule)")
         }
+        if error.field == NumberField.routingNumber.name, error.value != sent.common.routingNumber?.description {
+            throw Explanation.field(
+                "csv",
+                "can't be used: \(error.value) \(error.rule); correct or delete the LRN column"
+            )
+        }
     }
 
     /// A sentence, after a space, that names the columns that were not read. It is empty if there are none.

@@ -30,6 +30,7 @@ struct PortTimelineModel {
             case .restored: "cancellation undone"
             case .resubmitted: "resubmitted"
             case .rescheduled(let dueAt): "rescheduled to " + site.clock(dueAt, zone)
+            case .rerouted: "routing changed"
             case .expired: "expired"
             case .completed: "ported"
             case .reversed: "reversed"
