@@ -1,16 +1,19 @@
 <?xml version="1.0" encoding="ISO-8859-1" ?>
-<!-- A switch that logs each call's user part and caller name. It answers every call but those to `unavailable`. -->
+<!-- A switch that logs each call's user part and caller name. It refuses calls to `unavailable`, redirects those to
+     `forwarded` to the gateway, and answers the rest. -->
 <scenario name="Answer">
   <recv request="INVITE">
     <action>
       <ereg regexp="^INVITE sip:([^@]*)@" search_in="msg" assign_to="line,user" />
       <ereg regexp="^ *([^&lt;]*)" search_in="hdr" header="From:" assign_to="line,name" />
       <ereg regexp="^INVITE sip:unavailable@" search_in="msg" assign_to="isUnavailable" />
+      <ereg regexp="^INVITE sip:forwarded@" search_in="msg" assign_to="isForwarded" />
       <log message="[$user] [$name]" />
     </action>
   </recv>
   <Reference variables="line" />
   <nop next="refuse" test="isUnavailable" />
+  <nop next="redirect" test="isForwarded" />
   <send><![CDATA[
 
     SIP/2.0 200 OK
@@ -45,6 +48,19 @@
     Content-Length: 0
 
   ]]></send>
+  <label id="redirect" />
+  <send next="refused"><![CDATA[
+
+    SIP/2.0 302 Moved Temporarily
+    [last_Via:]
+    [last_From:]
+    [last_To:];tag=[call_number]
+    [last_Call-ID:]
+    [last_CSeq:]
+    Contact: <sip:+19005550100@192.0.2.20>
+    Content-Length: 0
+
+  ]]></send>
   <label id="refuse" />
   <send><![CDATA[
 
@@ -57,6 +73,7 @@
     Content-Length: 0
 
   ]]></send>
+  <label id="refused" />
   <recv request="ACK" />
   <label id="end" />
   <nop />

@@ -24,6 +24,7 @@
 
   ]]></send>
   <recv response="100" optional="true" />
+  <recv response="181" optional="true" />
   <recv response="200" rrs="true" />
   <send><![CDATA[
 
