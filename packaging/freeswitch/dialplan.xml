@@ -3,14 +3,18 @@
        2. The gateway, with the number's LRN, as sip:+12125550123;npdi;rn=+12125550000@GATEWAY;user=phone.
        3. The gateway, without npdi, so that the next carrier looks the number up.
 
-     Copy this file to dialplan/e164.xml, load mod_enum and mod_curl, and send your own callers to the context e164.
-     It was checked against the source of FreeSWITCH 1.10.12, but has never been run. -->
+     Copy this file to dialplan/e164.xml, load mod_enum and mod_curl, and send your own callers to the context e164. -->
 <include>
   <context name="e164">
     <!-- A call keeps the name that it came with if it is private, or no name is known. mod_cidlookup would replace it
          with UNKNOWN, and can't send an API key. -->
     <extension name="caller name" continue="true">
-      <condition field="${privacy_hide_number}" expression="^(?!true)"/>
+      <!-- FreeSWITCH itself recognizes only Privacy: id, and puts even a private number into From. -->
+      <condition field="${privacy_hide_number} ${sip_Privacy}" expression="true|id|user|header" break="on-true">
+        <action application="privacy" data="full"/>
+        <action application="export" data="nolocal:sip_from_display=Anonymous"/>
+        <action application="export" data="nolocal:sip_invite_from_uri=sip:anonymous@anonymous.invalid"/>
+      </condition>
       <condition field="caller_id_number" expression="^\+?\d{10,15}$"/>
       <!-- The node that has the caller names. If it uses HTTPS, copy the cluster's ca.pem to cacert.pem in certs_dir.
            For more than 60 calls a minute, add an API key with the scope showNumber after "secure", as
@@ -18,14 +22,19 @@
       <condition field="${curl(http://127.0.0.1:8441/v1/numbers/${caller_id_number}/cnam?format=text timeout 1 secure)}"
                  expression="^([-A-Z0-9 &amp;',./#+!]{1,15})$">
         <action application="set" data="effective_caller_id_name=$1"/>
+        <!-- mod_sofia drops everything up to a name's last slash, so set the name again on the outgoing leg. -->
+        <action application="export" data="nolocal:execute_on_originate_e164=set_profile_var caller_id_name=$1"/>
       </condition>
     </extension>
 
     <extension name="enum">
       <condition field="destination_number" expression="^(?:\+?1)?([2-9]\d{9})$">
         <action application="set" data="hangup_after_bridge=true"/>
+        <!-- By default, a private call loses its Privacy header, and is marked only in the obsolete Remote-Party-ID. -->
+        <action application="export" data="nolocal:sip_cid_type=pid"/>
+        <!-- A peer's redirect ends as REQUESTED_CHAN_UNAVAIL. -->
         <action application="set"
-                data="continue_on_fail=NORMAL_TEMPORARY_FAILURE,RECOVERY_ON_TIMER_EXPIRE,NETWORK_OUT_OF_ORDER"/>
+                data="continue_on_fail=NORMAL_TEMPORARY_FAILURE,RECOVERY_ON_TIMER_EXPIRE,NETWORK_OUT_OF_ORDER,PROGRESS_TIMEOUT,REQUESTED_CHAN_UNAVAIL"/>
         <!-- Use the enum dialplan. Ten SIP addresses can overflow a buffer in the enum application and in enum_auto. -->
         <action application="execute_extension" data="+1$1 enum"/>
         <action application="bridge" data="sofia/external/sip:+1$1@192.0.2.20;user=phone"/>

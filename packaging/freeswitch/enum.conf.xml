@@ -12,10 +12,11 @@
   </settings>
   <routes>
     <!-- The peers. Subscribers choose their SIP addresses, so never list a host that would bill you for any number.
-         Allow no other parameters, because maddr would replace the host. -->
+         Allow no other parameters, because maddr would replace the host. A redirect could too, so follow none.
+         Give a peer ten seconds to ring, or one that is down holds the call for over 30. -->
     <route service="E2U+sip"
            regex="^(sip:[-+._A-Za-z0-9]+@(?:sbc\.example\.net|sbc\.example\.org)(?::\d+)?(?:;user=phone|;transport=(?:udp|tcp))*)$"
-           replace="sofia/external/$1"/>
+           replace="{outbound_redirect_fatal=true,progress_timeout=10}sofia/external/$1"/>
     <!-- The gateway that routes calls by LRN. dialplan.xml names it too. -->
     <route service="E2U+pstn:tel"
            regex="^tel:(\+\d+;npdi(?:;rn=\+\d+)?)$"
