@@ -197,6 +197,10 @@ extension Oracle {
             rule = .erasedValue("\(mark.kind)", in: output)
         } else if mark.places.contains(where: { maySee(mark.kind, at: $0, reader, through: output) }) {
             return
+        } else if output == "GET /v1/routes/feed", content().lowercased().contains("sip:\(text)@"),
+            mark.places.contains(where: { isPlannedRoute(at: $0, for: reader) })
+        {
+            return
         } else {
             rule = .leak("\(mark.kind)", to: reader.role)
         }

@@ -53,6 +53,16 @@ extension Oracle {
         for member in members { numbers[number]?.port?.routing[keyPath: part][member.name] = member.value.string }
     }
 
+    /// Route servers get a pending port's SIP address in advance, unless their carrier has yet to answer the port.
+    func isPlannedRoute(at place: Mark.Place, for reader: Party) -> Bool {
+        guard case .port(let ported, _, _, let order) = place, reader != .stranger else { return false }
+        return ported.compactMap { numbers[$0]?.facts }.contains { facts in
+            // A number's record can lag its order's approval.
+            let isUnanswered = order == nil && facts.awaitsApproval
+            return facts.hasOpenPort && !(isUnanswered && reader == facts.carrier.map(Party.carrier))
+        }
+    }
+
     /// Checks the version that moves a number. From now on, the port's values are the number's.
     func observeRouting(of facts: NumberFacts, _ model: NumberModel) {
         guard let port = model.port, port.gaining == facts.carrier, facts.isPorted else { return }

@@ -133,6 +133,7 @@ struct NumberFacts {
     let routingNumber: String?
     let addresses: [String]
     let hasOpenPort: Bool
+    let awaitsApproval: Bool
     /// Whether the number came to its carrier through the port on its record.
     let isPorted: Bool
     /// What the version claims to be.
@@ -153,6 +154,7 @@ struct NumberFacts {
         addresses = record.reachability.map(\.uri)
         isPorted = record.port?.state == .completed && record.port?.gaining == record.ocn
         hasOpenPort = record.port?.isOpen ?? false
+        awaitsApproval = record.portState == .requested
         operation = record.provenance.operation
         isBySubscriber = record.provenance.role == .subscriber
     }
