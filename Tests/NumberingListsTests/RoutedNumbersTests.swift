@@ -16,6 +16,7 @@ struct RoutedNumbersTests {
         "An LRN column is the routing of its row",
         arguments: [
             ("number,LRN\n212-736-1001,212-739-0000", []),
+            ("number,New LRN\n212-736-1001,212-739-0000", []),
             ("Location Routing Number;TN\n212-739-0000;212-736-1001\n", []),
             ("Line,LRN\n212-736-1001,212-739-0000", ["Line=number"]),
             ("Line,LRN\n212-736-1001,212-739-0000", ["1=number"]),
@@ -85,6 +86,7 @@ struct RoutedNumbersTests {
         let ignored = try Self.read(text, ["Site=ignore", "Customer=ignore"])
         #expect(ignored.unusedColumns == ["zip"] && ignored.groups.isEmpty)
         #expect(try Self.read("2385550100,Desk\n2385550101,Sales").unusedColumns == ["2"])
+        #expect(try Self.read("number,order_id\n2385550100,9faae9a5-0de6-a075-c4f2-701c36e9f97e").doubt == nil)
         let plain = try Self.read("2385550100, 2385550101\n2385550102")
         #expect(plain.texts.count == 3 && plain.groups.isEmpty && plain.unusedColumns.isEmpty)
     }

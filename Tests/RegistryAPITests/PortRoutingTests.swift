@@ -261,7 +261,7 @@ struct PortRoutingTests: MergerFixture {
         let own = orderBody(#""numbers": ["\#(number)"], "numberRouting": [{"numbers": ["\#(number)"], \#(lrn)}]"#)
         for (path, body) in [(port, #"{"routing": {\#(lrn)}}"#), ("/v1/port-orders", own)] {
             let refused = try await api.ask(.post, path, as: telnyx, body)
-            #expect(refused.status == 422 && refused.text.contains("belongs to 9104"), "\(refused.text)")
+            #expect(refused.status == 422 && refused.text.contains("\(others[2]) belongs to 9104"), "\(refused.text)")
         }
         try await api.must(.patch, "/v1/ocns/073H", as: root, "{\(lrn)}")
         try await api.must(.post, "/v1/port-orders", as: telnyx, own)

@@ -113,7 +113,10 @@ struct PortRoutingPageTests {
             #expect(text.contains("<dd>+12125550000</dd>") && !text.contains(path + "/routing"))
             let reply = try await web.post(path + "/routing", as: .carrier, ["routingNumber": "+12125550001"])
             #expect((400..<500).contains(reply.status))
-            for seen in [text, reply.text] { #expect(!seen.contains("private.example") && !seen.contains("NEW NAME")) }
+            let download = try await page("/port-orders/\(id.uuid)/export")
+            for seen in [text, reply.text, download] {
+                #expect(!seen.contains("private.example") && !seen.contains("NEW NAME"))
+            }
         }
     }
 
@@ -195,5 +198,11 @@ struct PortRoutingPageTests {
         let saved = try await submit(path + "/routing", on: shown, ["csv": rows])
         #expect(saved.location == path)
         #expect(try await lrns() == ["+12125550000", "+12125550002", "+12125550001"])
+
+        // The download can be edited and read again.
+        let download = try await page(path + "/export").replacing("5550002", with: "5550003")
+        let reloaded = try await submit(path + "/routing", on: try await page(path), ["csv": download])
+        #expect(reloaded.location == path)
+        #expect(try await lrns() == ["+12125550000", "+12125550003", "+12125550001"])
     }
 }

@@ -92,7 +92,7 @@ extension Ports {
         guard let holder = route.ocn ?? route.blockHolder, holder != gaining else { return }
         let own = records.tables.ocn(gaining)?.record.routing ?? .none
         guard own.standard != lrn, !own.areas.contains(where: { $0.routingNumber == lrn }) else { return }
-        let rule = "must be an LRN of the gaining carrier, but belongs to \(holder)"
+        let rule = "must be an LRN of the gaining carrier, but \(lrn) belongs to \(holder)"
         throw FieldError(field: NumberField.routingNumber.name, value: lrn.description, rule: rule)
     }
 }

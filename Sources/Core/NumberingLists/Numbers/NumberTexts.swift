@@ -212,7 +212,8 @@ public enum NumberTexts {
 
     static func isNumber(_ cell: String) -> Bool {
         guard cell.count(where: \.isNumber) >= 8, case .plain(let text) = DialPlanText(cell) else { return false }
-        return text.count(where: \.isNumber) >= 8 && WrittenDay(text) == nil
+        // A UUID can be spelled like a vanity number.
+        return text.count(where: \.isNumber) >= 8 && WrittenDay(text) == nil && Identifier(uuid: text) == nil
             && ((try? NumberText(text)) != nil || (try? NumberRange(text)) != nil)
     }
 }

@@ -102,6 +102,10 @@ public struct RoutedNumbers: Sendable {
 /// Where a table has the fields of a port's routing.
 private struct RoutingColumns {
     private static let targets = PortRouting.Changes.fields.map(\.name) + ["lrn"]
+    /// In an import, these headings would overwrite stored values with whatever a PBX exports under them.
+    private static let moreNames: [NumberField: Set<String>] = [
+        .routingNumber: ["newlrn"], .reachability: ["sipaddress", "sipaddresses", "sipuri"],
+    ]
 
     private(set) var fields: [(field: NumberField, place: Int)] = []
     private var places: ColumnPlaces
@@ -121,9 +125,8 @@ private struct RoutingColumns {
         }
         places = try ColumnPlaces(CSVHeader(names), mapping: mapping, targets: NumberColumns.targets + Self.targets)
         for field in PortRouting.Changes.fields {
-            // In an import, these would overwrite stored addresses with whatever a PBX exports under them.
-            let more: Set<String> = field == .reachability ? ["sipaddress", "sipaddresses", "sipuri"] : []
-            if let place = try places.take(NumberList.names(field).union(more)), !numberPlaces.contains(place) {
+            let names = NumberList.names(field).union(Self.moreNames[field] ?? [])
+            if let place = try places.take(names), !numberPlaces.contains(place) {
                 fields.append((field, place))
             }
         }

@@ -89,7 +89,7 @@ struct PortOrderPages: Sendable {
         let customers = await queue.customers(of: lines.map(\.number), caller: caller)
         let header = [
             "number", "port_status", "reason", "customer_name", "customer_reference", "order_id", "order_reference",
-            "losing_ocn", "gaining_ocn", "foc_date",
+            "losing_ocn", "gaining_ocn", "foc_date", "lrn", "reachability", "cnam", "customer",
         ]
         let shared = [
             order.id.uuid, order.reference ?? "", "\(order.losing)", "\(order.gaining)", zone.clock(order.dueAt),
@@ -98,6 +98,7 @@ struct PortOrderPages: Sendable {
             let customer = customers[line.number]
             let own = [line.number.description, PortWords.state(line.state), line.reason]
             return own + [customer?.name ?? "", customer?.reference ?? ""] + shared
+                + PortRoutingForm.cells(order.routing.own(of: line.number))
         }
         return TableDownload("port-order-" + order.id.uuid.prefix(8), columns: header, request).response(rows: rows)
     }

@@ -38,18 +38,26 @@ struct PortRoutingForm {
         values(routing).map { "\($0.words): \($0.text)" }.joined(separator: "; ").capitalizedFirst
     }
 
+    /// The values as an order's file gives them.
+    static func cells(_ routing: PortRouting) -> [String] { fields.map { cell(of: $0.field, in: routing) } }
+
     private func values(_ routing: PortRouting) -> [(words: String, text: String)] {
         Self.fields.map { (words: $0.words, text: text(of: $0.field, in: routing)) }.filter { !$0.text.isEmpty }
     }
 
     private func text(of field: NumberField, in routing: PortRouting) -> String {
+        guard field == .customer, let id = routing.customer, let caller = request.caller,
+            let known = request.site.customers.known(id, caller: caller)
+        else { return Self.cell(of: field, in: routing) }
+        return known.choice
+    }
+
+    private static func cell(of field: NumberField, in routing: PortRouting) -> String {
         switch field {
-        case .routingNumber: return routing.routingNumber?.description ?? ""
-        case .reachability: return routing.reachability.map(\.description).joined(separator: " | ")
-        case .cnam: return routing.cnam ?? ""
-        default:
-            guard let id = routing.customer, let caller = request.caller else { return "" }
-            return request.site.customers.known(id, caller: caller)?.choice ?? id.description
+        case .routingNumber: routing.routingNumber?.description ?? ""
+        case .reachability: routing.reachability.map(\.description).joined(separator: " | ")
+        case .cnam: routing.cnam ?? ""
+        default: routing.customer?.description ?? ""
         }
     }
 
@@ -131,7 +139,7 @@ struct PortRoutingForm {
         if error.field == NumberField.routingNumber.name, error.value != sent.common.routingNumber?.description {
             throw Explanation.field(
                 "csv",
-                "can't be used: \(error.value) \(error.rule); correct or delete the LRN column"
+                "can't be used: each LRN \(error.rule); correct or delete that column"
             )
         }
     }

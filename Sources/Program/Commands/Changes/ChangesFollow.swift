@@ -11,9 +11,9 @@ struct ChangesFollow: AsyncParsableCommand {
         discussion: """
             By default, the stream includes only changes made after the command starts. If a node stops responding or \
             is not current, the command continues on another node and may print some changes a second time, with the \
-            same version numbers. If no node is current, it says so on standard error and keeps trying. With \
-            --format json, each line is a JSON object that includes a cursor. To resume the stream later, pass the \
-            last cursor to --after.
+            same version numbers. If no node is current, it says so on standard error and keeps trying. If none \
+            responds within --timeout, it exits. With --format json, each line is a JSON object that includes a \
+            cursor. To resume the stream later, pass the last cursor to --after.
 
             Examples:
               e164 changes follow --kind number

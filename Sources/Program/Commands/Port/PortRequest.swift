@@ -1,4 +1,5 @@
 import ArgumentParser
+import Formats
 import Numbering
 import RegistryClient
 import RegistryContract
@@ -61,7 +62,10 @@ struct PortRequest: AsyncParsableCommand {
     }
 
     func run() async throws {
-        if dryRun { return try await client.run { try await PortCheck.run($0, number, ocn: ocn, output) } }
+        if dryRun {
+            if !routing.isEmpty { Terminal.say("Only the real request checks whose LRN and customer these are.") }
+            return try await client.run { try await PortCheck.run($0, number, ocn: ocn, output) }
+        }
         let pin = withoutPIN ? nil : try PortPIN.read(pinFile)
         if pinFile != "-" { try confirmation.ask("Port \(number)? Its current carrier will lose it.") }
         let routing = try routing.model()
@@ -74,7 +78,14 @@ struct PortRequest: AsyncParsableCommand {
                 $0.routing = routing
             }
             PortOptions.show(status, output)
-            if let port = status.number.port, port.state == .cooling {
+            guard let port = status.number.port else { return }
+            if port.routingNumber == nil, routing?[json: \.routingNumber]?.text == nil {
+                Terminal.say(
+                    "The gaining carrier has no LRN for this number, so switches can't route its calls. Set a default "
+                        + "with `e164 ocn update --lrn`."
+                )
+            }
+            if port.state == .cooling {
                 let due = port.dueAt.description
                 Terminal.say(
                     """
