@@ -10,11 +10,7 @@ struct PredecessorLog: Sendable {
     let logger: Logger
 
     func noteMissing(in file: NodeFile) async {
-        // A node has no predecessor until it is promoted, which nothing signals.
-        while !registry.records.status.isQuorumReachable {
-            guard (try? await Task.sleep(for: .milliseconds(500))) != nil else { return }
-        }
-        guard let predecessor = registry.nodes.predecessor(comparedWith: file), !predecessor.missingSettings.isEmpty
+        guard let predecessor = await predecessor(comparedWith: file), !predecessor.missingSettings.isEmpty
         else { return }
         logger.warning(
             "the node that this node replaced had settings that node.yaml lacks: add those that you need, and restart",
@@ -23,5 +19,19 @@ struct PredecessorLog: Sendable {
                 "settings": "\(predecessor.missingSettings.joined(separator: "; "))",
             ]
         )
+    }
+
+    /// A node has no predecessor until it is promoted, and its store can get the promotion a few seconds later. Nothing
+    /// signals either.
+    private func predecessor(comparedWith file: NodeFile) async -> Predecessor? {
+        var triesLeft = 60
+        while triesLeft > 0 {
+            if registry.records.status.isQuorumReachable {
+                if let predecessor = registry.nodes.predecessor(comparedWith: file) { return predecessor }
+                triesLeft -= 1
+            }
+            guard (try? await Task.sleep(for: .milliseconds(500))) != nil else { break }
+        }
+        return nil
     }
 }
