@@ -39,7 +39,8 @@ def first_numbers(queries: Path, count: int) -> list[str]:
 
 def verify(server: Server, lrns: dict[str, str]) -> None:
     """Exits unless dig gets exactly one record for each of these numbers, with the given LRN."""
-    command = ["dig", "@127.0.0.1", "-p", str(server.port), "+short", "-f", "-"]
+    # At the server's address, dig can pick the server's port as its own, and then receives its own query.
+    command = ["dig", "-b", "127.0.0.2", "@127.0.0.1", "-p", str(server.port), "+short", "-f", "-"]
     queries = "".join(f"{enum_name(number)} NAPTR\n" for number in lrns)
     found = subprocess.run(command, input=queries, capture_output=True, text=True, check=False).stdout.splitlines()
     expected = [f'100 20 "u" "E2U+pstn:tel" "!^.*$!tel:{number};npdi;rn={lrn}!" .' for number, lrn in lrns.items()]
