@@ -66,8 +66,7 @@ package final class ReplicaDriver: Sendable {
 
     // Accessed only on `eventLoop`.
     private nonisolated(unsafe) var replica: Replica
-    private nonisolated(unsafe) var waiters = Waiters()
-    private nonisolated(unsafe) var unstored: UnstoredOutcomes
+    private nonisolated(unsafe) var waiters: Waiters
     private nonisolated(unsafe) var batches = PeerBatches()
     private nonisolated(unsafe) var enqueuedThrough: UInt64 = 0
     private nonisolated(unsafe) var isHalted = false
@@ -115,7 +114,7 @@ package final class ReplicaDriver: Sendable {
         )
         let status = replica.status
         self.replica = replica
-        unstored = UnstoredOutcomes(node: configuration.node)
+        waiters = Waiters(node: configuration.node)
         handedOverEpoch = status.epoch
         latestStatus = Mutex(status)
         latestMarks = Mutex(FeedMarks(status))
@@ -310,7 +309,7 @@ package final class ReplicaDriver: Sendable {
         }
         let now = MonotonicClock.now
         batches.send(effects.sends, now: now, by: sender)
-        waiters.end(unstored.reportable(after: effects, stored: store.lastFeedPosition, now: now))
+        waiters.end(after: effects, stored: store.lastFeedPosition, now: now)
         for request in effects.feedRequests { pages.send(request) }
         // Refresh the status before logging, so that the status is never older than the log messages.
         if !effects.events.isEmpty { refreshStatus() }

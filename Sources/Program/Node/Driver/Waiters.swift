@@ -1,3 +1,4 @@
+import Paxos
 import Replication
 
 /// Maps the replica's requests to their waiters. A request number identifies the waiter and the index within its batch.
@@ -6,6 +7,11 @@ struct Waiters {
 
     private var waiters: [UInt64: Waiter] = [:]
     private var last: UInt64 = 0
+    private var unstored: UnstoredOutcomes
+
+    init(node: NodeID) {
+        unstored = UnstoredOutcomes(node: node)
+    }
 
     var isEmpty: Bool { waiters.isEmpty }
 
@@ -18,9 +24,10 @@ struct Waiters {
         return last << Self.indexBits
     }
 
-    mutating func end(_ endings: [Effects.Ending]) {
+    /// Reports the outcomes that need not wait for the store. `stored` is the store's last log position.
+    mutating func end(after effects: Effects, stored: UInt64, now: Moment) {
         var present: (number: UInt64, waiter: Waiter?) = (0, nil)
-        for ending in endings {
+        for ending in unstored.reportable(after: effects, stored: stored, now: now) {
             let (number, index) = ending.request.quotientAndRemainder(dividingBy: 1 << Self.indexBits)
             if number != present.number { present = (number, waiters[number]) }
             if present.waiter?.end(Int(index), ending.outcome) ?? false { waiters[number] = nil }
