@@ -40,7 +40,7 @@ struct ErasingTests {
 
         let erased = Version(number: 1, base: first.base, content: [0], hash: first.hash)
         #expect(store.rewriteHistory(of: key, through: 1) { _ in erased })
-        store.removeStaleIndexRows(prefix: [], rules: rules) { _ in key }
+        store.removeStaleIndexRows(prefix: []) { _ in key }
         #expect(store.purgeFiles(of: [key], includingIndex: true))
         store.markPurged([(key, 2)])
 

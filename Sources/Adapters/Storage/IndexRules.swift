@@ -21,11 +21,16 @@ public struct IndexRules: Sendable {
     /// until the most recently accepted version is known to be chosen.
     public let keepsHistory: @Sendable (RegisterKey) -> Bool
 
+    /// The rows that are written after their version has been acknowledged, or `nil` if there are none.
+    public let deferred: DeferredRows?
+
     public init(
+        deferred: DeferredRows? = nil,
         lasting: @escaping @Sendable ([[UInt8]]) -> [[UInt8]] = { _ in [] },
         keepsHistory: @escaping @Sendable (RegisterKey) -> Bool = { _ in true },
         _ rows: @escaping @Sendable (RegisterKey, Version) -> [[UInt8]]
     ) {
+        self.deferred = deferred
         self.lasting = lasting
         self.keepsHistory = keepsHistory
         self.rows = rows

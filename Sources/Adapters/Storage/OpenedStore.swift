@@ -52,6 +52,9 @@ struct OpenedStore {
             guard text == identity.text else {
                 throw StoreError.mixed(layout.path, file: "\(identity)", database: OpenedStore.describe(text))
             }
+            // The database's lock now shows that no other process uses these files.
+            try Directory.create(layout.scratch)
+            try Directory.empty(layout.scratch)
             settledThrough = try database.number(MetaKey.settledThrough)
             commitSequence = try database.number(MetaKey.commitSequence)
             lastPosition = try database.lastFeedPosition()

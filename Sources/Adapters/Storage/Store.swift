@@ -18,7 +18,9 @@ public final class Store: StoreReader, Sendable {
     /// missing. If this value is not `nil`, the end of the write-ahead log was lost and the node must not vote (safety
     /// rule 15).
     public let lost: StoreWitness?
-    private let queue: StorageQueue
+    let rules: IndexRules
+    let backlog: IndexBacklog?
+    let queue: StorageQueue
     private let space: DiskSpace
     private let compactionPause: CompactionPause
     private let onFatal: @Sendable (StoreError) -> Never
@@ -40,10 +42,17 @@ public final class Store: StoreReader, Sendable {
         tail = FeedTail(limit: options.feedTail)
         space = DiskSpace(path: layout.path, reserveBytes: options.diskReserveBytes)
         compactionPause = CompactionPause(path: layout.path, database: database, isPaused: opened.pausesCompactions)
+        rules = indexRules
+        backlog = indexRules.deferred.map { [database, space] rows in
+            IndexBacklog(rows: rows, database: database, layout: layout, space: space, batch: options.indexBatch) {
+                onFatal(layout.failure(writing: $0.text))
+            }
+        }
         let limit = options.queueOverflow
         queue = StorageQueue(
             database: database,
             rules: indexRules,
+            backlog: backlog,
             overlay: overlay,
             tail: tail,
             applied: applied,
@@ -54,11 +63,12 @@ public final class Store: StoreReader, Sendable {
         ) { failure in
             switch failure {
             case .write(let cause):
-                onFatal(.writeFailed(layout.path, cause: cause, isMarked: layout.markFailed(cause)))
+                onFatal(layout.failure(writing: cause))
             case .overflow:
                 onFatal(.overflow(layout.path, limit: limit))
             }
         }
+        recoverBacklog()
     }
 
     deinit {
@@ -119,7 +129,7 @@ public final class Store: StoreReader, Sendable {
     }
 
     private func failWriting(_ error: DatabaseError) -> Never {
-        onFatal(.writeFailed(path, cause: error.text, isMarked: layout.markFailed(error.text)))
+        onFatal(layout.failure(writing: error.text))
     }
 
     /// The number of writes that are not yet on disk.

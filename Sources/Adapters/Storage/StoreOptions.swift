@@ -17,6 +17,9 @@ public struct StoreOptions: Hashable, Sendable {
     /// The number of recent replication log positions that are also kept in memory. The number should be large enough
     /// to cover all changes that a fully loaded node makes between two requests from a peer.
     public var feedTail: Int
+    /// The number of changes whose deferred index rows are written at once under load. Writes wait if the backlog
+    /// reaches twice this number.
+    public var indexBatch: Int
     /// The amount of free space, in bytes, below which the disk counts as nearly full.
     public var diskReserveBytes: UInt64
     /// The maximum number of table files to keep open, or `nil` for no limit. Closed files are reopened when they are
@@ -30,16 +33,19 @@ public struct StoreOptions: Hashable, Sendable {
         queueLimit: Int = 65_536,
         markLimit: Int = 8_192,
         feedTail: Int = 65_536,
+        indexBatch: Int = 65_536,
         diskReserveBytes: UInt64 = 256 << 20,
         openFileLimit: Int? = nil
     ) {
         precondition(queueLimit > 0, "the queue limit must be positive")
+        precondition(indexBatch > 1, "a table file needs at least one row")
         self.blockCacheBytes = blockCacheBytes
         self.writeBufferBytes = writeBufferBytes
         self.writeBuffersBytes = writeBuffersBytes
         self.queueLimit = queueLimit
         self.markLimit = markLimit
         self.feedTail = feedTail
+        self.indexBatch = indexBatch
         self.diskReserveBytes = diskReserveBytes
         self.openFileLimit = openFileLimit
     }

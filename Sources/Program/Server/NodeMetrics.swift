@@ -35,6 +35,10 @@ struct NodeMetrics: Sendable {
                     "Records with missed versions that this node is fetching from peers.",
                     UInt64(replica.missingHistories)
                 ),
+                (
+                    "e164_index_backlog_changes", "Changes whose search words are not in the store's index yet.",
+                    UInt64(replica.indexBacklog)
+                ),
                 ("e164_disk_free_bytes", "Free space on the store's disk.", free),
                 ("e164_store_size_bytes", "Total size of the store's files.", stored),
                 ("process_resident_memory_bytes", "Resident memory of the process.", resident),

@@ -10,11 +10,11 @@ import Wire
 /// sorted by the numbers' digits. A row is only a hint, and the record is authoritative. Rows reflect the stored state
 /// and type, so a number whose reservation or aging period has expired still appears in its old state.
 public enum RegistryIndex {
-    private static let stop = UInt8(ascii: ".")
+    static let stop = UInt8(ascii: ".")
     /// The separator after a reference, which never contains a newline.
     private static let lineEnd = UInt8(ascii: "\n")
 
-    /// Returns the index rows for a version. This is a pure function.
+    /// Returns the index rows for a version, except those of `WordIndex`. This is a pure function.
     @Sendable
     public static func rows(of key: RegisterKey, _ version: Version) -> [[UInt8]] {
         switch RegisterKeys.kind(of: key) {
@@ -59,7 +59,7 @@ public enum RegistryIndex {
 
     /// Decodes the indexed fields of a number's record, or returns `nil` if the record is unreadable. An unreadable
     /// record is not indexed, and a lookup by number reports it as damaged.
-    private static func listing(_ content: [UInt8]) -> NumberListing? {
+    static func listing(_ content: [UInt8]) -> NumberListing? {
         do throws(WireError) { return try RecordCodec.decodeListing(content) } catch { return nil }
     }
 
@@ -67,14 +67,11 @@ public enum RegistryIndex {
         let digits = record.number.digits
         var rows: [[UInt8]] = []
         if let ocn = record.ocn {
-            let searchWords = SearchWords.words(of: record)
-            rows.reserveCapacity(1 + searchWords.count)
             var row = holdings(of: ocn, digits: digits)
             row.append(stop)
             row.append(letter(record.state))
             row.append(letter(record.type))
             rows.append(row)
-            for word in searchWords { rows.append(words(of: ocn, word, digits: digits)) }
             if let reference = record.reference { rows.append(numbers(of: ocn, by: reference, digits: digits)) }
             if let customer = record.customer { rows.append(numbers(of: customer, digits: digits)) }
             if record.state != .assigned { rows.append(holdings(of: ocn, in: record.state, digits: digits)) }
@@ -131,7 +128,11 @@ public enum RegistryIndex {
     }
 
     /// The prefix for an OCN's numbers with a word that starts with `word`.
-    static func words(of ocn: OCN, beginningWith word: [UInt8]) -> [UInt8] { row(.numberByWord, ocn, "") + word }
+    static func words(of ocn: OCN, beginningWith word: [UInt8]) -> [UInt8] {
+        var row = row(.numberByWord, ocn, "", spare: word.count)
+        row += word
+        return row
+    }
 
     /// The row prefix for an OCN's numbers that have the given search word. If `digits` is a complete number, the
     /// result is a complete index row.

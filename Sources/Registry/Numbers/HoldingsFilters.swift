@@ -69,12 +69,13 @@ private struct NumberRows {
     /// words match.
     init?(words beginning: [UInt8], of ocn: OCN, in view: any LocalView, cost: inout Int) {
         cost += Self.beginning
-        let prefix = RegistryIndex.words(of: ocn, beginningWith: beginning)
-        let rows = view.index(prefix: prefix, from: prefix)
+        let rows = WordRows(of: ocn, beginningWith: beginning, from: [], in: view)
         var prefixes: [[UInt8]] = []
         while let row = rows.row {
             guard prefixes.count < Self.mostWords, let word = RegistryIndex.read(row)?.word else { return nil }
-            prefixes.append(RegistryIndex.words(of: ocn, Array(word), digits: ""))
+            // If a link led to the word, the rows are those of the postal code.
+            let stored = Array(word.split(separator: WordIndex.link).last ?? word)
+            prefixes.append(RegistryIndex.words(of: ocn, stored, digits: ""))
             cost += rows.advance(to: RegistryIndex.words(of: ocn, Array(word), digits: "~"))
         }
         self.init(prefixes, in: view, cost: &cost)

@@ -109,15 +109,14 @@ extension Numbers {
         return nil
     }
 
-    /// Whether the given word is the first of the number's words that match the search. A number appears in the index
-    /// once for each matching word, and only the first appearance is listed.
+    /// Whether this is the one appearance of the number at which a word search lists it.
     private func isFirst(
         _ candidate: HoldingsSearch.Candidate,
         _ record: NumberRecord,
         _ source: HoldingsSource
     ) -> Bool {
         guard case .words(_, let key) = source else { return true }
-        return SearchWords.words(of: NumberListing(record)).first { $0.starts(with: key) } == candidate.cursor.word
+        return WordIndex.lists(NumberListing(record), at: candidate.cursor.word, searching: key)
     }
 
     private func record(

@@ -11,6 +11,8 @@ final class OpenDatabase: @unchecked Sendable {
     private let reading: OpaquePointer
     private let writing: OpaquePointer
     private let syncing: OpaquePointer
+    /// The index's settings, which a table file for it must share.
+    private let indexSettings: OpaquePointer
 
     init(
         path: String,
@@ -29,6 +31,7 @@ final class OpenDatabase: @unchecked Sendable {
                 pausesCompactions: pausesCompactions
             )
             (database, families) = try OpenDatabase.open(path, settings)
+            indexSettings = rocksdb_options_create_copy(settings.index)
         } catch {
             rocksdb_cache_destroy(cache)
             throw error
@@ -78,6 +81,7 @@ final class OpenDatabase: @unchecked Sendable {
         rocksdb_readoptions_destroy(reading)
         rocksdb_writeoptions_destroy(writing)
         rocksdb_writeoptions_destroy(syncing)
+        rocksdb_options_destroy(indexSettings)
         rocksdb_cache_destroy(cache)
     }
 
@@ -172,6 +176,34 @@ final class OpenDatabase: @unchecked Sendable {
         RocksDBCounters.switchOff()
         try DatabaseError.checked { message in
             rocksdb_write(database, synced ? syncing : writing, batch, message)
+        }
+    }
+
+    /// Applies changes to the index atomically and durably, by writing a table file at `path` and moving it into the
+    /// database.
+    func ingest(_ changes: SortedIndexChanges, through path: String) throws(DatabaseError) {
+        RocksDBCounters.switchOff()
+        let environment = rocksdb_envoptions_create()
+        defer { rocksdb_envoptions_destroy(environment) }
+        let file = rocksdb_sstfilewriter_create(environment, indexSettings)
+        defer { rocksdb_sstfilewriter_destroy(file) }
+        try DatabaseError.checked { rocksdb_sstfilewriter_open(file, path, $0) }
+        try DatabaseError.checked { message in
+            changes.visit { row, isDeletion in
+                let key = row.baseAddress?.assumingMemoryBound(to: CChar.self)
+                if isDeletion {
+                    rocksdb_sstfilewriter_delete(file, key, row.count, message)
+                } else {
+                    rocksdb_sstfilewriter_put(file, key, row.count, key, 0, message)
+                }
+            }
+        }
+        try DatabaseError.checked { rocksdb_sstfilewriter_finish(file, $0) }
+        let options = rocksdb_ingestexternalfileoptions_create()
+        defer { rocksdb_ingestexternalfileoptions_destroy(options) }
+        rocksdb_ingestexternalfileoptions_set_move_files(options, 1)
+        try DatabaseError.checked { message in
+            path.withCString { rocksdb_ingest_external_file_cf(database, handle(.index), [$0], 1, options, message) }
         }
     }
 

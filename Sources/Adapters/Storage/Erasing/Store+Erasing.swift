@@ -44,9 +44,9 @@ extension Store {
     ///
     /// - Parameters:
     ///   - prefix: The prefix of the index rows to examine.
-    ///   - rules: The rules that the store was opened with.
     ///   - owner: Returns the register that an index row belongs to, or `nil` to keep the row.
-    public func removeStaleIndexRows(prefix: [UInt8], rules: IndexRules, owner: ([UInt8]) -> RegisterKey?) {
+    public func removeStaleIndexRows(prefix: [UInt8], owner: ([UInt8]) -> RegisterKey?) {
+        catchUpIndex()
         var last: [UInt8]?
         while !database.isPurgeCanceled {
             let rows = indexScan(prefix: prefix, after: last, limit: 4_096)
@@ -56,7 +56,8 @@ extension Store {
                 // index row.
                 database.excludingWrites {
                     let versions = [register(key)?.accepted.version, chosenVersion(key)?.version].compactMap(\.self)
-                    if !versions.contains(where: { rules.rows(key, $0).contains(row) }) { forgetIndex([row]) }
+                    let needed = versions.flatMap { rules.rows(key, $0) + (rules.deferred?.owned(key, $0) ?? []) }
+                    if !needed.contains(row) { forgetIndex([row]) }
                 }
             }
             guard rows.count == 4_096 else { return }
@@ -68,7 +69,9 @@ extension Store {
     ///
     /// - Returns: `false` if `cancelPurge` interrupted the purge.
     public func purgeFiles(of keys: [RegisterKey], includingIndex: Bool) -> Bool {
-        reading { database in
+        // A deletion that stayed in the backlog would bring its row's key back into the files.
+        catchUpIndex()
+        return reading { database in
             try flush(database)
             // Compact a separate key range for each kind of record, because a single range from a block to a session
             // would include every number.

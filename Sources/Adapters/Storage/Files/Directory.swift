@@ -26,24 +26,40 @@ package enum Directory {
     /// Returns the name of an arbitrary entry in the directory, or `nil` if the directory is empty. Ignores
     /// `lost+found`.
     static func firstEntry(_ path: String) throws(StoreError) -> String? {
-        guard let directory = opendir(path) else { throw .system(path, "list the directory", errno: errno) }
-        defer { closedir(directory) }
-        while let name = nextName(directory) {
-            if ![".", "..", "lost+found"].contains(name) { return name }
-        }
-        return nil
+        try names(in: path).first { $0 != "lost+found" }
     }
 
     /// The total size of a directory's files with this suffix, or 0 if the directory can't be read.
     static func bytes(in path: String, suffix: String) -> UInt64 {
-        guard let directory = opendir(path) else { return 0 }
+        ((try? names(in: path)) ?? []).reduce(0) { $0 + ($1.hasSuffix(suffix) ? size(of: path + "/" + $1) : 0) }
+    }
+
+    /// The size of a file, or 0 if it does not exist.
+    static func size(of path: String) -> UInt64 {
+        var status = stat()
+        return stat(path, &status) == 0 ? UInt64(status.st_size) : 0
+    }
+
+    static func names(in path: String) throws(StoreError) -> [String] {
+        guard let directory = opendir(path) else { throw .system(path, "list the directory", errno: errno) }
         defer { closedir(directory) }
-        var sum: UInt64 = 0
+        var names: [String] = []
         while let name = nextName(directory) {
-            var status = stat()
-            if name.hasSuffix(suffix), stat(path + "/" + name, &status) == 0 { sum += UInt64(status.st_size) }
+            if name != ".", name != ".." { names.append(name) }
         }
-        return sum
+        return names
+    }
+
+    /// Removes a file, or a directory with its contents, if it exists.
+    static func remove(_ path: String) throws(StoreError) {
+        if unlink(path) == 0 || errno == ENOENT { return }
+        guard errno == EISDIR else { throw .system(path, "remove the file", errno: errno) }
+        try empty(path)
+        guard rmdir(path) == 0 else { throw .system(path, "remove the directory", errno: errno) }
+    }
+
+    static func empty(_ path: String) throws(StoreError) {
+        for name in try names(in: path) { try remove(path + "/" + name) }
     }
 
     private static func nextName(_ directory: OpaquePointer) -> String? {

@@ -17,6 +17,12 @@ struct StoreLayout: Sendable {
     /// RocksDB's own directory.
     var database: String { path + "/rocksdb" }
 
+    /// A directory for files in the making. It is emptied at every start, because they may hold erased data.
+    var scratch: String { path + "/scratch" }
+
+    /// The table file that `IndexBacklog` is writing.
+    var indexFile: String { scratch + "/index.sst" }
+
     /// Throws if the disk lacks space for the files that RocksDB writes when it opens: a table file with the rows from
     /// the write-ahead log, and a few small files. RocksDB would abort the process if it ran out of space.
     func checkRoom() throws(StoreError) {
@@ -35,4 +41,7 @@ struct StoreLayout: Sendable {
     func markFailed(_ reason: String) -> Bool {
         (try? DurableFile.write(reason + "\n", to: failureMarker)) != nil
     }
+
+    /// Marks the store as failed, and returns the error to report.
+    func failure(writing cause: String) -> StoreError { .writeFailed(path, cause: cause, isMarked: markFailed(cause)) }
 }

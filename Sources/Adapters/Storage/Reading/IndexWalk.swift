@@ -1,5 +1,5 @@
 /// Iterates over a snapshot of the index rows with a prefix, in byte order. Index rows are only hints, as `IndexRules`
-/// explains.
+/// explains. A walk over `DeferredRows` includes those that are still in the backlog.
 public final class IndexWalk {
     /// The cost of a seek that reads from disk, expressed as the number of rows that could be read in the same time.
     private static let jump = 200
@@ -9,6 +9,7 @@ public final class IndexWalk {
 
     private let store: Store
     private let rows: RowIterator
+    private var backlog: BacklogRows
     /// The first key that sorts after all keys with the prefix.
     private let end: [UInt8]?
     /// Whether the iterator has moved past its last row.
@@ -21,30 +22,36 @@ public final class IndexWalk {
         RocksDBCounters.switchOff()
         self.store = store
         end = KeyRange.successor(ofPrefix: prefix)
+        let first = first.lexicographicallyPrecedes(prefix) ? prefix : first
+        let runs = store.backlog.flatMap { prefix.starts(with: $0.rows.prefix) ? $0.runs() : nil }
+        backlog = BacklogRows(runs ?? [], from: first, to: end)
         rows = RowIterator(store.database.open, .index, to: end)
-        find(first.lexicographicallyPrecedes(prefix) ? prefix : first)
+        find(first)
+        skipDeleted()
     }
 
     /// The current row, or `nil` after the last one.
-    public var row: [UInt8]? { isValid ? [UInt8](rows.key) : nil }
+    public var row: [UInt8]? { deferredChange?.row ?? (isValid ? [UInt8](rows.key) : nil) }
 
     /// Advances to the next row.
     public func next() {
-        rows.next()
-        check()
+        if let change = deferredChange { pass(change.row) } else { step() }
+        skipDeleted()
     }
 
     /// Advances to the first row at or after `row`. The iterator never moves backward.
     ///
     /// - Returns: The cost, as the number of rows that could have been read in the same time.
     public func advance(to row: [UInt8]) -> Int {
+        backlog.advance(to: row)
+        defer { skipDeleted() }
         // Stepping is faster than seeking for a nearby row.
         for steps in 0...stepLimit {
             guard isValid, rows.key.lexicographicallyPrecedes(row) else {
                 stepLimit = Self.steps
                 return steps
             }
-            if steps < stepLimit { next() }
+            if steps < stepLimit { step() }
         }
         find(row)
         defer { stepLimit = 1 }
@@ -52,6 +59,27 @@ public final class IndexWalk {
     }
 
     private var isValid: Bool { !isOver && rows.isValid }
+
+    /// The backlog's current change, unless a stored row comes before it.
+    private var deferredChange: (row: [UInt8], isDeletion: Bool)? {
+        guard let change = backlog.change else { return nil }
+        return isValid && change.row.withUnsafeBytes({ rows.key.compared(to: $0) < 0 }) ? nil : change
+    }
+
+    private func skipDeleted() {
+        while let change = deferredChange, change.isDeletion { pass(change.row) }
+    }
+
+    /// Moves past the backlog's current row, which the database may have too.
+    private func pass(_ row: [UInt8]) {
+        backlog.next()
+        if isValid, rows.key.elementsEqual(row) { step() }
+    }
+
+    private func step() {
+        rows.next()
+        check()
+    }
 
     private func find(_ row: [UInt8]) {
         // RocksDB does not allow seeking past the upper bound.

@@ -78,7 +78,7 @@ extension Store {
 
     /// Reads the first replication log rows in a range of positions from the database, and reports whether the range
     /// has been read to its end.
-    private func storedFeedRows(
+    func storedFeedRows(
         at positions: ClosedRange<UInt64>,
         limit: Int,
         _ database: OpenDatabase

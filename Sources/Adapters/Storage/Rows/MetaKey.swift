@@ -12,6 +12,9 @@ enum MetaKey {
     /// The key for the total number of synced batches that this store has written, including the batch that stores the
     /// count.
     static let commitSequence = [UInt8]("commit-sequence".utf8)
+    /// The key for the position in the replication log through which `DeferredRows` are written. A store without this
+    /// key has them all.
+    static let indexedThrough = [UInt8]("indexed-through".utf8)
 
     /// The key for a flag that is set to 1 once the store is known to have lost Paxos votes or promises.
     static let quarantine = [UInt8]("quarantine".utf8)

@@ -34,7 +34,7 @@ struct BatchBuilder {
         for (key, place) in registers {
             if case .accept(_, let row, _, _) = writes[place] { putRegister(key, row, to: batch) }
         }
-        index.write(to: batch)
+        index.sorted().write(to: batch)
     }
 
     private mutating func add(_ write: StoreWrite, at place: Int, to batch: borrowing WriteBatch) {

@@ -24,6 +24,7 @@ final class StorageQueue: Sendable {
 
     private let database: Database
     private let rules: IndexRules
+    private let backlog: IndexBacklog?
     private let overlay: ChosenOverlay
     private let tail: FeedTail
     private let applied: AppliedPositions
@@ -38,6 +39,7 @@ final class StorageQueue: Sendable {
     init(
         database: Database,
         rules: IndexRules,
+        backlog: IndexBacklog?,
         overlay: ChosenOverlay,
         tail: FeedTail,
         applied: AppliedPositions,
@@ -49,6 +51,7 @@ final class StorageQueue: Sendable {
     ) {
         self.database = database
         self.rules = rules
+        self.backlog = backlog
         self.overlay = overlay
         self.tail = tail
         self.applied = applied
@@ -106,6 +109,9 @@ final class StorageQueue: Sendable {
 
     var counters: StoreCounters { state.withLock { $0.counters } }
 
+    /// Waits until the writes that are already queued have completed.
+    func waitForWrites() { thread.sync { drain() } }
+
     /// Writes what is queued and stops accepting writes. Calling this method again has no effect. Do not call this
     /// method from `onDurable`.
     ///
@@ -120,6 +126,7 @@ final class StorageQueue: Sendable {
         thread.sync {
             drain()
             if writesMarks { writeMarks(beyond: 0) }
+            backlog?.close()
         }
         // Release the callback, because it may hold a strong reference to the store's owner.
         state.withLock { $0.onDurable = nil }
@@ -169,6 +176,7 @@ final class StorageQueue: Sendable {
                 fail(.write(error.text))
             }
         }
+        backlog?.append(writes)
         // The order matters: a reader that no longer finds a position in the overlay rechecks the settled position.
         tail.note(writes)
         applied.raise(settledThrough: builder.settledThrough, last: builder.lastPosition)

@@ -88,7 +88,7 @@ final class ErasureSweeper: Sendable {
         // A node may have crashed before learning that a version was chosen. Such a node still has the index rows of
         // that version.
         for prefix in RegistryIndex.personalPrefixes where hasIndexRows {
-            store.removeStaleIndexRows(prefix: prefix, rules: .registry) { row in
+            store.removeStaleIndexRows(prefix: prefix) { row in
                 RegistryIndex.owner(ofPersonalRow: row).flatMap { keys.contains($0) ? $0 : nil }
             }
         }

@@ -39,6 +39,8 @@ struct StoreView: LocalView {
 extension ReplicaDriver {
     /// The features that the store's records use. Blocks on a few reads, and on one for each API key.
     package var featuresInUse: FeaturesInUse { FeaturesInUse(StoreView(store: store)) }
+
+    package var indexBacklog: Int { store.indexBacklog }
 }
 
 extension IndexWalk: IndexRows {}
