@@ -22,6 +22,7 @@ struct MetricsTests {
             #expect(value(name) ?? 0 > 1_000, "\(name)")
         }
         #expect(value("e164_replica_quarantined") == 0)
+        #expect(value("e164_index_backlog_changes") != nil)
         for name in ["backlog", "oldest_due_seconds", "given_up"] {
             #expect(value("e164_work_\(name){task=\"ports\"}") == 0, "\(name)")
         }

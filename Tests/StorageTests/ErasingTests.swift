@@ -22,6 +22,28 @@ struct ErasingTests {
         }
     }
 
+    @Test(
+        "A purge also removes rows that were in the backlog, or that it wrote as a table file",
+        arguments: [2, 1_000]
+    )
+    func deferredRows(batch: Int) throws {
+        let directory = try TemporaryDirectory()
+        let driver = try StoreDriver(in: directory, options: StoreOptions(indexBatch: batch), rules: .deferringContent)
+        let store = driver.store
+        let first = sampleVersion(1, content: secret)
+        let row = sampleRow(sampleVersion(2, after: first, content: [7]), at: 2)
+        driver.write(.accept(key, sampleRow(first, at: 1), replacing: 0, settledBase: nil))
+        if batch == 2 { store.catchUpIndex() }
+        driver.write(.accept(key, row, replacing: 1, settledBase: first), .chosen(key, row, previous: first))
+
+        let erased = Version(number: 1, base: first.base, content: [0], hash: first.hash)
+        #expect(store.rewriteHistory(of: key, through: 1) { _ in erased })
+        #expect(store.purgeFiles(of: [key], includingIndex: true) && store.markPurged([(key, 2)]))
+        #expect(store.indexBacklog == 0 && store.deferredRows == IndexRules.wordRows(key, row.accepted.version))
+        driver.close()
+        #expect(try filesWithSecret(store) == [])
+    }
+
     @Test("After a purge no file has the data: no table, no log and no manifest", arguments: [false, true])
     func files(isFlushed: Bool) throws {
         let directory = try TemporaryDirectory()
@@ -42,7 +64,7 @@ struct ErasingTests {
         #expect(store.rewriteHistory(of: key, through: 1) { _ in erased })
         store.removeStaleIndexRows(prefix: []) { _ in key }
         #expect(store.purgeFiles(of: [key], includingIndex: true))
-        store.markPurged([(key, 2)])
+        #expect(store.markPurged([(key, 2)]))
 
         #expect(try filesWithSecret(store) == [])
         #expect(store.history(key).map(\.content) == [[0], [7]] && store.history(key) == [first, second])

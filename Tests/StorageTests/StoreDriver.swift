@@ -63,7 +63,9 @@ final class StoreDriver: Sendable {
     func enqueue(_ writes: StoreWrite...) { enqueue(writes, isLast: false) }
 
     /// Queues the writes of one step and waits until they are on disk.
-    func write(_ writes: StoreWrite...) { wait(for: enqueue(writes, isLast: false)) }
+    func write(_ writes: StoreWrite...) { write(writes) }
+
+    func write(_ writes: [StoreWrite]) { wait(for: enqueue(writes, isLast: false)) }
 
     /// Stops the storage thread after its next batch, which this call makes it write.
     func hold() { wait(for: enqueue([], isLast: true)) }

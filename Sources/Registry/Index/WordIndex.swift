@@ -69,10 +69,15 @@ private struct PostalArea {
         guard let location = record.location else { return nil }
         let tail = SearchWords.words(in: location).suffix(4)
         guard let country = tail.last, Self.countries.contains(country),
-            let place = tail.dropLast(2).lastIndex(where: { $0.count == 2 }),
-            tail[place + 1].count >= WordIndex.linkLength, tail[place + 1].contains(where: { $0 <= UInt8(ascii: "9") }),
-            tail[place + 1].allSatisfy({ $0 < 0x80 }), words.contains(tail[place + 1])
+            let place = tail.dropLast(2).lastIndex(where: { $0.count == 2 }), Self.shape(tail[place]) == "AA",
+            ["99999", "A9A"].contains(Self.shape(tail[place + 1])), words.contains(tail[place + 1])
         else { return nil }
         (state, code, self.country) = (tail[place], tail[place + 1], country)
+    }
+
+    /// Replaces a word's letters with "A" and its digits with "9". Links outlive an erasure, so text such as
+    /// `Apt 4B, 221 Baker, USA` must not get one.
+    private static func shape(_ word: [UInt8]) -> String {
+        String(decoding: word.map { $0 >= 0x80 ? $0 : UInt8(ascii: $0 <= 0x39 ? "9" : "A") }, as: UTF8.self)
     }
 }

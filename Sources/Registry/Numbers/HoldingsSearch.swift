@@ -85,7 +85,9 @@ struct HoldingsSearch: Sendable {
         var batch = Batch()
         let start = cursor.map { source.row(behind: $0) } ?? source.prefix
         var words: WordRows?
-        if case .words(let ocn, let key) = source { words = WordRows(of: ocn, beginningWith: key, from: start, in: view) }
+        if case .words(let ocn, let key) = source {
+            words = WordRows(of: ocn, beginningWith: key, from: start, in: view)
+        }
         let walk = words ?? view.index(prefix: source.prefix, from: start)
         var filters = HoldingsFilters(query, source, word: [], in: view, cost: &batch.rows)
         var last: RegistryIndex.NumberRow?

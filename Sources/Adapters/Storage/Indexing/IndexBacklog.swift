@@ -86,7 +86,7 @@ final class IndexBacklog: Sendable {
         }
         if mustWatch { watch() }
         if mustSort { sorter.async { self.sortInBackground() } }
-        if count >= 2 * batch { writer.sync { if self.count >= 2 * batch { write() } } }
+        if count >= 2 * batch { writer.sync { write(if: self.count >= 2 * batch) } }
     }
 
     /// Returns the sorted runs of all changes, oldest first. Call this method before reading the database, because a
@@ -118,8 +118,7 @@ final class IndexBacklog: Sendable {
     private func watch() {
         writer.asyncAfter(deadline: .now() + Self.quiet) { [weak self] in
             guard let self else { return }
-            // A failed write would disable the store, and a node with a full disk adds almost nothing to the backlog.
-            if incoming.withLock({ $0.recent ?? 0 < Self.run }), !space.isNearlyFull { write() }
+            write(if: incoming.withLock { $0.recent ?? 0 < Self.run })
             let isWatching = incoming.withLock { incoming in
                 incoming.recent = incoming.count == 0 || incoming.isClosed ? nil : 0
                 return incoming.recent != nil
@@ -134,7 +133,7 @@ final class IndexBacklog: Sendable {
             sort(into: &sorted)
             return sorted.count >= batch
         }
-        if isFull { writer.async { if self.sorted.withLock({ $0.count >= self.batch }) { self.write() } } }
+        if isFull { writer.async { self.write(if: self.sorted.withLock { $0.count >= self.batch }) } }
     }
 
     private func sort(into sorted: inout Sorted) {
@@ -151,6 +150,11 @@ final class IndexBacklog: Sendable {
             run = .merging([sorted.runs.removeLast(), run])
         }
         if run.count > 0 { sorted.runs.append(run) }
+    }
+
+    /// A failed write would disable the store, and a node with a full disk adds almost nothing to the backlog.
+    private func write(if isDue: Bool) {
+        if isDue, !space.isNearlyFull { write() }
     }
 
     /// Writes all changes. Call this method only on `writer`.
