@@ -32,6 +32,10 @@ public struct PeerLimits: Hashable, Sendable {
     public var removedBackOff = TimeAmount.minutes(1)
     /// How long both ends wait before they log again that a removed node was refused.
     public var repeatedRemovalLog = TimeAmount.hours(1)
+    /// Both ends abandon the copy of a store if it makes no progress for this long.
+    public var copyPause = TimeAmount.minutes(1)
+    /// The sender abandons a copy that takes longer than this, because its purges of erased data wait for the copy.
+    public var copy = TimeAmount.hours(12)
     /// How long a shutdown waits for connections to close.
     public var shutdown = TimeAmount.seconds(1)
 

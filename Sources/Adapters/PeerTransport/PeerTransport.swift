@@ -50,6 +50,7 @@ public final class PeerTransport: Service {
         receiver: any PeerReceiver,
         isKnownStore: @escaping @Sendable (NodeID, StoreID) -> Bool = { _, _ in true },
         whyTooOld: @escaping @Sendable (NodeID, PeerProgram?) -> String? = { _, _ in nil },
+        offer: (any StoreOffer)? = nil,
         group: any EventLoopGroup = MultiThreadedEventLoopGroup.singleton,
         logger: Logger
     ) throws {
@@ -80,6 +81,7 @@ public final class PeerTransport: Service {
                 whyTooOld: whyTooOld
             ),
             codec: codec,
+            offer: offer,
             credentials: credentials,
             limits: limits
         )
@@ -97,14 +99,7 @@ public final class PeerTransport: Service {
 
     private func makeLink(to node: NodeID, _ gauges: PeerGauges) -> PeerLink {
         PeerLink(
-            hello: Hello(
-                clusterID: configuration.clusterID,
-                epoch: configuration.epoch,
-                node: configuration.node,
-                store: configuration.store,
-                addressee: node,
-                program: configuration.program
-            ),
+            hello: configuration.hello(to: node),
             epoch: { [directory] in directory.epoch },
             gauges: gauges,
             codec: codec,

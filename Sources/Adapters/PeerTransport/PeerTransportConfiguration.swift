@@ -42,6 +42,10 @@ public struct PeerTransportConfiguration: Sendable {
     }
 
     var identity: PeerIdentity { PeerIdentity(clusterID: clusterID, node: node) }
+
+    func hello(to peer: NodeID) -> Hello {
+        Hello(clusterID: clusterID, epoch: epoch, node: node, store: store, addressee: peer, program: program)
+    }
 }
 
 /// Paths of the PEM files that a node authenticates with.

@@ -11,6 +11,8 @@ public struct PeerTransportError: Error, Hashable, Sendable, CustomStringConvert
         case fileExists
         /// The system refused to write a file.
         case cannotWrite
+        /// A peer refused a copy of its store, or did not send all of it.
+        case noCopy
     }
 
     public let code: Code

@@ -10,6 +10,7 @@ struct OpenedStore {
     let settledThrough: UInt64
     let lastPosition: UInt64
     let commitSequence: UInt64
+    let origin: StoreOrigin?
     let witness: TailWitness
     /// The progress recorded in the witness file, if the database is behind that point and has therefore lost writes.
     let lost: StoreWitness?
@@ -30,7 +31,11 @@ struct OpenedStore {
             throw .wrongIdentity(layout.path, found: identity, expected: expected)
         }
         if let reason = try Store.failure(at: layout.path) { throw .failedBefore(layout.path, reason: reason) }
-        try layout.checkRoom()
+        if (try? layout.checkRoom()) == nil {
+            // A copy that a crash left behind may be what fills the disk.
+            for copy in [layout.checkpoint, layout.incoming] { try Directory.remove(copy) }
+            try layout.checkRoom()
+        }
         self.layout = layout
         self.identity = identity
         let stored = Directory.bytes(in: layout.database, suffix: ".sst")
@@ -58,6 +63,7 @@ struct OpenedStore {
             settledThrough = try database.number(MetaKey.settledThrough)
             commitSequence = try database.number(MetaKey.commitSequence)
             lastPosition = try database.lastFeedPosition()
+            origin = try database.get(.meta, MetaKey.origin) { row in try row.map { try MetaKey.origin($0) } }
             witness = try TailWitness(path: layout.witnessFile)
             let held = StoreWitness(
                 feedSequence: max(lastPosition, settledThrough),

@@ -1,5 +1,6 @@
 import Glibc
 public import Replication
+import Synchronization
 
 /// A node's durable storage, which keeps registers, the replication log, history and indexes in one RocksDB database.
 ///
@@ -18,6 +19,9 @@ public final class Store: StoreReader, Sendable {
     /// missing. If this value is not `nil`, the end of the write-ahead log was lost and the node must not vote (safety
     /// rule 15).
     public let lost: StoreWitness?
+    /// `nil` unless this store began as a copy of another.
+    public let origin: StoreOrigin?
+    let copying = Mutex(Copying.idle)
     let rules: IndexRules
     let backlog: IndexBacklog?
     let queue: StorageQueue
@@ -36,6 +40,7 @@ public final class Store: StoreReader, Sendable {
         self.layout = layout
         self.options = options
         lost = opened.lost
+        origin = opened.origin
         self.onFatal = onFatal
         database = Database(opened.database)
         applied = AppliedPositions(settledThrough: opened.settledThrough, last: opened.lastPosition)
@@ -152,6 +157,11 @@ public final class Store: StoreReader, Sendable {
     /// Reads in progress finish first, on their own threads. Reading or writing after the store is closed is a
     /// programming error.
     public func close() {
+        copying.withLock { copying in
+            defer { copying = .closed }
+            guard copying == .sending else { return }
+            try? Directory.remove(layout.checkpoint)
+        }
         compactionPause.end()
         // Skip writing the flags that mark values as chosen if the disk is nearly full, because a failed write would
         // disable the store. The node settles the unflagged values again at its next start.

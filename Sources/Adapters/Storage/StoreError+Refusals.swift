@@ -160,6 +160,10 @@ extension StoreError {
         )
     }
 
+    static func uncopyable(_ reason: String) -> StoreError {
+        StoreError(.uncopyable, "the store can't be copied: \(reason)")
+    }
+
     static func system(_ path: String, _ action: String, errno code: Int32) -> StoreError {
         StoreError(.system, "\(path): can't \(action): \(SystemError.text(code)).")
     }

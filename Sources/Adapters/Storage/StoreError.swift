@@ -23,6 +23,8 @@ public struct StoreError: Error, Hashable, Sendable, CustomStringConvertible {
         case system
         /// The write queue has exceeded its limit.
         case overflow
+        /// A store can't be copied for a new node. Both stores remain usable.
+        case uncopyable
     }
 
     public let code: Code

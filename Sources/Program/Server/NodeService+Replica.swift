@@ -77,31 +77,16 @@ extension NodeService {
 
     /// Opens the connections to the other nodes.
     func openPeers(
+        _ store: Store,
         _ replica: ReplicaDriver,
         _ admission: PeerAdmission,
         _ gate: ExperimentGate?,
         on threads: any EventLoopGroup
     ) throws -> PeerTransport {
         let status = replica.status
-        let membership = status.latest
-        let peers = try membership.addresses(but: configuration.nodeID, isHandedOver: status.next == nil)
-        var limits = PeerLimits()
-        limits.inboundConnections = budget.unverifiedPeers
+        let settings = try transportConfiguration(status.latest, isHandedOver: status.next == nil)
         let transport = try PeerTransport(
-            configuration: PeerTransportConfiguration(
-                clusterID: configuration.cluster,
-                epoch: membership.epoch,
-                node: configuration.nodeID,
-                store: try configuration.ownStore(),
-                listenAddress: PeerAddress(
-                    host: ListeningHost.address(for: configuration.peer.host),
-                    port: configuration.peer.port
-                ),
-                peers: peers,
-                credentials: peerFiles,
-                limits: limits,
-                program: PeerProgram(version: Self.version, level: FeatureLevel.current.rawValue)
-            ),
+            configuration: settings,
             codec: PeerCodec(
                 encode: { PeerBatchCodec.encode($0) },
                 decode: { try PeerBatchCodec.decode($0) }
@@ -109,11 +94,31 @@ extension NodeService {
             receiver: gate.map { GatedReceiver(gate: $0, receiver: replica) as any PeerReceiver } ?? replica,
             isKnownStore: { replica.status.isKnown($1, of: $0) },
             whyTooOld: { admission.whyTooOld($0, $1) },
+            offer: LearnerOffer(store: store, replica: replica, logger: logger),
             group: threads,
             logger: logger
         )
-        transport.update(membership, peers: peers)
+        transport.update(status.latest, peers: settings.peers)
         return transport
+    }
+
+    func transportConfiguration(_ membership: Membership, isHandedOver: Bool) throws -> PeerTransportConfiguration {
+        var limits = PeerLimits()
+        limits.inboundConnections = budget.unverifiedPeers
+        return PeerTransportConfiguration(
+            clusterID: configuration.cluster,
+            epoch: membership.epoch,
+            node: configuration.nodeID,
+            store: try configuration.ownStore(),
+            listenAddress: PeerAddress(
+                host: ListeningHost.address(for: configuration.peer.host),
+                port: configuration.peer.port
+            ),
+            peers: try membership.addresses(but: configuration.nodeID, isHandedOver: isHandedOver),
+            credentials: peerFiles,
+            limits: limits,
+            program: PeerProgram(version: Self.version, level: FeatureLevel.current.rawValue)
+        )
     }
 
     var peerFiles: PeerCredentialFiles {

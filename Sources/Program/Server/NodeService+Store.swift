@@ -5,8 +5,8 @@ import Replication
 import Storage
 
 extension NodeService {
-    /// Opens the data directory, checks that it belongs to this node and recovers its state.
-    func openStore() throws -> (Store, RecoveredState) {
+    /// Opens the data directory, and checks that it belongs to this node.
+    func openOwnStore() throws -> Store {
         let store = try Store.open(
             at: configuration.resolve(configuration.data, beside: path),
             expecting: (configuration.cluster, configuration.nodeID),
@@ -26,6 +26,12 @@ extension NodeService {
                 """
             )
         }
+        return store
+    }
+
+    /// Opens the store and recovers its state.
+    func openStore() throws -> (Store, RecoveredState) {
+        let store = try openOwnStore()
         let recovered = store.recover()
         logger.notice(
             "store open",

@@ -77,6 +77,7 @@ public struct NodeService {
     private func run() async throws {
         // Install the signal handler before any slow step, because SIGHUP would otherwise end the process.
         let hangUps = await UnixSignalsSequence(trapping: .sighup)
+        try await copyStoreIfNew()
         let (store, recovered) = try openStore()
         let gate = openGate()
         let outlet = PeerOutlet()
@@ -84,7 +85,7 @@ public struct NodeService {
         let replicaThread = MultiThreadedEventLoopGroup(numberOfThreads: 1)
         let replica = try openReplica(store, recovered, outlet, gate, on: replicaThread)
         let admission = PeerAdmission(replica)
-        let peers = try openPeers(replica, admission, gate, on: replicaThread)
+        let peers = try openPeers(store, replica, admission, gate, on: replicaThread)
         outlet.open(peers)
         let connections = ListenerConnections(budget, peers: peers)
         let certificate = try openAPICertificate()

@@ -5,9 +5,12 @@
 /// 200                         the receiver accepts, and sends nothing more until the end
 /// length | batch of messages  a 4-byte big-endian length and that many bytes, repeated
 /// ```
+///
+/// A new node first sends the same hello with `GET /peer/v1/store`, whose response is a copy of the peer's store.
 package enum PeerProtocol {
     package static let version = "1"
     package static let path = "/peer/v1/stream"
+    package static let storePath = "/peer/v1/store"
 
     package static let versionHeader = "e164-protocol"
     package static let clusterHeader = "e164-cluster"

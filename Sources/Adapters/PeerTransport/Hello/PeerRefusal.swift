@@ -4,7 +4,7 @@ import Replication
 
 /// The reason that a peer's connection handshake was rejected. Every case maps to one HTTP status and one stable code.
 package enum PeerRefusal: Error, Hashable, Sendable {
-    /// The request is not a POST to the peer stream's URL path. The response status is 404.
+    /// The request has an unknown method or path. The response status is 404.
     case notFound
     /// A handshake header is missing, duplicated or malformed. The response status is 400.
     case malformedHello(header: String)
@@ -28,6 +28,8 @@ package enum PeerRefusal: Error, Hashable, Sendable {
     case foreignStore
     /// The sender runs a release that can't read the receiver's data, for the given reason. The response status is 409.
     case tooOld(String)
+    /// The receiver doesn't offer a copy of its store, for the given reason. The response status is 409.
+    case noCopy(String)
     /// The receiver is shutting down. The response status is 503.
     case stopping
 
@@ -36,7 +38,7 @@ package enum PeerRefusal: Error, Hashable, Sendable {
         case .notFound: .notFound
         case .malformedHello, .wrongProtocol: .badRequest
         case .wrongCluster, .notAPeer, .removed, .wrongCertificate: .forbidden
-        case .wrongEpoch, .foreignStore, .tooOld: .conflict
+        case .wrongEpoch, .foreignStore, .tooOld, .noCopy: .conflict
         case .wrongAddressee: .misdirectedRequest
         case .stopping: .serviceUnavailable
         }
@@ -55,13 +57,14 @@ package enum PeerRefusal: Error, Hashable, Sendable {
         case .wrongCertificate: "wrong-certificate"
         case .foreignStore: "foreign-store"
         case .tooOld: "too-old"
+        case .noCopy: "no-copy"
         case .stopping: "stopping"
         }
     }
 
     package var detail: String {
         switch self {
-        case .notFound: "This port serves POST \(PeerProtocol.path) to peers and nothing else."
+        case .notFound: "This port serves only the nodes of its cluster."
         case .malformedHello(let header): "The header \(header) is missing, duplicated or malformed."
         case .wrongProtocol: "This node uses version \(PeerProtocol.version) of the peer protocol."
         case .wrongCluster: "This node belongs to another cluster."
@@ -73,7 +76,7 @@ package enum PeerRefusal: Error, Hashable, Sendable {
         case .wrongCertificate(let identity?): "The certificate belongs to \(identity)."
         case .wrongCertificate(nil): "The certificate does not identify a node."
         case .foreignStore: "The sender previously connected with a different store ID."
-        case .tooOld(let reason): reason
+        case .tooOld(let reason), .noCopy(let reason): reason
         case .stopping: "This node is shutting down."
         }
     }

@@ -15,6 +15,7 @@ struct PeerListener: Sendable {
     let log: SessionLog
     let check: HelloCheck
     let codec: PeerCodec
+    let offer: (any StoreOffer)?
     let credentials: CredentialStore
     let limits: PeerLimits
 
@@ -61,6 +62,7 @@ struct PeerListener: Sendable {
             log: log,
             check: check,
             codec: codec,
+            offer: offer,
             credentials: current,
             limits: limits
         )

@@ -41,6 +41,7 @@ final class SessionHandler: ChannelInboundHandler {
     private let log: SessionLog
     private let check: HelloCheck
     private let codec: PeerCodec
+    private let offer: (any StoreOffer)?
     private let credentials: PeerCredentials
     private let limits: PeerLimits
     private var reader: FrameReader
@@ -54,6 +55,7 @@ final class SessionHandler: ChannelInboundHandler {
         log: SessionLog,
         check: HelloCheck,
         codec: PeerCodec,
+        offer: (any StoreOffer)?,
         credentials: PeerCredentials,
         limits: PeerLimits
     ) {
@@ -61,6 +63,7 @@ final class SessionHandler: ChannelInboundHandler {
         self.log = log
         self.check = check
         self.codec = codec
+        self.offer = offer
         self.credentials = credentials
         self.limits = limits
         self.reader = FrameReader(limit: limits.frameBytes)
@@ -137,9 +140,11 @@ final class SessionHandler: ChannelInboundHandler {
         let certificate = try? context.pipeline.syncOperations.nioSSL_peerCertificate()
         let identity = certificate.flatMap { PeerIdentity($0) }
         do throws(PeerRefusal) {
-            guard head.method == .POST, head.uri == PeerProtocol.path else { throw .notFound }
+            let offer = head.method == .GET && head.uri == PeerProtocol.storePath ? offer : nil
+            guard offer != nil || head.method == .POST && head.uri == PeerProtocol.path else { throw .notFound }
             let hello = try Hello(head.headers)
             try check.check(hello, certificate: identity)
+            if let offer { return try upload(offer, to: hello, context) }
             let (session, replaced) = try table.admit(hello, on: context.channel)
             start(session, context)
             replaced?.channel.pipeline.fireUserInboundEventTriggered(SessionOrder.replaced)
@@ -148,6 +153,18 @@ final class SessionHandler: ChannelInboundHandler {
             // Attribute the refusal to a peer only if TLS has authenticated that peer's identity.
             log.refused(error, node: identity?.node, address: context.remoteAddress)
             answer(error.status, PeerProblem(error), context)
+        }
+    }
+
+    private func upload(_ offer: any StoreOffer, to hello: Hello, _ context: ChannelHandlerContext) throws(PeerRefusal)
+    {
+        if let reason = offer.refusal(for: hello.node, store: hello.store, program: hello.program) {
+            throw .noCopy(reason)
+        }
+        phase = .ended
+        table.verified(context.channel)
+        StoreUpload(offer: offer, hello: hello, channel: context.channel, limits: limits).start { [log] reason in
+            log.uploadFailed(to: hello.node, reason: reason)
         }
     }
 

@@ -49,6 +49,10 @@ final class SessionLog: Sendable {
         logger.warning("peer connection failed", metadata: metadata(nil, address, ["reason": "\(reason)"]))
     }
 
+    func uploadFailed(to node: NodeID, reason: String) {
+        logger.warning("could not send the store", metadata: ["peer.id": "\(node)", "reason": "\(reason)"])
+    }
+
     /// Logs the end of a session. `isOrderly` is true if the peer closed the stream or replaced the session with a
     /// newer one.
     func ended(_ session: SessionTable.Session, reason: String, isOrderly: Bool) {

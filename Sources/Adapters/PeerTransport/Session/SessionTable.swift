@@ -84,6 +84,9 @@ final class SessionTable: Sendable {
         }
     }
 
+    /// Protects an authenticated connection without a session from eviction.
+    func verified(_ channel: any Channel) { content.withLock { $0.unverified.removeAll { $0 === channel } } }
+
     func countTimeout() { content.withLock { $0.dropped.timedOut += 1 } }
 
     var dropped: (timedOut: Int, evicted: Int) { content.withLock { $0.dropped } }

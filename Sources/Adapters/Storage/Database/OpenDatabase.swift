@@ -237,11 +237,8 @@ final class OpenDatabase: @unchecked Sendable {
         return iterator
     }
 
-    /// Replaces a closed database with a copy of this one. Table files are hard-linked where possible.
-    func copy(over path: String) throws(DatabaseError) {
-        let options = rocksdb_options_create()
-        defer { rocksdb_options_destroy(options) }
-        try DatabaseError.checked { rocksdb_destroy_db(options, path, $0) }
+    /// Creates a consistent copy of the database in a new directory. Table files are hard-linked where possible.
+    func checkpoint(at path: String) throws(DatabaseError) {
         let checkpoint = try DatabaseError.checked { rocksdb_checkpoint_object_create(database, $0) }
         defer { rocksdb_checkpoint_object_destroy(checkpoint) }
         try DatabaseError.checked { rocksdb_checkpoint_create(checkpoint, path, 0, $0) }

@@ -1,5 +1,6 @@
 public import Paxos
 public import Replication
+import Synchronization
 
 /// Erases data from a store, first from its rows and then from its files. All methods in this extension block on disk
 /// I/O.
@@ -115,14 +116,20 @@ extension Store {
     }
 
     /// Records that the data that these versions asked to erase has been purged from this store's files.
-    public func markPurged(_ versions: [(key: RegisterKey, version: UInt64)]) {
-        reading { database in
-            let batch = WriteBatch(database)
-            for (key, version) in versions { batch.put(.meta, MetaKey.purged(key), [UInt8](ordered: version)) }
-            try write(batch, to: database)
-            // Flushing also starts a new RocksDB manifest. A new manifest is necessary because the previous manifest
-            // still contains the first and last keys of the deleted files.
-            try flush(database)
+    ///
+    /// - Returns: `false` if nothing was recorded, because a checkpoint may still hold the old files.
+    public func markPurged(_ versions: [(key: RegisterKey, version: UInt64)]) -> Bool {
+        copying.withLock { copying in
+            guard copying != .sending else { return false }
+            return reading { database in
+                let batch = WriteBatch(database)
+                for (key, version) in versions { batch.put(.meta, MetaKey.purged(key), [UInt8](ordered: version)) }
+                try write(batch, to: database)
+                // Flushing also starts a new RocksDB manifest. A new manifest is necessary because the previous
+                // manifest still contains the first and last keys of the deleted files.
+                try flush(database)
+                return true
+            }
         }
     }
 

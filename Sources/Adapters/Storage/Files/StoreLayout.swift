@@ -23,6 +23,12 @@ struct StoreLayout: Sendable {
     /// The table file that `IndexBacklog` is writing.
     var indexFile: String { scratch + "/index.sst" }
 
+    /// The copy of the database that is being sent to a new node.
+    var checkpoint: String { scratch + "/checkpoint" }
+
+    /// The copy of a peer's database that is being received.
+    var incoming: String { scratch + "/incoming" }
+
     /// Throws if the disk lacks space for the files that RocksDB writes when it opens: a table file with the rows from
     /// the write-ahead log, and a few small files. RocksDB would abort the process if it ran out of space.
     func checkRoom() throws(StoreError) {

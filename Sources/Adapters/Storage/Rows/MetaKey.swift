@@ -1,3 +1,4 @@
+import Paxos
 import Replication
 
 /// The keys of the `meta` column family. Values are 8-byte numbers unless noted otherwise.
@@ -15,6 +16,8 @@ enum MetaKey {
     /// The key for the position in the replication log through which `DeferredRows` are written. A store without this
     /// key has them all.
     static let indexedThrough = [UInt8]("indexed-through".utf8)
+    /// The key for the `StoreOrigin` of a store that began as a copy: the node, and then the position.
+    static let origin = [UInt8]("origin".utf8)
 
     /// The key for a flag that is set to 1 once the store is known to have lost Paxos votes or promises.
     static let quarantine = [UInt8]("quarantine".utf8)
@@ -65,6 +68,12 @@ enum MetaKey {
         let roundBound = try reader.ordered()
         try reader.end()
         return StoreWitness(feedSequence: feedSequence, roundBound: roundBound)
+    }
+
+    static func origin(_ value: UnsafeRawBufferPointer) throws(MalformedRow) -> StoreOrigin {
+        var reader = RowReader(value, "origin")
+        guard let node = NodeID(checking: try reader.ordered()) else { throw reader.malformed }
+        return StoreOrigin(node: node, through: try reader.ordered())
     }
 
     static func number(_ value: UnsafeRawBufferPointer) throws(MalformedRow) -> UInt64 {

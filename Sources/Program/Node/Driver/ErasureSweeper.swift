@@ -76,7 +76,7 @@ final class ErasureSweeper: Sendable {
     private func sweep() {
         guard !isStopped, !store.isDiskNearlyFull else { return }
         let jobs = rewriteHistories()
-        guard !jobs.isEmpty, !isStopped else { return }
+        guard !jobs.isEmpty, !isStopped, !store.hasCheckpoint else { return }
         guard store.hasRoomToPurge else {
             logger.warning("erased data remains in this node's files until there is enough disk space to rewrite them")
             state.withLock { $0.nextPurge = .now + .seconds(60) }
@@ -96,8 +96,7 @@ final class ErasureSweeper: Sendable {
         // A peer may have sent a version before the erasure, and this node may have stored it during the purge. In that
         // case, the record stays on the list of records to erase.
         let done = jobs.filter { !isStopped && !rewriteHistory(of: $0.key).isChanged }
-        guard !done.isEmpty else { return }
-        store.markPurged(done.map { ($0.key, $0.version) })
+        guard !done.isEmpty, store.markPurged(done.map { ($0.key, $0.version) }) else { return }
         store.forgetIndex(done.map(\.row))
         let duration = ContinuousClock.now - start
         state.withLock { $0.nextPurge = .now + min(duration * Self.restFactor, .seconds(3_600)) }

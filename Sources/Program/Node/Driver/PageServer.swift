@@ -33,9 +33,20 @@ struct PageServer: Sendable {
         }
     }
 
+    /// Skips the part of the log that was copied from the peer that asks, which has all of it (C4).
+    private func start(of request: Effects.FeedRequest) -> UInt64 {
+        guard let origin = store.origin, origin.node == request.from else { return request.range.after }
+        return max(request.range.after, origin.through)
+    }
+
     private func feedPage(_ request: Effects.FeedRequest) -> PeerMessage {
         let limit = request.range.withVersions ? Self.rows : Self.names
-        let page = store.feed(request.range, limit: limit, limitBytes: Self.bytes)
+        let range = FeedRange(
+            after: start(of: request),
+            through: request.range.through,
+            withVersions: request.range.withVersions
+        )
+        let page = store.feed(range, limit: limit, limitBytes: Self.bytes)
         return .feed(
             store: store.identity.store,
             after: request.range.after,
@@ -46,7 +57,7 @@ struct PageServer: Sendable {
     }
 
     private func mergePage(_ request: Effects.FeedRequest, _ merge: Effects.Merge) -> PeerMessage {
-        let page = store.mergePage(after: request.range.after, limit: Self.rows, limitBytes: Self.bytes)
+        let page = store.mergePage(after: start(of: request), limit: Self.rows, limitBytes: Self.bytes)
         return .mergePage(
             MergePage(
                 epoch: merge.epoch,

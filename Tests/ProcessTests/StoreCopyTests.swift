@@ -1,0 +1,78 @@
+import Foundation
+import Testing
+
+/// Real nodes that start from a copy of a peer's store.
+@Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+struct StoreCopyTests {
+    private static let path = "/v1/numbers/+12125550142"
+
+    /// Returns three nodes with one number, and a fourth that is added but has never run.
+    private func clusterWithLearner() async throws -> TestCluster {
+        let cluster = try TestCluster(count: 3, spares: 1)
+        do {
+            try await cluster.startAll()
+            try await cluster.prepare()
+            let fields = #"{"ocn": "9104", "cnam": "BERTA"}"#
+            try #require(try await cluster.call(.POST, 1, Self.path + "/allocate", body: fields).status == 201)
+            let added = try await cluster.run(
+                ["cluster", "add", cluster.directory, cluster.place(4), "--no-wait"],
+                at: [1]
+            )
+            try #require(added.status == 0, "\(added.text)")
+            for node in 1...3 {
+                try await cluster.wait("node \(node) to know node 4") {
+                    try await cluster.call(.GET, node, "/v1/cluster").body.contains(cluster.url(4))
+                }
+            }
+            return cluster
+        } catch {
+            cluster.stopAllAndRemove()
+            throw error
+        }
+    }
+
+    private func waitForSearch(_ cluster: TestCluster) async throws {
+        try await cluster.wait("node 4 to find the number") {
+            (try? await cluster.call(.GET, 4, "/v1/numbers?ocn=9104&q=berta"))?.body.contains("BERTA") == true
+        }
+    }
+
+    @Test("A new node copies the first voter that answers, but can't hide a reset that way", .timeLimit(.minutes(3)))
+    func copyAndReset() async throws {
+        let cluster = try await clusterWithLearner()
+        defer { cluster.stopAllAndRemove() }
+        let (data, empty) = ("\(cluster.directory)/node-4/data", "\(cluster.directory)/empty")
+        try FileManager.default.copyItem(atPath: data, toPath: empty)
+        cluster.kill(1)
+        try cluster.start(4)
+        try await waitForSearch(cluster)
+        #expect(cluster.log(4).contains("copied a peer's store") && cluster.log(2).contains("sending the store"))
+
+        try cluster.start(1)
+        try await cluster.waitUntilReady(1)
+        try await cluster.wait("node 4 to be promoted") {
+            try await cluster.run(["cluster", "promote", "4"], at: [2]).status == 0
+        }
+        try await cluster.waitUntilReady(4)
+        try #require(try await cluster.call(.PATCH, 4, Self.path, body: #"{"notes": "voted"}"#).status == 200)
+        cluster.kill(4)
+        try FileManager.default.removeItem(atPath: data)
+        try FileManager.default.moveItem(atPath: empty, toPath: data)
+        try cluster.start(4)
+        try await cluster.wait("node 4 to find out") {
+            (try? await cluster.call(.GET, 4, "/v1/cluster"))?.json["quorum.standing"] == "quarantined"
+        }
+        #expect(cluster.log(4).components(separatedBy: "copied a peer's store").count == 2)
+    }
+
+    @Test("If no voter sends its store, a new node copies the records one by one", .timeLimit(.minutes(3)))
+    func withoutCopy() async throws {
+        let cluster = try await clusterWithLearner()
+        defer { cluster.stopAllAndRemove() }
+        for node in 1...3 { cluster.stop(node) }
+        try cluster.start(4)
+        try await cluster.wait("node 4 to give up") { cluster.log(4).contains("no peer sent its store") }
+        for node in 1...3 { try cluster.start(node) }
+        try await waitForSearch(cluster)
+    }
+}
