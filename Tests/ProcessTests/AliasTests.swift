@@ -76,7 +76,7 @@ struct AliasTests {
         let cluster = try TestCluster(count: 1)
         defer { cluster.stopAllAndRemove() }
         try await cluster.startAll()
-        try await NumberWriter.prepare(cluster)
+        try await cluster.prepare()
         func block(_ words: String) async throws -> String {
             let result = try await cluster.run(["block"] + words.components(separatedBy: " "), at: [1])
             try #require(result.status == 0, "\(words): \(result.text)")

@@ -8,14 +8,6 @@ struct BackupDiskTests {
     /// A different file system from the one that the nodes use.
     private static let otherDisk = "/dev/shm"
 
-    private static func open(_ cluster: TestCluster) async throws {
-        let tables = [
-            ("/v1/area-codes", #"{"areaCode": "212", "kind": "geographic", "status": "open"}"#),
-            ("/v1/ocns", #"{"ocn": "9104", "company": "Carrier", "status": "active"}"#),
-        ]
-        for (path, body) in tables { try #require(try await cluster.call(.POST, 1, path, body: body).status == 201) }
-    }
-
     /// Allocates the given count of numbers.
     private static func fill(_ cluster: TestCluster, _ numbers: Range<Int>) async throws {
         for index in numbers {
@@ -57,7 +49,7 @@ struct BackupDiskTests {
             try "\(text)\nbackups: \(other)\n".write(toFile: path, atomically: true, encoding: .utf8)
         }
         try await cluster.startAll()
-        try await Self.open(cluster)
+        try await cluster.prepare()
         try await Self.fill(cluster, 0..<30)
 
         // Another node's backup to the same folder may be in progress. Only this node's leftovers are removed.
@@ -99,7 +91,7 @@ struct BackupDiskTests {
         let cluster = try TestCluster(count: 1)
         defer { cluster.stopAllAndRemove() }
         try await cluster.startAll()
-        try await Self.open(cluster)
+        try await cluster.prepare()
         let order = #"{"operation": "allocate", "ocn": "9104", "range": {"first": "+12122000000", "count": 3000}}"#
         try #require(try await cluster.call(.POST, 1, "/v1/orders", body: order, seconds: 60).status == 200)
         let (status, text) = try await cluster.run(["cluster", "backup", "--format", "csv"], at: [1])

@@ -120,11 +120,7 @@ struct BackupTests {
         let cluster = try TestCluster(count: 1)
         defer { cluster.stopAllAndRemove() }
         try await cluster.startAll()
-        let tables = [
-            ("/v1/area-codes", #"{"areaCode": "212", "kind": "geographic", "status": "open"}"#),
-            ("/v1/ocns", #"{"ocn": "9104", "company": "Carrier", "status": "active"}"#),
-        ]
-        for (path, body) in tables { #expect(try await cluster.call(.POST, 1, path, body: body).status == 201) }
+        try await cluster.prepare()
         for index in 0..<20 { #expect(try await Self.claim(Self.number(0, index), at: 1, cluster).status == 201) }
         let file = try await Self.backUp(cluster, at: 1)
         let content = [UInt8](try #require(FileManager.default.contents(atPath: file)))

@@ -42,7 +42,7 @@ struct CertificateTests {
         let cluster = try TestCluster(faults: TestCluster.faultLibrary)
         defer { cluster.stopAllAndRemove() }
         try await cluster.startAll()
-        try await NumberWriter.prepare(cluster)
+        try await cluster.prepare()
         let writer = NumberWriter(cluster, nodes: [1, 2, 3], pause: .milliseconds(20))
         async let writing: Void = writer.run()
 

@@ -109,7 +109,7 @@ struct ConfirmationTests {
         let cluster = try TestCluster(count: 1)
         defer { cluster.stopAllAndRemove() }
         try await cluster.startAll()
-        try await NumberWriter.prepare(cluster)
+        try await cluster.prepare()
         for words in ["ocn add 073H --company Gaining", "number allocate +12122100100 --ocn 9104"] {
             let result = try await cluster.run(words.components(separatedBy: " "), at: [1])
             try #require(result.status == 0, "\(result.text)")

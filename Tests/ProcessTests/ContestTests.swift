@@ -46,32 +46,7 @@ struct ContestTests {
 
     /// Loads what a claim needs: area codes and carriers.
     static func prepare(_ cluster: TestCluster) async throws {
-        for code in areaCodes {
-            let answer = try await cluster.call(
-                .POST,
-                1,
-                "/v1/area-codes",
-                body: #"{"areaCode": "\#(code)", "kind": "geographic", "status": "open"}"#
-            )
-            try #require(answer.status == 201, "\(answer.body)")
-        }
-        for ocn in carriers {
-            let answer = try await cluster.call(
-                .POST,
-                min(2, cluster.count),
-                "/v1/ocns",
-                body: #"{"ocn": "\#(ocn)", "company": "Carrier \#(ocn)", "status": "active"}"#
-            )
-            try #require(answer.status == 201, "\(answer.body)")
-        }
-        // Reference data is looked up locally: wait until every node has it.
-        for node in 1...cluster.count {
-            for ocn in carriers {
-                try await cluster.wait("OCN \(ocn) at node \(node)") {
-                    try await cluster.call(.GET, node, "/v1/ocns/\(ocn)").status == 200
-                }
-            }
-        }
+        try await cluster.prepare(areaCodes: areaCodes, carriers: carriers)
     }
 
     @Test(

@@ -8,7 +8,7 @@ struct ImportPromptTests {
         let cluster = try TestCluster(count: 1)
         defer { cluster.stopAllAndRemove() }
         try await cluster.startAll()
-        try await NumberWriter.prepare(cluster)
+        try await cluster.prepare()
         let file = cluster.directory + "/import.csv"
         let save = { (text: String) in try text.write(toFile: file, atomically: true, encoding: .utf8) }
         let name = { try await cluster.call(.GET, 1, "/v1/numbers/+12122100100").json["cnam"] }

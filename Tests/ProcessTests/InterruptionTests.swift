@@ -8,7 +8,7 @@ struct InterruptionTests {
         let cluster = try TestCluster(count: 1)
         defer { cluster.stopAllAndRemove() }
         try await cluster.startAll()
-        try await NumberWriter.prepare(cluster)
+        try await cluster.prepare()
         let file = cluster.directory + "/numbers.csv"
         let rows = (0..<20_000).map { "+1212\(2_100_000 + $0),9104" }
         try "number,ocn\n\(rows.joined(separator: "\n"))\n".write(toFile: file, atomically: true, encoding: .utf8)

@@ -12,7 +12,7 @@ struct MembershipSafetyTests {
         let cluster = try TestCluster(count: 3, spares: 1)
         defer { cluster.stopAllAndRemove() }
         try await cluster.startAll()
-        try await NumberWriter.prepare(cluster)
+        try await cluster.prepare()
         let epoch = { try await cluster.call(.GET, 1, "/v1/cluster").json["epoch"] }
 
         // The node's connections stay open, so for a few seconds it still appears reachable.

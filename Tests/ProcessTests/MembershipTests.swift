@@ -32,7 +32,7 @@ struct MembershipTests {
         let cluster = try TestCluster(count: 1, spares: 4)
         defer { cluster.stopAllAndRemove() }
         try await cluster.startAll()
-        try await NumberWriter.prepare(cluster)
+        try await cluster.prepare()
         let writer = NumberWriter(cluster, nodes: [1])
         async let writing: Void = writer.run()
         for node in 2...5 {
@@ -57,7 +57,7 @@ struct MembershipTests {
         let cluster = try TestCluster()
         defer { cluster.stopAllAndRemove() }
         try await cluster.startAll()
-        try await NumberWriter.prepare(cluster)
+        try await cluster.prepare()
         let (status, text) = try await cluster.run(["cluster", "remove", "3"], at: [1])
         try #require(status == 0, "\(text)")
         let carrier = #"{"ocn": "777A", "company": "After the removal"}"#
@@ -93,7 +93,7 @@ struct MembershipTests {
         try await cluster.wait("node 3 to publish its settings") {
             try await cluster.call(.GET, 1, "/v1/cluster").body.contains("backup.keep: 7")
         }
-        try await NumberWriter.prepare(cluster)
+        try await cluster.prepare()
         let writer = NumberWriter(cluster, nodes: [1, 2])
         async let writing: Void = writer.run()
         cluster.kill(3)

@@ -64,24 +64,6 @@ final class NumberWriter: Sendable {
         }
     }
 
-    /// Makes the carrier and the area code of the numbers.
-    static func prepare(_ cluster: TestCluster) async throws {
-        let bodies = [
-            ("/v1/area-codes", #"{"areaCode": "212", "kind": "geographic", "status": "open"}"#),
-            ("/v1/ocns", #"{"ocn": "9104", "company": "Carrier", "status": "active"}"#),
-        ]
-        for (path, body) in bodies {
-            let answer = try await cluster.call(.POST, 1, path, body: body)
-            try #require(answer.status == 201, "\(answer.body)")
-        }
-        // These are looked up locally, so every node must have them.
-        for node in 1...cluster.count {
-            try await cluster.wait("node \(node) to know the OCN") {
-                try await cluster.call(.GET, node, "/v1/ocns/9104").status == 200
-            }
-        }
-    }
-
     /// Checks that every node shows the allocated numbers.
     func check(at nodes: [Int]) async throws {
         #expect(allocated.count > 20)

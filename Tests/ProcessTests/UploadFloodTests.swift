@@ -55,7 +55,7 @@ struct UploadFloodTests {
         let cluster = try TestCluster(count: 1)
         defer { cluster.stopAllAndRemove() }
         try await cluster.startAll()
-        try await NumberWriter.prepare(cluster)
+        try await cluster.prepare()
         let number = "/v1/numbers/+12122200100"
         try #require(try await cluster.call(.POST, 1, number + "/allocate", body: #"{"ocn": "9104"}"#).status == 201)
         let cell = "<table-row><table-cell><p>"

@@ -71,9 +71,8 @@ struct VerificationTests {
         try await cluster.startAll()
         // Node 3 must get every version, and a comparison fails if it leaves out a node.
         try await cluster.waitUntilConnected()
+        try await cluster.prepare()
         let bodies = [
-            ("/v1/area-codes", #"{"areaCode": "212", "kind": "geographic", "status": "open"}"#),
-            ("/v1/ocns", #"{"ocn": "9104", "company": "Carrier", "status": "active"}"#),
             ("/v1/numbers/\(Self.released)/allocate", #"{"ocn": "9104"}"#),
             ("/v1/numbers/\(Self.damaged)/allocate", #"{"ocn": "9104", "cnam": "BERTA"}"#),
             ("/v1/numbers/\(Self.released)/release", "{}"),

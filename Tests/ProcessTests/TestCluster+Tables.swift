@@ -1,0 +1,22 @@
+import Testing
+
+extension TestCluster {
+    /// Opens area codes and creates carriers, which an allocation needs. Nodes look them up locally, so this waits
+    /// until every node has them all.
+    func prepare(areaCodes: [String] = ["212"], carriers: [String] = ["9104"]) async throws {
+        let rows =
+            areaCodes.map { ("/v1/area-codes", $0, #"{"areaCode": "\#($0)", "kind": "geographic", "status": "open"}"#) }
+            + carriers.map { ("/v1/ocns", $0, #"{"ocn": "\#($0)", "company": "Carrier \#($0)", "status": "active"}"#) }
+        for (table, _, body) in rows {
+            let answer = try await call(.POST, 1, table, body: body)
+            try #require(answer.status == 201, "\(answer.body)")
+        }
+        for node in 1...count {
+            for (table, name, _) in rows {
+                try await wait("node \(node) to know \(name)") {
+                    try await call(.GET, node, "\(table)/\(name)").status == 200
+                }
+            }
+        }
+    }
+}
