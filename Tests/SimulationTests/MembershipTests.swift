@@ -15,6 +15,22 @@ struct MembershipTests {
         #expect(report.passed, "\(report)")
     }
 
+    @Test("Invariants hold while new nodes start from copies of their peers' stores")
+    func copiedStores() {
+        var copies = 0
+        for seed in 0..<Budget.seeds.upperBound / 4 {
+            var options = SimulationOptions(seed: 2_000 + seed)
+            options.duration = Budget.duration
+            options.startsAlone = seed.isMultiple(of: 3)
+            options.changesMembership(every: 500_000)
+            options.copiesStores = true
+            let report = Simulator.run(options)
+            #expect(report.passed, "\(report)")
+            copies += report.copiedStores
+        }
+        #expect(copies > 10)
+    }
+
     @Test("A cluster grows from one node to five and shrinks again, with few unknown outcomes")
     func growsAndShrinks() {
         var options = SimulationOptions(calmSeed: 7)

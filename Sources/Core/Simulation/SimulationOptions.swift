@@ -113,6 +113,8 @@ public struct SimulationOptions: Hashable, Sendable {
     public var membershipInterval: UInt64 = 0
     /// Whether the first epoch has a single node, regardless of `nodes`.
     public var startsAlone = false
+    /// Whether new nodes start from a copy of a peer's store.
+    public var copiesStores = false
     /// The maximum number of voters.
     public var largestCluster = 5
 

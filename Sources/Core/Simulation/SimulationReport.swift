@@ -21,6 +21,8 @@ public struct SimulationReport: Sendable {
     /// The number of replication log entries that nodes skipped because they had already settled those entries as part
     /// of a range.
     public let passedOver: Int
+    /// The number of new nodes that started from a copy of a peer's store.
+    public let copiedStores: Int
     /// The latest epoch whose membership was chosen.
     public let largestEpoch: UInt32
     /// A hash of all events. The hash is the same in every run with the same seed.

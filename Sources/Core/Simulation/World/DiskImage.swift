@@ -23,6 +23,8 @@ struct DiskImage {
     private(set) var isQuarantined = false
     private(set) var membership: Membership?
     private(set) var sealed: Membership?
+    /// The node that this store was copied from, and the position through which their logs were the same and settled.
+    private(set) var origin: (node: NodeID, through: UInt64)?
 
     /// The progress counters that summarize the votes and promises that the store must never lose.
     var witness: StoreWitness { StoreWitness(feedSequence: lastPosition, roundBound: roundBound) }
@@ -54,6 +56,15 @@ struct DiskImage {
             membership: membership,
             sealed: sealed
         )
+    }
+
+    /// Returns what a new node keeps of this store, which belongs to `node` (C3).
+    func copied(from node: NodeID, store: StoreID) -> DiskImage {
+        var copy = self
+        (copy.roundBound, copy.membership, copy.sealed) = (0, nil, nil)
+        copy.cursors[store] = settledThrough
+        copy.origin = (node, settledThrough)
+        return copy
     }
 
     /// Returns the version that this store knows to be chosen, which is what a local read returns.

@@ -74,7 +74,9 @@ extension World {
             largestNode: next.largestNode
         )
         nodes[node].isInstalled = true
-        start(node)
+        guard options.copiesStores else { return start(node) }
+        // A voter sends its store only after it has learned of the new member.
+        plan(.restart(node: node), after: 1 + operators.wait(mean: options.membershipInterval))
     }
 
     /// Whether the cluster would still have a quorum under this membership, given the disks already lost. A careful
@@ -111,7 +113,7 @@ extension World {
     mutating func readMerge(_ node: Int, _ request: Effects.FeedRequest, _ merge: Effects.Merge, limit: Int) {
         var image = nodes[node].disk.visible
         if options.plantedBug == .mergeBeforeSeal { image = nodes[node].olderImage ?? image }
-        var page = image.mergePage(after: request.range.after, limit: limit, keys)
+        var page = image.mergePage(after: start(of: request, at: node), limit: limit, keys)
         if options.plantedBug == .mergeOneRegister {
             page.entries.removeAll { keys.index(of: $0.key) != 0 && keys.index(of: $0.key) < keys.count }
         }

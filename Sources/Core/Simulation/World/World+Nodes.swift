@@ -7,6 +7,7 @@ extension World {
         nodes[node].incarnation += 1
         nodes[node].isTurnPlanned = false
         nodes[node].pausedUntil = 0
+        if options.copiesStores { copyStoreIfNew(node) }
         let image = nodes[node].disk.visible
         var recovered = image.recovered(keys)
         if options.plantedBug == .promiseForgotten || options.plantedBug == .roundUncovered { recovered.roundBound = 0 }
@@ -262,7 +263,12 @@ extension World {
         guard nodes[node].incarnation == incarnation, nodes[node].isUp else { return }
         let limit = Int(random.draw(1...UInt64(options.feedPage)))
         if let merge = request.merge { return readMerge(node, request, merge, limit: limit) }
-        let page = nodes[node].disk.visible.page(request.range, limit: limit, keys)
+        let range = FeedRange(
+            after: start(of: request, at: node),
+            through: request.range.through,
+            withVersions: request.range.withVersions
+        )
+        let page = nodes[node].disk.visible.page(range, limit: limit, keys)
         let message = PeerMessage.feed(
             store: nodes[node].store,
             after: request.range.after,

@@ -26,6 +26,7 @@ struct World {
     /// How many times a node reported that two processes were running as the same peer.
     var clonesNoticed = 0
     var passedOver = 0
+    var copiedStores = 0
     /// The memberships that operators have requested.
     var proposed: [Membership] = []
 
@@ -198,6 +199,7 @@ struct World {
             faults: faults,
             clonesNoticed: clonesNoticed,
             passedOver: passedOver,
+            copiedStores: copiedStores,
             largestEpoch: membership.epoch,
             traceHash: trace.hash,
             traceTail: violations.isEmpty ? [] : trace.tail(key, lines: 80)
