@@ -76,10 +76,12 @@ struct ErasureProcessTests {
         try cluster.start(4)
         let addition = try await added
         try #require(addition.status == 0, "\(addition.text)")
-        for node in 1...4 {
-            try await waitForPurge(cluster, node)
-            try await checkHistory(cluster, node, Self.path)
+        for node in 1...3 { try await waitForPurge(cluster, node) }
+        // Node 4 has nothing to purge if it copied files that were purged already.
+        try await cluster.wait("node 4's files to lack the name", seconds: 60) {
+            try files(cluster, 4, containing: Self.name).isEmpty
         }
+        for node in 1...4 { try await checkHistory(cluster, node, Self.path) }
 
         let backup = try await cluster.run(["cluster", "backup"], at: [3])
         try #require(backup.status == 0, "\(backup.text)")
