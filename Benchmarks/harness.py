@@ -25,7 +25,7 @@ DOCUMENT = ROOT / "docs" / "operating" / "PERFORMANCE.md"
 # What a script writes into the document stands between its own mark and the next end.
 MARK, END = "<!-- Benchmarks/{} --write{} -->\n", "<!-- end -->\n"
 # Records in one request. etcd's largest transaction has 128 operations.
-BULK = {"e164": 1000, "etcd": 100, "Galera": 1000}
+BULK = {"e164": 1000, "etcd": 100, "Galera": 1000, "indexed Galera": 1000}
 # Which records the load generators send (wrk/records.lua). The first kind is what carriers send, and the default.
 RECORDS = {
     "typical": "numbers scattered over ten area codes, with a caller name, line type and ZIP code",
@@ -215,6 +215,20 @@ class Cluster:
         self.position = result.pop("position")
         return result
 
+    def run_to_end(self, connections: int, batch: int, seconds: int, reads: int = 0, known: int = 0) -> dict:
+        """Like `run`, but the rate also counts the time that the nodes then need for the work that they deferred."""
+        result = self.run(connections, batch, seconds, reads, known)
+        ended = time.monotonic()
+        while self.has_backlog():
+            if time.monotonic() > ended + 600:
+                sys.exit("WRONG: the nodes did not catch up")
+            time.sleep(0.05)
+        tail = time.monotonic() - ended
+        return {**result, "perSecond": round(result["perSecond"] * seconds / (seconds + tail)), "tailSeconds": tail}
+
+    def has_backlog(self) -> bool:
+        return False
+
     def spawn(self, command, name):
         log = open(self.directory / f"{name}.log", "ab")
         self.processes.append(subprocess.Popen(command, stdout=log, stderr=log, start_new_session=True))
@@ -272,6 +286,15 @@ class E164(Cluster):
 
     def run(self, connections, batch, seconds, reads=0, known=0):
         return self.send("allocate.lua", self.api[0], connections, batch, seconds, reads, known, self.key)
+
+    def has_backlog(self) -> bool:
+        """Whether any node has yet to read part of a peer's log, or to write part of its index."""
+        for url in self.api:
+            request = urllib.request.Request(url + "/metrics", headers={"Authorization": f"Bearer {self.key}"})
+            with urllib.request.urlopen(request, timeout=30) as answer:
+                if re.search(rb"(?m)^e164_(index_backlog_changes|peer_lag_entries)\S* [1-9]", answer.read()):
+                    return True
+        return False
 
     def workloads(self, seconds):
         """The rows that goals are set for, each with the nodes' work for one number or read, in us. For a cluster's first runs."""
@@ -353,6 +376,8 @@ class Galera(Cluster):
     than the other two.
     """
     name = "Galera"
+    # The table to fill (sysbench/create.lua).
+    table = "plain"
 
     def __init__(self, directory, certificates):
         super().__init__(directory)
@@ -413,7 +438,7 @@ class Galera(Cluster):
         output = subprocess.run(
             ["sysbench", str(SQL / "create.lua"), "--db-driver=mysql", "--mysql-host=127.0.0.1", f"--mysql-port={self.ports[0][0]}",
              "--mysql-user=root", "--mysql-db=benchmark", f"--threads={connections}", f"--time={seconds}", "--histogram=on",
-             f"--rows={batch}", f"--records={self.records}", f"--position={self.position}", command],
+             f"--rows={batch}", f"--records={self.records}", f"--position={self.position}", f"--table={self.table}", command],
             capture_output=True, text=True, timeout=seconds + 60, env=LUA_ENVIRONMENT)
         if output.returncode:
             sys.exit(f"sysbench failed: {output.stdout} {output.stderr}")
@@ -442,3 +467,9 @@ class Galera(Cluster):
         """How many rows each node has, when it has all that was acknowledged before."""
         text = "set wsrep_sync_wait = 1; select count(*) from benchmark.numbers"
         return [int(self.query(i, text)) for i in range(3)]
+
+
+class IndexedGalera(Galera):
+    """Galera with the indexes that e164 keeps: by carrier, and by the words of the caller name and location."""
+    name = "indexed Galera"
+    table = "indexed"

@@ -25,15 +25,24 @@ local zip_codes = {
     "10025", "10128", "19104", "19143", "44102", "44113", "46307", "46410", "55811", "56601", "61820", "62704", "75204",
     "75217", "78201", "78245", "90012", "90057", "95206", "95350",
 }
+local cities = {
+    "New York", "New York", "Philadelphia", "Philadelphia", "Cleveland", "Cleveland", "Crown Point", "Merrillville", "Duluth",
+    "Bemidji", "Champaign", "Springfield", "Dallas", "Dallas", "San Antonio", "San Antonio", "Los Angeles", "Los Angeles",
+    "Stockton", "Modesto",
+}
 
 -- The JSON members that a request sets, such as `"cnam":"ANA BROWN","type":"mobile","location_zip":"10025"`.
+-- The second result has the words that e164 gives an index row, such as `ANA BROWN New York 10025`.
 local function field_sets()
-    local sets = {}
+    local sets, words = {}, {}
     for i = 0, 999 do
-        sets[i + 1] = string.format('"cnam":"%s %s","type":"%s","location_zip":"%s"', first_names[i % #first_names + 1],
-            last_names[i % #last_names + 1], line_types[i % #line_types + 1], zip_codes[i % #zip_codes + 1])
+        local name = first_names[i % #first_names + 1] .. " " .. last_names[i % #last_names + 1]
+        local place = i % #zip_codes + 1
+        sets[i + 1] = string.format('"cnam":"%s","type":"%s","location_zip":"%s"', name, line_types[i % #line_types + 1],
+            zip_codes[place])
+        words[i + 1] = table.concat({ name, cities[place], zip_codes[place] }, " ")
     end
-    return sets
+    return sets, words
 end
 
 -- Chooses the workload (typical, scattered or consecutive), and this thread's share of its numbers.
@@ -41,7 +50,8 @@ function records.start(workload, first, thread, threads)
     records.is_scattered = workload ~= "consecutive"
     records.position, records.stride = first + thread, threads
     -- The bodies are built here, so that building them is no part of the measurement.
-    records.fields = workload == "typical" and field_sets() or {}
+    records.fields, records.words = {}, {}
+    if workload == "typical" then records.fields, records.words = field_sets() end
     records.bodies = { '{"ocn":"9104"}' }
     for i, fields in ipairs(records.fields) do records.bodies[i] = '{"ocn":"9104",' .. fields .. "}" end
 end
