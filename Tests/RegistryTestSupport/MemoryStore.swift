@@ -18,13 +18,10 @@ public struct MemoryStore: Sendable {
         lastPosition += 1
         positions[key] = lastPosition
         if base == nil { keys.insert(Array(key.text.utf8)) }
-        let owned = { (version: Version?) in
-            version.map { RegistryIndex.rows(of: key, $0) + WordIndex.ownRows(of: key, $0) } ?? []
-        }
-        let kept = owned(history.last)
-        let obsolete = owned(base).filter { !kept.contains($0) }
-        for row in obsolete { index.remove(row) }
+        let old = base.map { RegistryIndex.rows(of: key, $0) + WordIndex.rows(of: key, $0) } ?? []
         let rows = history.last.map { RegistryIndex.rows(of: key, $0) + WordIndex.rows(of: key, $0) } ?? []
+        let obsolete = old.filter { !rows.contains($0) }
+        for row in obsolete { index.remove(row) }
         for row in rows + RegistryIndex.lastingRows(of: obsolete) { index.insert(row) }
     }
 }

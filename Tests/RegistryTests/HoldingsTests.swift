@@ -92,20 +92,20 @@ struct HoldingsTests {
         }
     }
 
-    @Test("A search by state or country lists each number once, whichever rows it has", arguments: [1, 4, 50])
+    @Test(
+        "A search by state or country lists each number once, although the country has no row",
+        arguments: [1, 4, 50]
+    )
     func places(limit: Int) async throws {
         let fixture = try await RegistryFixture()
         let (numbers, caller) = (fixture.registry.numbers, fixture.verizonCaller)
-        // A number that goes from "NY USA" to a full location keeps its own rows, as one from an earlier release does.
-        let locations =
-            ["NY USA", "Nyack", "Ottawa, ON K1A 0B1, Canada", "Newark, NJ 07102, USA", "Utica, CT 10026, USA"]
-            + (10_020...10_031).map { "New York, NY \($0), USA" }
+        let locations = ["Nyack", "Ottawa, ON K1A 0B1, Canada", "Newark, NJ 07102, USA", "Utica, NY 13501, USA"]
         var random = SplitMix64(seed: UInt64(limit))
         for step in 0..<150 {
             let number = try #require(RegistryFixture.number("+12122200000").advanced(by: step % 60))
             let changes = try NumberChanges([
-                "location": step < 20 ? locations[0] : try #require(locations.randomElement(using: &random)),
-                "cnam": try #require(["ANNA", "USA BANK", "ROOM 10025", "NYLA"].randomElement(using: &random)),
+                "location": try #require(locations.randomElement(using: &random)),
+                "cnam": try #require(["ANNA", "USA BANK", "USAGE", "NYLA"].randomElement(using: &random)),
             ])
             let request = RegistryFixture.request("r\(step)", caller)
             let answer =
@@ -115,7 +115,9 @@ struct HoldingsTests {
             guard case .done = answer else { throw Unexpected() }
             guard step % 30 == 29 else { continue }
             let everything = try await all(fixture, HoldingsQuery(limit: 1_000), caller: caller)
-            for text in ["ny", "n", "us", "u", "can", "on", "ct", "anna ny", "anna nj", "usa ny", "ny 10025", "nj ct"] {
+            for text in [
+                "ny", "n", "us", "u", "can", "on", "usag", "anna us", "anna nj", "usa ny", "ny 13501", "u usa",
+            ] {
                 var query = HoldingsQuery(limit: limit)
                 query.text = SearchText(text)
                 let found = try await all(fixture, query, caller: caller).map(\.number)

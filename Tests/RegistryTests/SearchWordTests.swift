@@ -23,36 +23,18 @@ struct SearchWordTests {
         return entry.record
     }
 
-    private func rows(of record: NumberRecord, _ rows: (RegisterKey, Version) -> [[UInt8]] = WordIndex.ownRows)
-        -> [String]
+    private func rows(of record: NumberRecord, _ rows: (RegisterKey, Version) -> [[UInt8]] = WordIndex.rows) -> [String]
     {
         let version = Version(number: 1, base: .none, content: RecordCodec.encode(record), hash: .none)
         return rows(RegisterKeys.key(record.number), version).map { String(decoding: $0, as: UTF8.self) }
     }
 
-    @Test("A number has one row for its carrier, and earlier releases wrote one for each distinct word")
+    @Test("A number has one row for its carrier and one for each distinct word, except the country")
     func typical() async throws {
-        let words = ["10025", "JANE", "NEW", "NY", "USA", "VIP", "YORK"]
+        let words = ["10025", "JANE", "NEW", "NY", "VIP", "YORK"]
         let record = try await allocated()
         #expect(rows(of: record, RegistryIndex.rows) == ["h910412122200123.am"])
         #expect(rows(of: record) == words.map { "w9104\($0).12122200123" })
-    }
-
-    @Test(
-        "The state and country get links instead, if the location ends as the registry writes it",
-        arguments: [
-            ("New York, NY 10025, USA", ["NY/100", "USA/100"]),
-            ("Ottawa, ON K1A 0B1, Canada", ["CANADA/K1A", "ON/K1A"]),
-            ("Ottawa, ON K1A, Canada", ["CANADA/K1A", "ON/K1A"]), ("New York, NY, USA", []), ("NY 10025", []),
-            ("La Jolla, USA", []), ("USA", []), ("Apt 4B, 221 Baker, USA", []), ("Main St 221, USA", []),
-        ]
-    )
-    func links(location: String, links: [String]) async throws {
-        var record = try await allocated()
-        record.location = location
-        let written = rows(of: record, WordIndex.rows)
-        #expect(written.filter { !rows(of: record).contains($0) } == links.map { "w9104" + $0 })
-        #expect(written.count == rows(of: record).count)
     }
 
     @Test("ASCII text has the same words as text that also contains another character")

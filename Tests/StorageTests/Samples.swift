@@ -28,7 +28,7 @@ func chosenAtOnce(_ key: RegisterKey, _ row: StoredRegister) -> [StoreWrite] {
 extension IndexRules {
     /// Gives a version one deferred row: "w", its content, a period and the key.
     static let deferringContent = IndexRules(
-        deferred: DeferredRows(prefix: Array("w".utf8), written: wordRows, owned: wordRows)
+        deferred: DeferredRows(prefix: Array("w".utf8), wordRows)
     ) { _, _ in [] }
 
     @Sendable

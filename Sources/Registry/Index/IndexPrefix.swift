@@ -17,7 +17,6 @@ package enum IndexPrefix: String, CaseIterable, Sendable {
     /// `OCN digits`: a number and a carrier that once was responsible for it. The row is never removed.
     case pastHolding = "p"
     /// `OCN word "." digits`: a number by a word of its caller name, location or tags, uppercased.
-    /// `OCN word "/" code`: a state or country of a carrier's numbers, by the start of their postal codes.
     case numberByWord = "w"
     /// `OCN reference "\n" digits`: a number by its carrier's own ID.
     case numberByReference = "i"

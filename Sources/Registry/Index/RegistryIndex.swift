@@ -10,7 +10,7 @@ import Wire
 /// sorted by the numbers' digits. A row is only a hint, and the record is authoritative. Rows reflect the stored state
 /// and type, so a number whose reservation or aging period has expired still appears in its old state.
 public enum RegistryIndex {
-    static let stop = UInt8(ascii: ".")
+    private static let stop = UInt8(ascii: ".")
     /// The separator after a reference, which never contains a newline.
     private static let lineEnd = UInt8(ascii: "\n")
 
@@ -128,11 +128,7 @@ public enum RegistryIndex {
     }
 
     /// The prefix for an OCN's numbers with a word that starts with `word`.
-    static func words(of ocn: OCN, beginningWith word: [UInt8]) -> [UInt8] {
-        var row = row(.numberByWord, ocn, "", spare: word.count)
-        row += word
-        return row
-    }
+    static func words(of ocn: OCN, beginningWith word: [UInt8]) -> [UInt8] { row(.numberByWord, ocn, "") + word }
 
     /// The row prefix for an OCN's numbers that have the given search word. If `digits` is a complete number, the
     /// result is a complete index row.

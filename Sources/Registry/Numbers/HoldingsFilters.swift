@@ -17,7 +17,7 @@ struct HoldingsFilters {
         text = query.text
         lists = []
         guard let ocn = query.ocn else { return }
-        var words = query.text?.words ?? []
+        var words = query.text?.indexedWords ?? []
         if case .words(_, let key) = source {
             // Before the first search word is reached, there are no numbers to filter.
             guard !word.isEmpty else { return }
@@ -69,13 +69,12 @@ private struct NumberRows {
     /// words match.
     init?(words beginning: [UInt8], of ocn: OCN, in view: any LocalView, cost: inout Int) {
         cost += Self.beginning
-        let rows = WordRows(of: ocn, beginningWith: beginning, from: [], in: view)
+        let prefix = RegistryIndex.words(of: ocn, beginningWith: beginning)
+        let rows = view.index(prefix: prefix, from: prefix)
         var prefixes: [[UInt8]] = []
         while let row = rows.row {
             guard prefixes.count < Self.mostWords, let word = RegistryIndex.read(row)?.word else { return nil }
-            // If a link led to the word, the rows are those of the postal code.
-            let stored = Array(word.split(separator: WordIndex.link).last ?? word)
-            prefixes.append(RegistryIndex.words(of: ocn, stored, digits: ""))
+            prefixes.append(RegistryIndex.words(of: ocn, Array(word), digits: ""))
             cost += rows.advance(to: RegistryIndex.words(of: ocn, Array(word), digits: "~"))
         }
         self.init(prefixes, in: view, cost: &cost)

@@ -93,8 +93,7 @@ public struct HoldingsCursor: Hashable, Sendable, CustomStringConvertible {
             return
         }
         let word = Hexadecimal.decode(String(parts[1]))
-        // A link joins two words.
-        guard let word, !word.isEmpty, word.count <= 2 * SearchWords.maximumLength else { return nil }
+        guard let word, !word.isEmpty, word.count <= SearchWords.maximumLength else { return nil }
         self.init(number: number, word: word)
     }
 

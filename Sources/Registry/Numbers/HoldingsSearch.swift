@@ -84,11 +84,7 @@ struct HoldingsSearch: Sendable {
     func indexed(_ view: any LocalView, after cursor: HoldingsCursor?, limit: Int, rows: Int) -> Batch {
         var batch = Batch()
         let start = cursor.map { source.row(behind: $0) } ?? source.prefix
-        var words: WordRows?
-        if case .words(let ocn, let key) = source {
-            words = WordRows(of: ocn, beginningWith: key, from: start, in: view)
-        }
-        let walk = words ?? view.index(prefix: source.prefix, from: start)
+        let walk = view.index(prefix: source.prefix, from: start)
         var filters = HoldingsFilters(query, source, word: [], in: view, cost: &batch.rows)
         var last: RegistryIndex.NumberRow?
         while let row = walk.row {
@@ -116,7 +112,7 @@ struct HoldingsSearch: Sendable {
                 batch.rows += walk.advance(to: source.row(at: String(decoding: next, as: UTF8.self), filters.word))
                 continue
             }
-            if query.admits(here), words?.isRepeated(here.digits, &batch.rows) != true {
+            if query.admits(here) {
                 let candidate = Candidate(here)
                 // A number can have two index rows while a change is pending.
                 if batch.candidates.last?.cursor != candidate.cursor { batch.candidates.append(candidate) }

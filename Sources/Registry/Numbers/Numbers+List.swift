@@ -109,14 +109,15 @@ extension Numbers {
         return nil
     }
 
-    /// Whether this is the one appearance of the number at which a word search lists it.
+    /// Whether the given word is the first of the number's words that match the search. A number appears in the index
+    /// once for each matching word, and only the first appearance is listed.
     private func isFirst(
         _ candidate: HoldingsSearch.Candidate,
         _ record: NumberRecord,
         _ source: HoldingsSource
     ) -> Bool {
         guard case .words(_, let key) = source else { return true }
-        return WordIndex.lists(NumberListing(record), at: candidate.cursor.word, searching: key)
+        return SearchWords.words(of: NumberListing(record)).first { $0.starts(with: key) } == candidate.cursor.word
     }
 
     private func record(

@@ -53,6 +53,9 @@ public struct SearchText: Hashable, Sendable {
         return words.allSatisfy { word in own.contains { $0.starts(with: word) } }
     }
 
-    /// The longest search word, which is the one that is looked up in the index.
-    var key: [UInt8]? { words.max { $0.count < $1.count } }
+    /// The search words that the index can find. The others are only checked against the records.
+    var indexedWords: [[UInt8]] { words.filter(WordIndex.covers) }
+
+    /// The longest of `indexedWords`, whose rows a search follows.
+    var key: [UInt8]? { indexedWords.max { $0.count < $1.count } }
 }

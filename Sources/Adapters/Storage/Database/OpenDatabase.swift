@@ -189,7 +189,7 @@ final class OpenDatabase: @unchecked Sendable {
         defer { rocksdb_sstfilewriter_destroy(file) }
         try DatabaseError.checked { rocksdb_sstfilewriter_open(file, path, $0) }
         try DatabaseError.checked { message in
-            changes.visit { row, isDeletion in
+            changes.forEachChange { row, isDeletion in
                 let key = row.baseAddress?.assumingMemoryBound(to: CChar.self)
                 if isDeletion {
                     rocksdb_sstfilewriter_delete(file, key, row.count, message)

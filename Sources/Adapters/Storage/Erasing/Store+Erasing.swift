@@ -57,7 +57,7 @@ extension Store {
                 // index row.
                 database.excludingWrites {
                     let versions = [register(key)?.accepted.version, chosenVersion(key)?.version].compactMap(\.self)
-                    let needed = versions.flatMap { rules.rows(key, $0) + (rules.deferred?.owned(key, $0) ?? []) }
+                    let needed = versions.flatMap { rules.rows(key, $0) + (rules.deferred?.rows(key, $0) ?? []) }
                     if !needed.contains(row) { forgetIndex([row]) }
                 }
             }

@@ -107,14 +107,14 @@ struct SortedIndexChanges: Sendable {
     }
 
     /// Calls `body` with each row, and with whether it is deleted.
-    func visit(_ body: (UnsafeRawBufferPointer, _ isDeletion: Bool) -> Void) {
+    func forEachChange(_ body: (UnsafeRawBufferPointer, _ isDeletion: Bool) -> Void) {
         bytes.withUnsafeBytes { bytes in
             for change in changes { body(change.row(in: bytes), change.isDeletion) }
         }
     }
 
     func write(to batch: borrowing WriteBatch) {
-        visit { row, isDeletion in
+        forEachChange { row, isDeletion in
             if isDeletion { batch.delete(.index, [UInt8](row)) } else { batch.put(.index, row, []) }
         }
     }
