@@ -26,13 +26,13 @@ local zip_codes = {
     "75217", "78201", "78245", "90012", "90057", "95206", "95350",
 }
 local cities = {
-    "New York", "New York", "Philadelphia", "Philadelphia", "Cleveland", "Cleveland", "Crown Point", "Merrillville", "Duluth",
-    "Bemidji", "Champaign", "Springfield", "Dallas", "Dallas", "San Antonio", "San Antonio", "Los Angeles", "Los Angeles",
-    "Stockton", "Modesto",
+    "New York NY", "New York NY", "Philadelphia PA", "Philadelphia PA", "Cleveland OH", "Cleveland OH", "Crown Point IN",
+    "Merrillville IN", "Duluth MN", "Bemidji MN", "Champaign IL", "Springfield IL", "Dallas TX", "Dallas TX", "San Antonio TX",
+    "San Antonio TX", "Los Angeles CA", "Los Angeles CA", "Stockton CA", "Modesto CA",
 }
 
 -- The JSON members that a request sets, such as `"cnam":"ANA BROWN","type":"mobile","location_zip":"10025"`.
--- The second result has the words that e164 gives an index row, such as `ANA BROWN New York 10025`.
+-- The second result has the words that e164 gives an index row, such as `ANA BROWN New York NY 10025`.
 local function field_sets()
     local sets, words = {}, {}
     for i = 0, 999 do

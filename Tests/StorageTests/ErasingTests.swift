@@ -64,7 +64,7 @@ struct ErasingTests {
         #expect(store.rewriteHistory(of: key, through: 1) { _ in erased })
         store.removeStaleIndexRows(prefix: []) { _ in key }
         #expect(store.purgeFiles(of: [key], includingIndex: true))
-        #expect(store.markPurged([(key, 2)]))
+        #expect(store.markPurged([(key, UInt64(2))]))
 
         #expect(try filesWithSecret(store) == [])
         #expect(store.history(key).map(\.content) == [[0], [7]] && store.history(key) == [first, second])

@@ -16,9 +16,9 @@ struct LearnerOffer: StoreOffer {
         guard let member = status.latest.member(node), member.store == store, !member.isVoter else {
             return "Node \(node.rawValue) is not known as a non-voting member."
         }
-        guard status.standing == .voting, !status.isRemoved else { return "The node is starting, or no longer votes." }
+        guard status.standing == .voting, !status.isRemoved else { return "The peer is starting, or no longer votes." }
         // Another version may not be able to read these files.
-        guard program?.version == NodeService.version else { return "The node runs version \(NodeService.version)." }
+        guard program?.version == NodeService.version else { return "The peer runs version \(NodeService.version)." }
         return nil
     }
 

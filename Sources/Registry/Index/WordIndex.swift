@@ -6,7 +6,8 @@ import Wire
 /// The index rows for `SearchWords`. No rule depends on them, so a store may write them after it acknowledges a change.
 public enum WordIndex {
     public static let prefix = IndexPrefix.numberByWord.bytes
-    /// The word that gets no row. It ends nearly every location, so it wouldn't narrow a search.
+    /// The word that gets no row. It ends nearly every location, so it wouldn't narrow a search. The rows that
+    /// earlier releases wrote for it are never read, and only an erasure deletes them.
     private static let country = Array("USA".utf8)
 
     /// Returns the rows for a version. This is a pure function.

@@ -4,7 +4,7 @@ import Replication
 import Wire
 
 extension Numbers {
-    /// Lists held numbers from the local replica, sorted by digits. Word searches sort by word first.
+    /// Lists held numbers from the local replica, sorted by digits. Searches for an indexed word sort by word first.
     ///
     /// Filters that match few numbers produce short pages rather than slow responses, because each request examines a
     /// bounded number of rows and records and then returns a cursor.

@@ -17,7 +17,7 @@ struct StoreLayout: Sendable {
     /// RocksDB's own directory.
     var database: String { path + "/rocksdb" }
 
-    /// A directory for files in the making. It is emptied at every start, because they may hold erased data.
+    /// A directory for temporary files. It is emptied at every start, because they may hold erased data.
     var scratch: String { path + "/scratch" }
 
     /// The table file that `IndexBacklog` is writing.
