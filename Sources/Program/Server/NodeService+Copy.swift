@@ -6,25 +6,28 @@ import Replication
 import Storage
 
 extension NodeService {
-    /// Gives a newly added node the files of the first voter that offers them, which is much faster than adopting each
-    /// record. If none does, the store stays empty, and the node catches up from the peers' replication logs.
-    func copyStoreIfNew() async throws {
+    /// Opens the store. A newly added node gets the files of the first voter that offers them, which is much faster
+    /// than adopting each record. If none does, the store stays empty, and catches up from the peers' replication logs.
+    func openOrCopyStore() async throws -> Store {
         let membership = try configuration.membership()
-        guard membership.member(configuration.nodeID)?.isVoter == false else { return }
+        var store = try openOwnStore()
+        guard membership.member(configuration.nodeID)?.isVoter == false, store.isNew else { return store }
         let transport = try transportConfiguration(membership, isHandedOver: true)
         for voter in membership.members where voter.isVoter {
-            let store = try openOwnStore()
-            defer { store.close() }
-            guard store.isNew else { return }
             var logger = logger
             logger[metadataKey: "peer.id"] = "\(voter.node)"
             do {
-                return try await Self.copy(from: voter.node, over: transport, into: store, logger: logger)
+                try await Self.copy(from: voter.node, over: transport, into: store, logger: logger)
             } catch {
                 logger.warning("could not copy a peer's store", metadata: ["reason": "\(error)"])
             }
+            // Even an attempt that failed may have closed or replaced the store.
+            store.close()
+            store = try openOwnStore()
+            guard store.isNew else { return store }
         }
         logger.notice("no peer sent its store, so this node copies the records one by one")
+        return store
     }
 
     private static func copy(

@@ -30,8 +30,8 @@ extension NodeService {
     }
 
     /// Opens the store and recovers its state.
-    func openStore() throws -> (Store, RecoveredState) {
-        let store = try openOwnStore()
+    func openStore() async throws -> (Store, RecoveredState) {
+        let store = try await openOrCopyStore()
         let recovered = store.recover()
         logger.notice(
             "store open",

@@ -77,8 +77,7 @@ public struct NodeService {
     private func run() async throws {
         // Install the signal handler before any slow step, because SIGHUP would otherwise end the process.
         let hangUps = await UnixSignalsSequence(trapping: .sighup)
-        try await copyStoreIfNew()
-        let (store, recovered) = try openStore()
+        let (store, recovered) = try await openStore()
         let gate = openGate()
         let outlet = PeerOutlet()
         // The replica and the peer connections share one thread. Client connections use the other threads.

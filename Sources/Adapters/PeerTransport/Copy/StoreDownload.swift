@@ -28,7 +28,7 @@ extension PeerTransportConfiguration {
                 while answer.count < PeerProtocol.longestProblem, case .body(let buffer)? = try await parts.next() {
                     answer += buffer.readableBytesView
                 }
-                let reason = head.status == .notFound ? "The node runs an earlier release." : nil
+                let reason = head.status == .notFound ? "The peer runs an earlier release." : nil
                 throw PeerTransportError(.noCopy, reason ?? PeerProblem(json: answer)?.detail ?? "\(head.status)")
             }
             silence.cancel()
