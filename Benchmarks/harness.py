@@ -166,6 +166,17 @@ def resident(pid):
     return 0
 
 
+def is_compacting(pid: int) -> bool:
+    """Whether RocksDB's compaction thread is running or waiting for the disk. Unlike a metric, this works for every release."""
+    for path in pathlib.Path(f"/proc/{pid}/task").glob("*/stat"):
+        try:
+            if re.search(r"\(rocksdb:low\) [RD]", path.read_text()):
+                return True
+        except OSError:
+            pass  # The thread has ended.
+    return False
+
+
 def disk(folder):
     """The files' sizes, in MB."""
     return round(sum(entry.stat().st_size for entry in pathlib.Path(folder).rglob("*") if entry.is_file()) / 1e6)
@@ -288,13 +299,13 @@ class E164(Cluster):
         return self.send("allocate.lua", self.api[0], connections, batch, seconds, reads, known, self.key)
 
     def has_backlog(self) -> bool:
-        """Whether any node has yet to read part of a peer's log, or to write part of its index."""
+        """Whether any node has yet to read part of a peer's log or to write part of its index, or is compacting."""
         for url in self.api:
             request = urllib.request.Request(url + "/metrics", headers={"Authorization": f"Bearer {self.key}"})
             with urllib.request.urlopen(request, timeout=30) as answer:
                 if re.search(rb"(?m)^e164_(index_backlog_changes|peer_lag_entries)\S* [1-9]", answer.read()):
                     return True
-        return False
+        return any(is_compacting(process.pid) for process in self.processes)
 
     def workloads(self, seconds):
         """The rows that goals are set for, each with the nodes' work for one number or read, in us. For a cluster's first runs."""
