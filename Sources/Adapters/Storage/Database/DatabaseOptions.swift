@@ -13,6 +13,10 @@ struct DatabaseOptions: ~Copyable {
     /// The options for the `index` column family, which receives several rows for each record, in sorted order.
     let index: OpaquePointer
 
+    /// How many new files of the index start a compaction. Every search reads each of these files, so there are usually
+    /// few. But they overlap the whole first level, and compacting 16 at a time rewrites it a quarter as often.
+    static let indexFiles = (usual: 4, underLoad: 16)
+
     /// Builds the options. If `creating` is true, a new database is created. If `creating` is false, a missing database
     /// or column family is an error.
     ///
@@ -48,6 +52,10 @@ struct DatabaseOptions: ~Copyable {
         )
         let register = try DatabaseOptions.copy(general, with: [Self.filesOfOneKind, Self.sortedInserts])
         let index = try DatabaseOptions.copy(general, with: [Self.sortedInserts])
+        rocksdb_options_set_level0_file_num_compaction_trigger(index, Int32(Self.indexFiles.usual))
+        // Leave room for the files that arrive during a compaction.
+        rocksdb_options_set_level0_slowdown_writes_trigger(index, Int32(2 * Self.indexFiles.underLoad))
+        rocksdb_options_set_level0_stop_writes_trigger(index, Int32(3 * Self.indexFiles.underLoad))
         // Only the `register` column family needs a Bloom filter. Allocating a number for the first time looks up a
         // register that does not exist, and the filter avoids a disk read for that lookup. Reads of `meta` and `feed`
         // hit existing rows, and `history` and `index` are scanned.

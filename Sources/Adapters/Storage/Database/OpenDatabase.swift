@@ -249,17 +249,20 @@ final class OpenDatabase: @unchecked Sendable {
         ColumnFamily.allCases.reduce(0) { $0 + property("rocksdb.total-sst-files-size", of: $1) }
     }
 
-    /// Pauses or resumes compactions. Changing this setting makes RocksDB write a small file. Failures are ignored, and
-    /// the setting is applied again at the next start.
     func pauseCompactions(_ isPaused: Bool) {
-        for family in families {
-            "disable_auto_compactions".withCString { name in
-                (isPaused ? "true" : "false").withCString { value in
-                    var (name, value): (UnsafePointer<CChar>?, UnsafePointer<CChar>?) = (name, value)
-                    try? DatabaseError.checked { message in
-                        rocksdb_set_options_cf(database, family, 1, &name, &value, message)
-                    }
-                }
+        for family in ColumnFamily.allCases { set("disable_auto_compactions", to: "\(isPaused)", of: family) }
+    }
+
+    /// Sets how many new files of the index start a compaction.
+    func compactIndex(atFiles count: Int) {
+        set("level0_file_num_compaction_trigger", to: "\(count)", of: .index)
+    }
+
+    /// Changes a setting until the database is closed. RocksDB then writes a small file. Failures are ignored.
+    private func set(_ name: String, to value: String, of family: ColumnFamily) {
+        name.withCString { name in
+            value.withCString { value in
+                try? DatabaseError.checked { rocksdb_set_options_cf(database, handle(family), 1, [name], [value], $0) }
             }
         }
     }

@@ -30,8 +30,9 @@ final class IndexBacklog: Sendable {
 
     /// The number of changes that are sorted at a time. A search may have to sort about as many.
     private static let run = 256
-    /// The backlog is also written when fewer than `run` changes arrive in this time.
-    private static let quiet = DispatchTimeInterval.milliseconds(250)
+    /// The backlog is also written when fewer than `run` changes arrive in this time, which is longer than the pauses
+    /// between bulk orders.
+    private static let quiet = DispatchTimeInterval.milliseconds(500)
 
     let rows: DeferredRows
     private let database: Database
@@ -42,6 +43,8 @@ final class IndexBacklog: Sendable {
     private let incoming = Mutex(Incoming())
     /// Take this lock before `incoming`, never after it.
     private let sorted = Mutex(Sorted())
+    /// Whether a whole batch has been written since the last quiet moment.
+    private let isUnderLoad = Atomic(false)
     /// Sorting has its own queue, so that it continues while a batch is written.
     private let sorter = DispatchQueue(label: "space.e164.index-sorter")
     private let writer = DispatchQueue(label: "space.e164.index")
@@ -86,7 +89,7 @@ final class IndexBacklog: Sendable {
         }
         if mustWatch { watch() }
         if mustSort { sorter.async { self.sortInBackground() } }
-        if count >= 2 * batch { writer.sync { write(if: self.count >= 2 * batch) } }
+        if count >= 2 * batch { writer.sync { writeBatch(if: self.count >= 2 * batch) } }
     }
 
     /// Returns the sorted runs of all changes, oldest first. Call this method before reading the database, because a
@@ -118,13 +121,23 @@ final class IndexBacklog: Sendable {
     private func watch() {
         writer.asyncAfter(deadline: .now() + Self.quiet) { [weak self] in
             guard let self else { return }
-            write(if: incoming.withLock { $0.recent ?? 0 < Self.run })
+            let isQuiet = incoming.withLock { $0.recent ?? 0 < Self.run && !$0.isClosed } && !space.isNearlyFull
+            if isQuiet {
+                paceCompaction(isUnderLoad: false)
+                write()
+            }
             let isWatching = incoming.withLock { incoming in
-                incoming.recent = incoming.count == 0 || incoming.isClosed ? nil : 0
+                incoming.recent = isQuiet && incoming.count == 0 || incoming.isClosed ? nil : 0
                 return incoming.recent != nil
             }
             if isWatching { watch() }
         }
+    }
+
+    private func paceCompaction(isUnderLoad: Bool) {
+        guard self.isUnderLoad.exchange(isUnderLoad, ordering: .relaxed) != isUnderLoad else { return }
+        let files = DatabaseOptions.indexFiles
+        database.open.compactIndex(atFiles: isUnderLoad ? files.underLoad : files.usual)
     }
 
     private func sortInBackground() {
@@ -133,7 +146,7 @@ final class IndexBacklog: Sendable {
             sort(into: &sorted)
             return sorted.count >= batch
         }
-        if isFull { writer.async { self.write(if: self.sorted.withLock { $0.count >= self.batch }) } }
+        if isFull { writer.async { self.writeBatch(if: self.sorted.withLock { $0.count >= self.batch }) } }
     }
 
     private func sort(into sorted: inout Sorted) {
@@ -152,9 +165,11 @@ final class IndexBacklog: Sendable {
         if run.count > 0 { sorted.runs.append(run) }
     }
 
-    /// A failed write would disable the store, and a node with a full disk adds almost nothing to the backlog.
-    private func write(if isDue: Bool) {
-        if isDue, !space.isNearlyFull { write() }
+    private func writeBatch(if isFull: Bool) {
+        // A failed write would disable the store, and a node with a full disk adds almost nothing to the backlog.
+        guard isFull, !space.isNearlyFull, !incoming.withLock({ $0.isClosed }) else { return }
+        paceCompaction(isUnderLoad: true)
+        write()
     }
 
     /// Writes all changes. Call this method only on `writer`.
