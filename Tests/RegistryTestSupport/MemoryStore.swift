@@ -18,11 +18,17 @@ public struct MemoryStore: Sendable {
         lastPosition += 1
         positions[key] = lastPosition
         if base == nil { keys.insert(Array(key.text.utf8)) }
-        let old = base.map { RegistryIndex.rows(of: key, $0) + WordIndex.rows(of: key, $0) } ?? []
-        let rows = history.last.map { RegistryIndex.rows(of: key, $0) + WordIndex.rows(of: key, $0) } ?? []
+        let (old, rows) = (Self.rows(of: key, base), Self.rows(of: key, history.last))
         let obsolete = old.filter { !rows.contains($0) }
         for row in obsolete { index.remove(row) }
         for row in rows + RegistryIndex.lastingRows(of: obsolete) { index.insert(row) }
+    }
+
+    private static func rows(of key: RegisterKey, _ version: Version?) -> [[UInt8]] {
+        guard let version else { return [] }
+        var rows = RegistryIndex.rows(of: key, version)
+        WordIndex.forEachRow(of: key, version) { rows.append($0) }
+        return rows
     }
 }
 

@@ -23,17 +23,24 @@ struct SearchWordTests {
         return entry.record
     }
 
-    private func rows(of record: NumberRecord, _ rows: (RegisterKey, Version) -> [[UInt8]] = WordIndex.rows) -> [String]
-    {
-        let version = Version(number: 1, base: .none, content: RecordCodec.encode(record), hash: .none)
-        return rows(RegisterKeys.key(record.number), version).map { String(decoding: $0, as: UTF8.self) }
+    private func version(of record: NumberRecord) -> Version {
+        Version(number: 1, base: .none, content: RecordCodec.encode(record), hash: .none)
+    }
+
+    private func rows(of record: NumberRecord) -> [String] {
+        var rows: [String] = []
+        WordIndex.forEachRow(of: RegisterKeys.key(record.number), version(of: record)) {
+            rows.append(String(decoding: $0, as: UTF8.self))
+        }
+        return rows
     }
 
     @Test("A number has one row for its carrier and one for each distinct word, except the country")
     func typical() async throws {
         let words = ["10025", "JANE", "NEW", "NY", "VIP", "YORK"]
         let record = try await allocated()
-        #expect(rows(of: record, RegistryIndex.rows) == ["h910412122200123.am"])
+        let others = RegistryIndex.rows(of: RegisterKeys.key(record.number), version(of: record))
+        #expect(others == [Array("h910412122200123.am".utf8)])
         #expect(rows(of: record) == words.map { "w9104\($0).12122200123" })
     }
 

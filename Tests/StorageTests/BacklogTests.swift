@@ -15,7 +15,7 @@ struct BacklogTests {
         init(seed: UInt64) { random = SplitMix64(seed: seed) }
 
         var expected: [[UInt8]] {
-            rows.flatMap { IndexRules.wordRows($0, $1.accepted.version) }.sorted { $0.lexicographicallyPrecedes($1) }
+            rows.map { IndexRules.wordRow($0, $1.accepted.version) }.sorted { $0.lexicographicallyPrecedes($1) }
         }
 
         mutating func word() -> [UInt8] { Array("A-LONG-COMMON-HEAD".prefix(Int(random.next() % 19)).utf8) }
@@ -62,6 +62,21 @@ struct BacklogTests {
         driver.close()
         let earlier = try StoreDriver(in: directory)
         #expect(earlier.store.indexScan(prefix: [], limit: 1_000) == changes.expected)
+    }
+
+    @Test("The files that collect under load are compacted when the writes stop")
+    func compactsWhenQuiet() async throws {
+        let directory = try TemporaryDirectory()
+        let driver = try Self.open(directory.path + "/store", batch: 100)
+        var changes = Changes(seed: 1)
+        // Each write fills the backlog, and so makes one file.
+        for _ in 0..<10 { driver.write((0..<200).flatMap { _ in changes.next() }) }
+        let deadline = ContinuousClock.now + .seconds(30)
+        while try TemporaryDirectory.files(in: driver.store.path + "/rocksdb", suffix: ".sst").count > 4 {
+            try #require(ContinuousClock.now < deadline)
+            try await Task.sleep(for: .milliseconds(20))
+        }
+        #expect(driver.store.deferredRows == changes.expected)
     }
 
     @Test("A killed process loses no row", arguments: [(8, 100), (64, 250), (1_000, 250)])

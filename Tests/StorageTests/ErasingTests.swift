@@ -39,7 +39,7 @@ struct ErasingTests {
         let erased = Version(number: 1, base: first.base, content: [0], hash: first.hash)
         #expect(store.rewriteHistory(of: key, through: 1) { _ in erased })
         #expect(store.purgeFiles(of: [key], includingIndex: true) && store.markPurged([(key, 2)]))
-        #expect(store.indexBacklog == 0 && store.deferredRows == IndexRules.wordRows(key, row.accepted.version))
+        #expect(store.indexBacklog == 0 && store.deferredRows == [IndexRules.wordRow(key, row.accepted.version)])
         driver.close()
         #expect(try filesWithSecret(store) == [])
     }

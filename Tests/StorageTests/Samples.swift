@@ -28,12 +28,11 @@ func chosenAtOnce(_ key: RegisterKey, _ row: StoredRegister) -> [StoreWrite] {
 extension IndexRules {
     /// Gives a version one deferred row: "w", its content, a period and the key.
     static let deferringContent = IndexRules(
-        deferred: DeferredRows(prefix: Array("w".utf8), wordRows)
+        deferred: DeferredRows(prefix: Array("w".utf8)) { key, version, body in body(wordRow(key, version)) }
     ) { _, _ in [] }
 
-    @Sendable
-    static func wordRows(_ key: RegisterKey, _ version: Version) -> [[UInt8]] {
-        [Array("w".utf8) + version.content + ".\(key)".utf8]
+    static func wordRow(_ key: RegisterKey, _ version: Version) -> [UInt8] {
+        Array("w".utf8) + version.content + ".\(key)".utf8
     }
 }
 

@@ -13,6 +13,8 @@ public enum RegistryIndex {
     private static let stop = UInt8(ascii: ".")
     /// The separator after a reference, which never contains a newline.
     private static let lineEnd = UInt8(ascii: "\n")
+    /// Where the word begins in a row of `WordIndex`, after the prefix and the OCN.
+    static let wordStart = 5
 
     /// Returns the index rows for a version, except those of `WordIndex`. This is a pure function.
     @Sendable
@@ -134,7 +136,7 @@ public enum RegistryIndex {
     /// result is a complete index row.
     static func words(of ocn: OCN, _ word: [UInt8], digits: String) -> [UInt8] {
         var digits = digits
-        var row = row(.numberByWord, ocn, "", spare: word.count + 1 + digits.utf8.count)
+        var row = row(.numberByWord, ocn, "", spare: SearchWords.maximumLength + 1 + digits.utf8.count)
         row += word
         row.append(stop)
         digits.withUTF8 { row.append(contentsOf: $0) }
@@ -225,8 +227,8 @@ public enum RegistryIndex {
         case .numberByState:
             return row.count > 2 ? NumberRow(digits: row[2...], state: row[1]) : nil
         case .numberByWord:
-            guard row.count > 6, let end = row.lastIndex(of: stop), end > 5 else { return nil }
-            return NumberRow(digits: row[(end + 1)...], word: row[5..<end])
+            guard let end = row.lastIndex(of: stop), end > wordStart else { return nil }
+            return NumberRow(digits: row[(end + 1)...], word: row[wordStart..<end])
         case .numberByReference:
             return row.lastIndex(of: lineEnd).flatMap { NumberRow(digits: row[($0 + 1)...]) }
         case .numberByCustomer:

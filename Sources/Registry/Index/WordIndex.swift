@@ -10,16 +10,22 @@ public enum WordIndex {
     /// earlier releases wrote for it are never read, and only an erasure deletes them.
     private static let country = Array("USA".utf8)
 
-    /// Returns the rows for a version. This is a pure function.
+    /// Calls `body` with each row of a version. This is a pure function.
     @Sendable
-    public static func rows(of key: RegisterKey, _ version: Version) -> [[UInt8]] {
+    public static func forEachRow(of key: RegisterKey, _ version: Version, _ body: ([UInt8]) -> Void) {
         guard RegisterKeys.kind(of: key) == .number, let record = RegistryIndex.listing(version.content),
             record.state != .available, let ocn = record.ocn
-        else { return [] }
+        else { return }
         let words = SearchWords.words(of: record)
-        guard !words.isEmpty else { return [] }
-        let digits = record.number.digits
-        return words.compactMap { $0 == country ? nil : RegistryIndex.words(of: ocn, $0, digits: digits) }
+        guard !words.isEmpty else { return }
+        // The rows differ only in their word, so they share one buffer.
+        var row = RegistryIndex.words(of: ocn, [], digits: record.number.digits)
+        var place = RegistryIndex.wordStart..<RegistryIndex.wordStart
+        for word in words where word != country {
+            row.replaceSubrange(place, with: word)
+            place = place.lowerBound..<place.lowerBound + word.count
+            body(row)
+        }
     }
 
     /// Whether every word that begins with these bytes has a row.

@@ -7,12 +7,18 @@ public import Replication
 public struct DeferredRows: Sendable {
     /// The first bytes of all deferred rows, and of no others.
     let prefix: [UInt8]
-    /// Returns a version's rows. It must be a pure function.
-    let rows: @Sendable (RegisterKey, Version) -> [[UInt8]]
+    /// Passes on each of a version's rows. It must be a pure function.
+    private let forEachRow: @Sendable (RegisterKey, Version, ([UInt8]) -> Void) -> Void
 
-    public init(prefix: [UInt8], _ rows: @escaping @Sendable (RegisterKey, Version) -> [[UInt8]]) {
+    public init(prefix: [UInt8], _ forEachRow: @escaping @Sendable (RegisterKey, Version, ([UInt8]) -> Void) -> Void) {
         self.prefix = prefix
-        self.rows = rows
+        self.forEachRow = forEachRow
+    }
+
+    func rows(_ key: RegisterKey, _ version: Version) -> [[UInt8]] {
+        var rows: [[UInt8]] = []
+        forEachRow(key, version) { rows.append($0) }
+        return rows
     }
 
     /// Returns the changes that these writes make to the deferred rows.
@@ -21,7 +27,7 @@ public struct DeferredRows: Sendable {
         for write in writes {
             switch write {
             case .accept(let key, let row, _, _):
-                for row in rows(key, row.accepted.version) { changes.put(row) }
+                forEachRow(key, row.accepted.version) { changes.put($0) }
             case .chosen(let key, let row, let previous?):
                 let old = rows(key, previous)
                 let kept = old.isEmpty ? [] : rows(key, row.accepted.version)
