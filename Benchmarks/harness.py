@@ -229,12 +229,15 @@ class Cluster:
     def run_to_end(self, connections: int, batch: int, seconds: int, reads: int = 0, known: int = 0) -> dict:
         """Like `run`, but the rate also counts the time that the nodes then need for the work that they deferred."""
         result = self.run(connections, batch, seconds, reads, known)
-        ended = time.monotonic()
-        while self.has_backlog():
-            if time.monotonic() > ended + 600:
+        ended = last_busy = time.monotonic()
+        # A node may pause for a second before it starts to compact.
+        while time.monotonic() < last_busy + 1.2:
+            if self.has_backlog():
+                last_busy = time.monotonic()
+            if last_busy > ended + 600:
                 sys.exit("WRONG: the nodes did not catch up")
             time.sleep(0.05)
-        tail = time.monotonic() - ended
+        tail = last_busy - ended
         return {**result, "perSecond": round(result["perSecond"] * seconds / (seconds + tail)), "tailSeconds": tail}
 
     def has_backlog(self) -> bool:
