@@ -64,15 +64,21 @@ struct BacklogTests {
         #expect(earlier.store.indexScan(prefix: [], limit: 1_000) == changes.expected)
     }
 
-    @Test("The files that collect under load are compacted when the writes stop")
+    @Test("Index files collect under load, and are compacted when the writes stop")
     func compactsWhenQuiet() async throws {
         let directory = try TemporaryDirectory()
         let driver = try Self.open(directory.path + "/store", batch: 100)
         var changes = Changes(seed: 1)
         // Each write fills the backlog, and so makes one file.
         for _ in 0..<10 { driver.write((0..<200).flatMap { _ in changes.next() }) }
+        // RocksDB keeps its last two options files, so one has the higher limit even if that has just ended.
+        let database = driver.store.path + "/rocksdb"
+        let options = try TemporaryDirectory.files(in: database, suffix: "").filter { $0.contains("/OPTIONS-") }
+        let texts = options.compactMap { try? TemporaryDirectory.bytes(of: $0) }
+        #expect(texts.contains { String(decoding: $0, as: UTF8.self).contains("compaction_trigger=16") })
+        // At rest, `meta` has one file, and the index has one compacted file and up to three in level 0.
         let deadline = ContinuousClock.now + .seconds(30)
-        while try TemporaryDirectory.files(in: driver.store.path + "/rocksdb", suffix: ".sst").count > 4 {
+        while try TemporaryDirectory.files(in: database, suffix: ".sst").count > 5 {
             try #require(ContinuousClock.now < deadline)
             try await Task.sleep(for: .milliseconds(20))
         }

@@ -7,7 +7,7 @@ import Storage
 
 extension NodeService {
     /// Opens the store. A newly added node gets the files of the first voter that offers them, which is much faster
-    /// than adopting each record. If none does, the store stays empty, and catches up from the peers' replication logs.
+    /// than adopting each record. If none does, the node catches up from the peers' replication logs.
     func openOrCopyStore() async throws -> Store {
         let membership = try configuration.membership()
         var store = try openOwnStore()

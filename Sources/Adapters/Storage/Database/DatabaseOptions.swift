@@ -13,8 +13,8 @@ struct DatabaseOptions: ~Copyable {
     /// The options for the `index` column family, which receives several rows for each record, in sorted order.
     let index: OpaquePointer
 
-    /// How many new files of the index start a compaction. Every search reads each of these files, so there are usually
-    /// few. But they overlap the whole first level, and compacting 16 at a time rewrites it a quarter as often.
+    /// How many level-0 files of the index start a compaction, unless they reach the first level's size sooner. Fewer
+    /// files make searches faster. More files save work, because each compaction rewrites the whole first level.
     static let indexFiles = (usual: 4, underLoad: 16)
 
     /// Builds the options. If `creating` is true, a new database is created. If `creating` is false, a missing database

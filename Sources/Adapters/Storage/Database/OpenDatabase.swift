@@ -253,12 +253,13 @@ final class OpenDatabase: @unchecked Sendable {
         for family in ColumnFamily.allCases { set("disable_auto_compactions", to: "\(isPaused)", of: family) }
     }
 
-    /// Sets how many new files of the index start a compaction.
+    /// Sets how many level-0 files of the index start a compaction.
     func compactIndex(atFiles count: Int) {
         set("level0_file_num_compaction_trigger", to: "\(count)", of: .index)
     }
 
-    /// Changes a setting until the database is closed. RocksDB then writes a small file. Failures are ignored.
+    /// Changes a setting until the database is closed. Writes wait while RocksDB syncs its options file and manifest.
+    /// Failures are ignored.
     private func set(_ name: String, to value: String, of family: ColumnFamily) {
         name.withCString { name in
             value.withCString { value in

@@ -7,7 +7,7 @@ public import Replication
 public struct DeferredRows: Sendable {
     /// The first bytes of all deferred rows, and of no others.
     let prefix: [UInt8]
-    /// Passes on each of a version's rows. It must be a pure function.
+    /// Calls the closure with each row of a version. It must be a pure function.
     private let forEachRow: @Sendable (RegisterKey, Version, ([UInt8]) -> Void) -> Void
 
     public init(prefix: [UInt8], _ forEachRow: @escaping @Sendable (RegisterKey, Version, ([UInt8]) -> Void) -> Void) {

@@ -127,7 +127,9 @@ final class IndexBacklog: Sendable {
                 write()
             }
             let isWatching = incoming.withLock { incoming in
-                incoming.recent = isQuiet && incoming.count == 0 || incoming.isClosed ? nil : 0
+                // An empty backlog is not enough, because only a quiet moment restores the usual compaction.
+                let isDone = isQuiet && incoming.count == 0
+                incoming.recent = isDone || incoming.isClosed ? nil : 0
                 return incoming.recent != nil
             }
             if isWatching { watch() }
