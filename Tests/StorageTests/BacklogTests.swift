@@ -76,9 +76,9 @@ struct BacklogTests {
         let options = try TemporaryDirectory.files(in: database, suffix: "").filter { $0.contains("/OPTIONS-") }
         let texts = options.compactMap { try? TemporaryDirectory.bytes(of: $0) }
         #expect(texts.contains { String(decoding: $0, as: UTF8.self).contains("compaction_trigger=16") })
-        // At rest, `meta` has one file, and the index has one compacted file and up to three in level 0.
+        // At rest, `meta` has one file, and the index has one compacted file and at most one in level 0.
         let deadline = ContinuousClock.now + .seconds(30)
-        while try TemporaryDirectory.files(in: database, suffix: ".sst").count > 5 {
+        while try TemporaryDirectory.files(in: database, suffix: ".sst").count > 3 {
             try #require(ContinuousClock.now < deadline)
             try await Task.sleep(for: .milliseconds(20))
         }

@@ -15,7 +15,7 @@ struct DatabaseOptions: ~Copyable {
 
     /// How many level-0 files of the index start a compaction, unless they reach the first level's size sooner. Fewer
     /// files make searches faster. More files save work, because each compaction rewrites the whole first level.
-    static let indexFiles = (usual: 4, underLoad: 16)
+    static let indexFiles = (usual: 2, underLoad: 16)
 
     /// Builds the options. If `creating` is true, a new database is created. If `creating` is false, a missing database
     /// or column family is an error.
