@@ -321,7 +321,7 @@ let program: [Target] = [
             nioHTTP1, asyncHTTPClient,
         ]
     ),
-    module("CPublishedTables", in: "Program", exclude: ["area-codes.csv", "ocns.csv"]),
+    module("CPublishedTables", in: "Program", exclude: ["area-codes.csv", "ocns.csv", "plans"]),
     // Independent of the registry and node: it compiles in parallel with them and is not rebuilt with them.
     module(
         "Commands",
@@ -329,7 +329,7 @@ let program: [Target] = [
         [
             "RegistryContract",
             "RegistryClient", "Formats", "Numbering", "NumberingLists", "NumberCertificates", argumentParser, yams,
-            "CPublishedTables", "Workbooks", crypto, hummingbird, logging,
+            "CPublishedTables", "PhoneNumbers", "Workbooks", crypto, hummingbird, logging,
         ]
     ),
     module(

@@ -20,6 +20,7 @@ public final class Registry: Sendable {
     public let portQueue: PortQueue
     public let ocns: OCNs
     public let certificates: Certificates
+    public let countries: Countries
     public let areaCodes: AreaCodes
     public let blocks: Blocks
     public let blockRequests: BlockRequests
@@ -138,6 +139,7 @@ public final class Registry: Sendable {
         mergers = Mergers(records: records, erasures: erasures, scheduler: scheduler)
         deactivations = Deactivations(records: records, mergers: mergers, scheduler: scheduler)
         ocns = OCNs(records: records, deactivations: deactivations)
+        countries = Countries(records: records)
         areaCodes = AreaCodes(records: records, deactivations: deactivations)
         blocks = Blocks(records: records, deactivations: deactivations)
         blockRequests = BlockRequests(records: records, blocks: blocks, messenger: messenger)
@@ -213,6 +215,7 @@ public final class Registry: Sendable {
         let blockHolders = blockHolders
         registers.observe(kinds: [RegisterKind.block.rawValue]) { [weak deactivations] key, accepted in
             guard let block = try? RecordCodec.decodeBlockListing(accepted.version.content) else { return }
+            tables.foreignBlocks.note(block, version: accepted.version.number)
             if block.isChanging { deactivations?.note(key) }
             blockHolders.note(block, version: accepted.version.number)
         }
@@ -223,9 +226,9 @@ public final class Registry: Sendable {
     }
 
     private func loadTables() async {
-        for kind in ReferenceData.kinds.sorted() {
-            let start = kind == RegisterKind.session.rawValue ? oldestSession : nil
-            for await page in records.registers.pages(prefix: String(kind), after: start) {
+        for prefix in ReferenceData.kinds.sorted().map(String.init) + ForeignBlocks.keyPrefixes {
+            let start = prefix == RegisterKeys.prefix(.session) ? oldestSession : nil
+            for await page in records.registers.pages(prefix: prefix, after: start) {
                 for entry in page {
                     records.tables.note(entry.key, entry.accepted.version)
                     records.newerData.check(entry.key, entry.accepted.version)

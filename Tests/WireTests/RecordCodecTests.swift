@@ -174,6 +174,36 @@ struct RecordCodecTests {
         #expect((try? RecordCodec.decodePolicy(RecordCodec.encode(record, over: spoilt))) == record)
     }
 
+    @Test(
+        "Plans and the fields for other countries round-trip and match the proto encoding",
+        arguments: 0..<20 as Range<UInt64>
+    )
+    func countries(seed: UInt64) throws {
+        var maker = Maker(seed: seed)
+        var (block, carrier, request) = (maker.blockRecord(), maker.ocnRecord(), maker.blockRequestRecord())
+        let country = CountryRecord(plan: .northAmerica, provenance: block.provenance, requests: block.requests)
+        block.prefix = try #require(BlockPrefix("529999483312-529999484983"))
+        block.availability = maker.element(BlockAvailability.allCases)
+        carrier.listedAs = ["FR:EXMP", "GB:Example Ltd"]
+        request.area = try #require(AreaCode("39-06"))
+        let bytes = [
+            RecordCodec.encode(country), RecordCodec.encode(block), RecordCodec.encode(carrier),
+            RecordCodec.encode(request),
+        ]
+        #expect(try RecordCodec.decodeCountry(rewrittenByTwin(WireCountry.self, bytes[0])) == country)
+        #expect(try RecordCodec.decodeBlock(rewrittenByTwin(WireBlock.self, bytes[1])) == block)
+        #expect(try RecordCodec.decodeBlockListing(bytes[1]) == BlockListing(block))
+        #expect(try RecordCodec.decodeOCN(rewrittenByTwin(WireOCN.self, bytes[2])) == carrier)
+        #expect(try RecordCodec.decodeBlockRequest(rewrittenByTwin(WireBlockRequest.self, bytes[3])) == request)
+        #expect(
+            RecordCodec.encode(block, over: bytes[1]) == bytes[1]
+                && RecordCodec.encode(carrier, over: bytes[2]) == bytes[2]
+        )
+        let spoilt = spoil(bytes[0], using: &maker.random)
+        guard let record = try? RecordCodec.decodeCountry(spoilt) else { return }
+        #expect((try? RecordCodec.decodeCountry(RecordCodec.encode(record, over: spoilt))) == record)
+    }
+
     @Test("Nodes round-trip and match the proto encoding", arguments: 0..<100 as Range<UInt64>)
     func nodes(seed: UInt64) throws {
         var maker = Maker(seed: seed)

@@ -4,12 +4,12 @@ public import Numbering
 /// Formats numbers for display. Each call takes about 15 µs, so use the formatter for pages and command output, not for
 /// bulk data.
 ///
-/// `PhoneNumberParser` parses every format that this type produces back to the original number.
+/// A node reads every format that this type produces as the original number.
 public enum PhoneNumberFormatter {
-    /// Formats a number as dialed in North America: "(212) 555-0123". Numbers outside +1 keep their country code,
-    /// because their national format could be mistaken for a North American number.
-    public static func national(_ number: TelephoneNumber) -> String {
-        format(number, number.hasCountryCodeOne ? cphone_format_national : cphone_format_international)
+    /// Formats a number as dialed in the country with the code `home`: "(212) 555-0123" or "020 7946 0958". Other
+    /// countries' numbers keep their country code, because their national format could be mistaken for a home number.
+    public static func national(_ number: TelephoneNumber, home: UInt16? = 1) -> String {
+        format(number, number.callingCode == home ? cphone_format_national : cphone_format_international)
     }
 
     /// Formats a number in international notation (ITU-T E.123): "+1 212-555-0123", "+44 20 7946 0958".

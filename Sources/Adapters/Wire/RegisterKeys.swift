@@ -18,12 +18,15 @@ public enum RegisterKind: Character, CaseIterable, Sendable {
     case blockRequest = "r"
     case identityProvider = "i"
     case policy = "p"
+    case country = "g"
 }
 
 /// Converts between a record's own key and its register key. No other code knows the format of register keys.
 ///
 ///     n12125550123        number: its digits
 ///     b1212555-1          block: a thousands-block, or b1212555, an entire CO code
+///     b4420...-4420...    block outside +1: its first and last number
+///     g44                 numbering plan: its country code
 ///     a1-212              area code: country code, a hyphen (codes differ in length), area code
 ///     o9104               OCN
 ///     kab12cdef           API key: its public ID
@@ -99,6 +102,8 @@ public enum RegisterKeys {
 
     public static func key(identityProviderOf ocn: OCN) -> RegisterKey { RegisterKey("i\(ocn)") }
 
+    public static func key(country code: UInt16) -> RegisterKey { RegisterKey("g\(code)") }
+
     public static let policy = RegisterKey("policy")
 
     public static func key(node: NodeID) -> RegisterKey { RegisterKey("v\(node.rawValue)") }
@@ -130,6 +135,11 @@ public enum RegisterKeys {
     /// Returns the area code in a register key, or `nil` for any other kind of key.
     public static func areaCode(_ key: RegisterKey) -> AreaCode? {
         read(key, .areaCode, AreaCode.init(_:), RegisterKeys.key)
+    }
+
+    /// Returns the country code in the register key of a numbering plan, or `nil` for any other kind of key.
+    public static func country(_ key: RegisterKey) -> UInt16? {
+        read(key, .country, { UInt16($0) }, { RegisterKeys.key(country: $0) })
     }
 
     /// Returns the OCN in a register key, or `nil` for any other kind of key.
@@ -189,7 +199,7 @@ public enum RegisterKeys {
     /// The key prefix of all numbers that start with these digits, country code first.
     public static func numberPrefix(_ digits: some StringProtocol) -> String { "n" + digits }
 
-    /// The key prefix of all blocks whose CO code starts with these digits, country code first.
+    /// The key prefix of all blocks whose first number starts with these digits, country code first.
     public static func blockPrefix(_ digits: some StringProtocol) -> String { "b" + digits }
 
     /// The key prefix of all area codes in a country.

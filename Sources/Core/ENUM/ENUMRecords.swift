@@ -48,7 +48,12 @@ public enum ENUMRecords {
             rule.put(text: "tel:+")
             rule.put(route.number)
             rule.put(text: ";npdi")
-            if let lrn = route.lrn {
+            if let prefix = route.routingPrefix {
+                rule.put(text: ";rn=")
+                for byte in prefix.text.utf8 { rule.put(byte) }
+                rule.put(text: ";rn-context=")
+                for byte in prefix.context.utf8 { rule.put(byte) }
+            } else if let lrn = route.lrn {
                 rule.put(text: ";rn=+")
                 rule.put(lrn)
             }

@@ -20,6 +20,11 @@ public struct ColumnMapping: Hashable, Sendable {
     /// Whether the column of the numbers was guessed, and not chosen by the user.
     private(set) var isNumberGuessed = false
 
+    /// The plan of the country that the file is from, if that is not under +1.
+    public var plan: NumberingPlan?
+    /// The plans of the other country codes that a regulator's list can cover.
+    public var otherPlans: [NumberingPlan] = []
+
     public init() {}
 
     /// Reads the numbers from the column at a position, starting at 1.
@@ -90,6 +95,7 @@ public struct ColumnMapping: Hashable, Sendable {
     /// A text that is equal for equal mappings, and empty if nothing is mapped.
     public var fingerprint: String {
         [columns, states, lineTypes].flatMap { $0.map { " \($0.key)=\($0.value)" }.sorted() }.joined()
+            + (plan.map { " +\($0.code)" } ?? "")
     }
 
     private static func sides(_ pair: String) -> (String, String)? {

@@ -49,14 +49,7 @@ public struct ColumnPlaces: Hashable, Sendable {
     }
 
     /// Normalizes a column name for matching by lowercasing it and keeping only letters and digits.
-    static func plainName(_ heading: String) -> String {
-        var name = ""
-        for scalar in WrittenCode.plain(heading).unicodeScalars
-        where scalar.properties.isAlphabetic || scalar.properties.numericType != nil {
-            name += scalar.properties.lowercaseMapping
-        }
-        return name
-    }
+    static func plainName(_ heading: String) -> String { heading.listKey }
 
     /// The names of the table's columns that the import ignores. The `reason` column is not reported, because this
     /// program adds that column when it writes out rejected rows.

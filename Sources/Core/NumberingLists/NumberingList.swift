@@ -27,6 +27,9 @@ public protocol NumberingList: Sendable {
     /// Locates the columns as the user mapped them. Only a `MappableList` takes the mapping into account.
     init(_ header: CSVHeader, mapping: ColumnMapping) throws(FieldError)
 
+    /// Returns the columns that a `TableReader` should expect.
+    static func vocabulary(_ mapping: ColumnMapping) -> TableVocabulary
+
     /// Examines the first records to resolve formats that are ambiguous in a single row, such as whether the month or
     /// the day comes first in dates.
     ///

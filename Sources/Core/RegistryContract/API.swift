@@ -14,6 +14,7 @@ public struct API: EndpointGroup {
     public let customers = CustomerEndpoints()
     public let blocks = BlockEndpoints()
     public let blockRequests = BlockRequestEndpoints()
+    public let countries = CountryEndpoints()
     public let areaCodes = AreaCodeEndpoints()
     public let carriers = CarrierEndpoints()
     public let mergers = MergerEndpoints()

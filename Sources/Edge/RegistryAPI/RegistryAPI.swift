@@ -105,6 +105,7 @@ public enum RegistryAPI {
             ContactController(registry: registry, configuration: configuration).routes,
             OutboxController(registry: registry, configuration: configuration).routes,
             PolicyController(registry: registry).routes,
+            CountryController(registry: registry).routes,
             OperationsController(registry: registry, configuration: configuration, metrics: metrics).routes,
         ]
         return Array(groups.joined())

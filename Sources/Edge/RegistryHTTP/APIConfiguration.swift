@@ -12,6 +12,10 @@ public typealias PhoneNumberParsing = @Sendable (String) throws -> TelephoneNumb
 public struct APIConfiguration: Sendable {
     /// Parses phone numbers in every format except the canonical +1 form, which this module parses itself.
     public var parseNumber: PhoneNumberParsing
+    /// Returns the numbering plans and the home country, which can change at any time.
+    package var numbering: @Sendable () -> NumberingPolicy = { NumberingPolicy() }
+    /// The country of an import, which takes the place of the home country.
+    private var country: NumberingPlan?
     /// Returns the cluster's current members. The status of each member comes from the registry instead.
     public var members: @Sendable () -> [ClusterMember]
     /// The monotonic clock that the replica uses. If `nil`, the API omits the time since each peer was last heard from.
@@ -65,12 +69,26 @@ public struct APIConfiguration: Sendable {
         }
     }
 
+    /// Returns this configuration, reading numbers by a registry's plans and home country.
+    package func following(_ registry: Registry) -> APIConfiguration {
+        var configuration = self
+        configuration.numbering = { [policy = registry.records.tables.policy] in policy.numbering }
+        return configuration
+    }
+
+    /// Returns this configuration, reading numbers without a country code in the given country, if there is one.
+    package func reading(in plan: NumberingPlan?) -> APIConfiguration {
+        var configuration = self
+        configuration.country = plan ?? country
+        return configuration
+    }
+
     package func number(_ text: String) throws(Problem) -> TelephoneNumber {
         if text.utf8.count == 12, text.utf8.starts(with: "+1".utf8), let number = TelephoneNumber(e164: text) {
             return number
         }
         do {
-            return try parseNumber(text)
+            return try numbering().number(text, country: country) ?? parseNumber(text)
         } catch {
             let value = FieldError(field: "number", value: text, rule: "").value
             let detail = Self.explanation(of: text, error)
@@ -83,7 +101,8 @@ public struct APIConfiguration: Sendable {
         do throws(Problem) {
             return try number(text)
         } catch {
-            guard let written = try? NumberText(text, allowsExtension: true) else { throw error }
+            guard let written = NumberText(anywhere: text, allowsExtension: true), NumberText(anywhere: text) == nil
+            else { throw error }
             return try number(written.plain)
         }
     }

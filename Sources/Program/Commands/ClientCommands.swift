@@ -14,7 +14,8 @@ package enum ClientCommands {
         CommandGroup(
             name: "Administration",
             subcommands: [
-                OCNCommand.self, MergerCommand.self, AreaCommand.self, AccountCommand.self, KeyCommand.self,
+                OCNCommand.self, MergerCommand.self, CountryCommand.self, AreaCommand.self, AccountCommand.self,
+                KeyCommand.self,
                 HookCommand.self,
                 MessageCommand.self, EraseCommand.self, PolicyCommand.self,
             ]

@@ -27,7 +27,7 @@ extension NodeService {
         _ certificate: APICertificate?,
         on threads: any EventLoopGroup
     ) throws -> any Service {
-        var api = apiConfiguration(replica) { await metrics.text + connections.metrics }
+        var api = apiConfiguration(replica) { await metrics.text + connections.metrics }.following(registry)
         api.streams = StreamSettings(connections: budget.clients)
         api.streamSlots = connections.streams
         api.certificates = { certificates.terms }
@@ -96,7 +96,7 @@ extension NodeService {
 
     private func webConfiguration(_ api: APIConfiguration, _ gate: ExperimentGate?) -> WebConfiguration {
         var web = WebConfiguration(api: api, isSecure: configuration.api.certificate != nil)
-        web.national = { PhoneNumberFormatter.national($0) }
+        web.national = { PhoneNumberFormatter.national($0, home: api.numbering().homePlan?.code) }
         web.international = { PhoneNumberFormatter.international($0) }
         web.placeName = { PlaceNames.place(of: $0) }
         web.registrar = configuration.registrar.flatMap { OCN($0) }

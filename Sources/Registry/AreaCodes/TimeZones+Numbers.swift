@@ -1,10 +1,14 @@
 import Numbering
 
 extension TimeZones {
-    /// The time zone of a number's area code.
+    /// The time zone of a number's area code, or else the one that its plan gives it.
     static func zone(of number: TelephoneNumber, in records: Records) -> CivilZone {
         let area = records.tables.areaCode(of: number)
-        return civilZone(area?.timeZone, place: area?.place, around: records.now)
+        return civilZone(
+            area?.timeZone ?? records.tables.policy.plan(of: number)?.timeZone(of: number),
+            place: area?.place,
+            around: records.now
+        )
     }
 
     /// Returns the time zone in which a port order's times are shown, which is the time zone of the order's first

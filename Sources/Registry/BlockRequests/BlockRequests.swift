@@ -5,12 +5,12 @@ import Wire
 
 /// The details of a carrier's block request.
 public struct BlockRequestDraft: Hashable, Sendable {
-    public var areaCode: UInt16
+    public var areaCode: AreaCode
     public var place: String?
     public var isWholeCode = false
     public var purpose: String
 
-    public init(areaCode: UInt16, purpose: String) {
+    public init(areaCode: AreaCode, purpose: String) {
         self.areaCode = areaCode
         self.purpose = purpose
     }
@@ -44,21 +44,37 @@ public final class BlockRequests: Sendable {
         // The count is local, so concurrent requests can exceed the limit, which only keeps the queue short.
         if await open(of: ocn).count(where: { $0.record.id != id }) >= Self.openLimit {
             let rule = "cannot be requested yet; this carrier already has \(Self.openLimit) open requests"
-            return .rejected(.field(FieldError(field: "areaCode", value: "\(draft.areaCode)", rule: rule)))
+            return .rejected(.field(FieldError(field: "areaCode", value: draft.areaCode.written, rule: rule)))
         }
-        let areaCode = AreaCode(nanp: draft.areaCode)
+        let areaCode = draft.areaCode
+        let isForeign = areaCode.countryCode != 1
+        guard await records.plan(code: areaCode.countryCode) != nil else {
+            return .rejected(.rule(.noPlan(areaCode.countryCode)))
+        }
+        if isForeign, draft.isWholeCode {
+            return .rejected(
+                .field(
+                    FieldError(
+                        field: "wholeCode",
+                        value: "",
+                        rule: "applies only under +1; state the size in the purpose"
+                    )
+                )
+            )
+        }
         let area = await records.areaCode(areaCode)
-        let ask = RequestBlock(
+        var ask = RequestBlock(
             context: records.context(request),
             id: id,
             ocn: ocn,
             ocnRecord: await records.ocn(ocn)?.record,
-            areaCode: draft.areaCode,
-            areaStatus: area?.record.status,
+            areaCode: areaCode.nanp ?? 0,
+            areaStatus: area?.record.status ?? (isForeign ? .open : nil),
             place: draft.place,
             isWholeCode: draft.isWholeCode,
             purpose: draft.purpose
         )
+        if isForeign { ask.foreignArea = areaCode }
         let answer = await records.run(RegisterKeys.key(id), ask.decide)
         if case .done(let entry, false) = answer { tellAdministrators(entry.record) }
         return answer
@@ -196,7 +212,7 @@ public final class BlockRequests: Sendable {
     private func tellAdministrators(_ record: BlockRequestRecord) {
         let event = NotificationEvent.blockRequested(
             carrier: records.tables.company(of: record.ocn) ?? "OCN \(record.ocn)",
-            areaCode: "\(record.areaCode)",
+            areaCode: record.area.written,
             purpose: record.purpose
         )
         for account in records.tables.accounts.map(\.record)
@@ -207,7 +223,7 @@ public final class BlockRequests: Sendable {
 
     /// Notifies the requester, or the carrier's contacts if the request came from an API key.
     private func tellCarrier(_ record: BlockRequestRecord, _ outcome: String) {
-        let event = NotificationEvent.blockRequestAnswered(areaCode: "\(record.areaCode)", outcome: outcome)
+        let event = NotificationEvent.blockRequestAnswered(areaCode: record.area.written, outcome: outcome)
         if let account = record.account {
             messenger.send(event, to: .mail(account, name: records.tables.account(account)?.record.name ?? ""))
             return

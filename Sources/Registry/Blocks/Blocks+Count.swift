@@ -4,7 +4,7 @@ import Wire
 extension Blocks {
     /// Counts the blocks that `list` returns for a query, on all pages together.
     public func count(_ query: BlockQuery) async -> ListTotal {
-        let digits = query.areaCode.map { "1\($0)" } ?? ""
+        let digits = query.digits
         guard let ocn = query.ocn else {
             // There is no index of all blocks, and records take longer to read than index rows.
             let limit = records.limits.pageSize * 2

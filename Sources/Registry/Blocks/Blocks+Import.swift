@@ -161,11 +161,7 @@ extension Blocks {
         var drafts: [OCN: OCNDraft] = [:]
         for row in rows where ocns.contains(row.ocn) && drafts[row.ocn] == nil {
             // Do not create a carrier for a row whose block will be rejected.
-            let facts = CodeFacts(
-                areaCode: blockPut(row.prefix, holder: nil, context: context).areaCode,
-                blockHolder: row.ocn
-            )
-            guard (try? policy.checkBlock(row.prefix, facts: facts)) != nil else { continue }
+            guard blockPut(row.prefix, holder: row.ocn, context: context).refusalToAnyHolder == nil else { continue }
             var draft = OCNDraft()
             draft.company = "OCN \(row.ocn)"
             draft.companyType = row.companyType

@@ -17,17 +17,23 @@ public struct BlockGrant: Sendable {
 public struct BlockQuery: Hashable, Sendable {
     /// The carrier that holds the blocks, or `nil` for all carriers.
     public var ocn: OCN?
-    /// Limits the list to this +1 area code.
-    public var areaCode: UInt16?
+    public var countryCode: UInt16?
+    public var areaCode: AreaCode?
     /// The last block of the previous page.
     public var after: BlockPrefix?
     public var limit: Int
 
-    public init(ocn: OCN? = nil, areaCode: UInt16? = nil, after: BlockPrefix? = nil, limit: Int) {
+    public init(ocn: OCN? = nil, areaCode: AreaCode? = nil, after: BlockPrefix? = nil, limit: Int) {
         self.ocn = ocn
         self.areaCode = areaCode
         self.after = after
         self.limit = limit
+    }
+
+    /// The digits that the blocks start with. A block can't be in an area code of another country, and none starts with 0.
+    var digits: String {
+        guard let areaCode else { return countryCode.map { "\($0)" } ?? "" }
+        return countryCode ?? areaCode.countryCode == areaCode.countryCode ? areaCode.prefix : "0"
     }
 }
 
@@ -55,7 +61,7 @@ public enum BlockChange: Hashable, Sendable {
     }
 }
 
-/// Manages thousands-blocks and CO codes and their holders.
+/// Manages blocks and their holders.
 public final class Blocks: Sendable {
     let records: Records
     let deactivations: Deactivations
@@ -123,7 +129,7 @@ public final class Blocks: Sendable {
 
     func blockPut(_ prefix: BlockPrefix, holder: OCN?, context: CommandContext) -> PutBlock {
         let area = records.tables.areaCode(of: prefix.numbers.lowerBound)
-        return PutBlock(
+        var put = PutBlock(
             context: context,
             prefix: prefix,
             holder: holder,
@@ -131,6 +137,9 @@ public final class Blocks: Sendable {
             areaCode: area.map { AreaCodeStanding(status: $0.status, kind: $0.kind) },
             policy: policy
         )
+        // A lagging node can miss an overlap. `BlockMap` then still gives each number one block.
+        put.overlapped = records.tables.foreignBlocks.overlapping(prefix)
+        return put
     }
 
     /// Returns the numbers in a block that are held by carriers other than `holder`.
@@ -141,10 +150,10 @@ public final class Blocks: Sendable {
     ) async -> (numbers: [TelephoneNumber], isTruncated: Bool) {
         let now = records.now
         var numbers: [TelephoneNumber] = []
-        for await page in records.registers.pages(prefix: RegisterKeys.numberPrefix(prefix.digits)) {
+        for await page in records.registers.pages(prefix: RegisterKeys.numberPrefix(prefix.numbers.commonDigits)) {
             for entry in page {
                 guard let record = NumberRecord(content: entry.accepted.version.content),
-                    !record.isAvailable(at: now), record.ocn != holder || holder == nil
+                    prefix.contains(record.number), !record.isAvailable(at: now), record.ocn != holder || holder == nil
                 else { continue }
                 guard numbers.count < limit else { return (numbers, true) }
                 numbers.append(record.number)
@@ -161,7 +170,7 @@ public final class Blocks: Sendable {
     /// Lists blocks from the local replica, in ascending order, with each CO code before its thousands-blocks.
     public func list(_ query: BlockQuery) async -> Page<Versioned<BlockRecord>, BlockPrefix> {
         let limit = max(1, min(query.limit, records.limits.pageSize))
-        let digits = query.areaCode.map { "1\($0)" } ?? ""
+        let digits = query.digits
         var page = Page<Versioned<BlockRecord>, BlockPrefix>(items: [], next: nil, asOf: records.now)
         let prefixes: [BlockPrefix]
         if let ocn = query.ocn {
@@ -179,12 +188,21 @@ public final class Blocks: Sendable {
             )
             prefixes = found.compactMap { BlockPrefix($0.key.text.dropFirst()) }
         }
-        for prefix in prefixes {
+        for prefix in (query.after == nil ? reaching(into: query) : []) + prefixes {
             guard let found = show(prefix), query.ocn.map({ $0 == found.record.holder }) ?? true else { continue }
             page.items.append(found)
         }
         page.next = prefixes.count == limit ? prefixes.last : nil
         return page
+    }
+
+    /// Returns the blocks outside +1 that start before a query's area code, and so have no key under it.
+    private func reaching(into query: BlockQuery) -> [BlockPrefix] {
+        guard query.areaCode != nil else { return [] }
+        let digits = query.digits
+        return records.tables.foreignBlocks.occupying(startingWith: digits).map(\.block.prefix).filter {
+            !$0.description.hasPrefix(digits)
+        }
     }
 
     /// Returns the history of a block. Only the block's current holder and system administrators can read the history.

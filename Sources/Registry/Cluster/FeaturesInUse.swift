@@ -24,6 +24,7 @@ public struct FeaturesInUse: Hashable, Sendable {
         if has(RegisterKeys.mergerPrefix) { found.append(("carrier mergers", .third)) }
         if has(RegisterKeys.portReversalPrefix) { found.append(("port reversals", .third)) }
         if view.hasErasures { found.append(("erasure", .third)) }
+        if has(RegisterKeys.prefix(.country)) { found.append(("numbering plans", .fourth)) }
         let routed = RegistryIndex.routedPorts
         if view.index(prefix: routed, from: routed).row != nil { found.append(("ports with routing", .fourth)) }
         // A node that can't read a key doesn't accept it, which is right for a revoked key.

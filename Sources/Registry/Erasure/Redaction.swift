@@ -87,6 +87,7 @@ public struct Redaction: Sendable {
         case .blockRequest: return BlockRequestRecord.self
         case .identityProvider: return IdentityProviderRecord.self
         case .policy: return PolicyRecord.self
+        case .country: return CountryRecord.self
         }
     }
 }

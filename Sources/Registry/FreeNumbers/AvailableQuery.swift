@@ -7,6 +7,8 @@ public struct AvailableQuery: Hashable, Sendable {
         case everywhere
         /// An area code under +1, 0...999.
         case areaCode(UInt16)
+        /// The numbers outside +1 that start with a country code, or with a country code and an area code.
+        case abroad(TelephoneNumber)
         case block(BlockPrefix)
         /// Area codes in order of their distance from a point.
         case near(GeographicPosition)
@@ -54,6 +56,7 @@ public struct AvailableQuery: Hashable, Sendable {
 
 /// The position of a search: an area code, a phase and a number.
 public struct AvailableCursor: Hashable, Sendable, CustomStringConvertible {
+    /// The NPA, or 0 outside +1.
     var areaCode: UInt16
     var phase: Phase
     var position: TelephoneNumber
@@ -83,9 +86,9 @@ public struct AvailableCursor: Hashable, Sendable, CustomStringConvertible {
     /// Parses the format that `description` produces.
     public init?(_ text: some StringProtocol) {
         let parts = text.split(separator: "-", omittingEmptySubsequences: false)
-        guard parts.count == 3, parts[0].utf8.count == 3, let areaCode = UInt16(parts[0]), areaCode >= 200,
+        guard parts.count == 3, parts[0].utf8.count <= 3, let areaCode = UInt16(parts[0]),
             let phase = Phase(rawValue: String(parts[1])), let position = TelephoneNumber(digits: parts[2]),
-            position.nanp != nil
+            position.nanp == nil ? areaCode == 0 : areaCode >= 200
         else { return nil }
         self.init(areaCode: areaCode, phase: phase, position: position)
     }

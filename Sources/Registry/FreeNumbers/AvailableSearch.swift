@@ -64,6 +64,7 @@ struct AvailableSearch {
 
     private mutating func searchScope() async {
         let scope = SearchScope(query.place, freeNumbers)
+        if let (start, block) = scope.foreign { return await searchAbroad(startingWith: start, in: block) }
         if let blocks = await scope.blocks() { return await search(blocks) }
         var areas = scope.areaCodes[...]
         if let cursor = query.cursor { areas = areas.drop { $0 != cursor.areaCode } }
@@ -130,7 +131,59 @@ struct AvailableSearch {
         }
     }
 
+    /// Searches outside +1: first the carrier's blocks, and then the open pool if the country has one.
+    private mutating func searchAbroad(startingWith start: TelephoneNumber, in block: BlockPrefix?) async {
+        guard let plan = policy.plan(of: start) else { return }
+        let own = records.tables.foreignBlocks.occupying(startingWith: start.digits)
+            .filter { $0.block.holder != nil && $0.block.holder == query.ocn && $0.block.availability == .open }.map(
+                \.numbers
+            )
+        // Where lengths vary, the shorter numbers are the old ones, so only the longest are offered.
+        let length =
+            block?.numbers.lowerBound.digitCount ?? start.countryCode.count
+            + (plan.lengths(like: start).max() ?? plan.usualLength)
+        let pool = plan.hasOpenPool ? ClosedRange(startingWith: start.digits, length: length).map { [$0] } ?? [] : []
+        for (phase, ranges) in [(AvailableCursor.Phase.own, query.cursor?.phase == .pool ? [] : own), (.pool, pool)] {
+            let resumed = query.cursor?.phase == phase ? query.cursor?.position : nil
+            for range in ranges where isOpen {
+                let bounds = block?.numbers ?? range
+                let first = max(range.lowerBound, bounds.lowerBound, resumed ?? range.lowerBound)
+                let last = min(range.upperBound, bounds.upperBound)
+                if first <= last {
+                    await search(RangeSearch(first...last, pattern: query.pattern, areaLength: start.digitCount), phase)
+                }
+            }
+        }
+    }
+
     // MARK: - Availability
+
+    private mutating func search(_ search: RangeSearch, _ phase: AvailableCursor.Phase) async {
+        var search = search
+        let (tables, policy, holder) = (records.tables, policy, phase == .own ? query.ocn : nil)
+        while isOpen, let position = search.position {
+            guard costLeft > 0, found.count < limit else {
+                next = AvailableCursor(areaCode: 0, phase: phase, position: position)
+                return
+            }
+            let want = min(Self.sliceSteps, max(64, (limit - found.count) * 2))
+            let candidates = search.next(limit: want, steps: &costLeft) { number in
+                let facts = tables.foreignFacts(about: number)
+                guard facts.blockHolder == holder, facts.availability == .open, !facts.isBlockChanging else {
+                    return tables.block(of: number)?.numbers.upperBound ?? number
+                }
+                let (violation, last) = policy.verdict(on: number, facts: facts)
+                guard violation != nil || facts.areaCode?.status == .closed else { return nil }
+                guard violation == nil || violation?.rule == .areaCodeInService else { return last }
+                // Another area code, of up to six digits, can start inside this range.
+                return min(
+                    last,
+                    number.range(varying: max(0, number.digitCount - number.countryCode.count - 6)).upperBound
+                )
+            }
+            await collect(candidates, in: 0, phase)
+        }
+    }
 
     /// Collects available numbers from the CO codes that the search `covers`, in the blocks whose holder it `admits`.
     private mutating func search(
@@ -141,7 +194,7 @@ struct AvailableSearch {
         admits: (OCN?) -> Bool
     ) async {
         var search = search
-        while search.position != nil {
+        while isOpen, search.position != nil {
             guard costLeft > 0, found.count < limit else {
                 next = search.position.map { AvailableCursor(areaCode: area, phase: phase, position: $0) }
                 return
@@ -158,14 +211,20 @@ struct AvailableSearch {
             // The search does not report how many steps a slice took, so deduct an upper bound from the search budget.
             costLeft -= candidates.count == want ? want : steps
             precondition(search.position != before, "a search must make progress")
-            for number in await free(among: candidates) where !excluded.contains(number) {
-                guard found.count < limit else {
-                    next = AvailableCursor(areaCode: area, phase: phase, position: number)
-                    return
-                }
-                if query.isConsecutive, !continuesRun(number) { found.removeAll(keepingCapacity: true) }
-                found.append(number)
+            await collect(candidates, in: area, phase)
+        }
+    }
+
+    private mutating func collect(_ candidates: [TelephoneNumber], in area: UInt16, _ phase: AvailableCursor.Phase)
+        async
+    {
+        for number in await free(among: candidates) where !excluded.contains(number) {
+            guard found.count < limit else {
+                next = AvailableCursor(areaCode: area, phase: phase, position: number)
+                return
             }
+            if query.isConsecutive, !continuesRun(number) { found.removeAll(keepingCapacity: true) }
+            found.append(number)
         }
     }
 
@@ -208,23 +267,20 @@ struct AvailableSearch {
     > {
         var taken: Set<TelephoneNumber> = []
         var after = first.advanced(by: -1).map { RegisterKeys.key($0) }
-        let prefix = RegisterKeys.numberPrefix(Self.commonDigits(first, last))
+        let prefix = RegisterKeys.numberPrefix((first...last).commonDigits)
         let pageSize = Int(min(500, last.value - first.value + 1))
         while true {
             let page = await records.registers.scan(prefix: prefix, after: after, limit: pageSize)
             costLeft -= page.count * Self.costPerScannedRecord
             for entry in page {
-                guard let number = TelephoneNumber(utf8: entry.key.text.utf8.dropFirst()) else { continue }
+                guard let number = TelephoneNumber(utf8: entry.key.text.utf8.dropFirst()),
+                    number.digitCount == last.digitCount
+                else { continue }
                 guard number <= last else { return taken }
                 if !NumberStanding(entry.accepted.version.content).isAvailable(at: now) { taken.insert(number) }
             }
             guard page.count == pageSize, let end = page.last?.key else { return taken }
             after = end
         }
-    }
-
-    private static func commonDigits(_ first: TelephoneNumber, _ last: TelephoneNumber) -> String {
-        let pairs = zip(first.digits.utf8, last.digits.utf8).prefix { $0 == $1 }
-        return String(decoding: pairs.map(\.0), as: UTF8.self)
     }
 }

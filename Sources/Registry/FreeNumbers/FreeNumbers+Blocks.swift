@@ -8,18 +8,26 @@ extension FreeNumbers {
     ///
     /// The list is only a suggestion: a block can be granted to another carrier at any moment.
     public func blocks(
-        in areaCode: UInt16,
+        in wanted: AreaCode,
         near place: String?,
         isWholeCode: Bool,
         limit: Int
     ) async -> [BlockPrefix] {
+        guard let areaCode = wanted.nanp else {
+            let blocks = records.tables.foreignBlocks
+            return Array(
+                blocks.free(startingWith: wanted.prefix).lazy.filter { blocks.overlapping($0) == nil }.prefix(
+                    limit
+                )
+            )
+        }
         let area = await blockHolders.area(areaCode, from: records.registers)
         let codes = (200...999).compactMap { BlockPrefix(code: 1_000_000 + UInt32(areaCode) * 1_000 + $0) }
         var close: Set<BlockPrefix> = []
         if let center = place.flatMap({ RateCenter($0) }) { close = Set(await rateCenterCodes(center)) }
         var found: [BlockPrefix] = []
         for code in codes.filter(close.contains) + codes.filter({ !close.contains($0) }) {
-            let parts = (0...9).compactMap { BlockPrefix(code: code.code, thousandsDigit: $0) }
+            let parts = code.parts
             let free = parts.filter { isFree($0, area) }
             if isWholeCode {
                 if free.count == parts.count { found.append(code) }

@@ -28,13 +28,16 @@ extension FreeNumbers {
         let area = records.tables.areaCode(of: number)
         let region = area?.place.map { Region($0)?.name ?? $0 }
         // All blocks of a CO code are in the same rate center, so any of them can tell.
-        let code = BlockPrefix.thousandsBlock(of: number)?.code ?? 0
-        let blocks = ([nil] + (0...9).map { UInt8?($0) }).compactMap { BlockPrefix(code: code, thousandsDigit: $0) }
+        let blocks = records.tables.block(of: number).map { [$0.wholeCode] + $0.wholeCode.parts } ?? []
         let center = blocks.lazy.compactMap {
             self.records.local(RegisterKeys.key($0), as: BlockRecord.self)?.record.rateCenter
         }
+        // Outside +1, area codes need no record.
+        let isGeographic =
+            area.map { $0.kind == .geographic }
+            ?? (number.nanp == nil && policy.plan(of: number)?.kind(of: number) == .geographic)
         return NumberOrigin(
-            place: area?.kind == .geographic ? places.placeName(of: number) ?? region : region,
+            place: isGeographic ? places.placeName(of: number) ?? region : region,
             rateCenter: center.first
         )
     }

@@ -1,10 +1,10 @@
 import Numbering
 
-/// Searches for numbers under +1 that are available for allocation.
+/// Searches for numbers that are available for allocation.
 public final class FreeNumbers: Sendable {
     let records: Records
     let blockHolders: BlockHolders
-    var policy: NumberingPolicy { records.tables.policy.numbering }
+    public var policy: NumberingPolicy { records.tables.policy.numbering }
     /// The locations of postal codes and towns, used for proximity searches.
     public let places: any PlaceDirectory
 
@@ -14,7 +14,7 @@ public final class FreeNumbers: Sendable {
         self.places = places
     }
 
-    /// Finds available +1 numbers in the local replica. `caller` is `nil` for an anonymous search, which covers only
+    /// Finds available numbers in the local replica. `caller` is `nil` for an anonymous search, which covers only
     /// the open pool.
     public func find(
         _ query: AvailableQuery,

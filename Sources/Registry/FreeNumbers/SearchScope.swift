@@ -4,6 +4,7 @@ import Numbering
 struct SearchScope {
     private let freeNumbers: FreeNumbers
     private var areaCode: UInt16?
+    private var abroad: TelephoneNumber?
     private var block: BlockPrefix?
     private var rateCenter: RateCenter?
     private var region: String?
@@ -23,6 +24,7 @@ struct SearchScope {
             switch filter {
             case .everywhere, .all: break
             case .areaCode(let code): areaCode = code
+            case .abroad(let start): abroad = start
             case .block(let prefix): block = prefix
             case .rateCenter(let center): rateCenter = center
             case .region(let name): region = name
@@ -34,6 +36,9 @@ struct SearchScope {
             }
         }
     }
+
+    /// If the search is outside +1, the digits that its numbers start with and the block that they must be in.
+    var foreign: (start: TelephoneNumber, block: BlockPrefix?)? { abroad.map { ($0, block) } }
 
     /// The blocks to search in ascending order, or `nil` if the search covers whole area codes.
     func blocks() async -> [BlockPrefix]? {

@@ -32,7 +32,7 @@ struct MergerInventory {
             return true
         }
         guard record.portedFrom == nil, record.originalOCN == scope.source,
-            let prefix = BlockPrefix.thousandsBlock(of: record.number)
+            let prefix = records.tables.block(of: record.number)
         else { return false }
         return (block(prefix) ?? block(prefix.wholeCode))?.holder == scope.target
     }
@@ -41,19 +41,20 @@ struct MergerInventory {
 
     /// Visits the numbers that the old carrier holds in the merger's scope, a page at a time.
     func forSourceNumbers(_ body: ([NumberRecord]) async throws -> Void) async throws {
-        for digits in scope.isWhole ? [""] : scope.blocks.map(\.digits) {
-            try await forNumbers(of: scope.source, startingWith: digits) { try await body($0.filter(takes)) }
+        for block in scope.isWhole ? [nil] : scope.blocks as [BlockPrefix?] {
+            try await forNumbers(of: scope.source, in: block) { try await body($0.filter(takes)) }
         }
     }
 
     /// Visits the numbers that a carrier holds in any state, a page at a time.
     func forNumbers(
         of ocn: OCN,
-        startingWith digits: String,
+        in block: BlockPrefix?,
         _ body: ([NumberRecord]) async throws -> Void
     ) async throws {
-        try await forRows(RegistryIndex.holdings(of: ocn, digits: digits)) { rows in
-            try await body(await numbers(rows.compactMap { RegistryIndex.read($0)?.number }).filter { $0.ocn == ocn })
+        try await forRows(RegistryIndex.holdings(of: ocn, digits: block?.numbers.commonDigits ?? "")) { rows in
+            let listed = rows.compactMap { RegistryIndex.read($0)?.number }.filter { block?.contains($0) ?? true }
+            try await body(await numbers(listed).filter { $0.ocn == ocn })
         }
     }
 
@@ -104,7 +105,7 @@ struct MergerInventory {
         let step = step
         var known: [BlockPrefix?: MergeNumber] = [:]
         return numbers.map { record in
-            let prefix = BlockPrefix.thousandsBlock(of: record.number)
+            let prefix = records.tables.block(of: record.number)
             let merge =
                 known[prefix] ?? MergeNumber(step: step, routing: routing(prefix, step), movedOrders: movedOrders)
             known[prefix] = merge
@@ -121,7 +122,7 @@ struct MergerInventory {
         let route: BlockRoute
     }
 
-    /// Returns the CO codes in which a block may have to move, in ascending order.
+    /// Returns the CO codes in which a block may have to move, and the blocks outside +1, in ascending order.
     func codes() async throws -> [BlockPrefix] {
         guard scope.isWhole else { return Set(scope.blocks.map(\.wholeCode)).sorted() }
         return Set(try await blocks(of: scope.source).map(\.wholeCode)).sorted()
@@ -136,8 +137,8 @@ struct MergerInventory {
     /// Returns the changes to a CO code's thousands-blocks, followed by the change to the code itself.
     func moves(in code: BlockPrefix) -> [BlockMove] {
         let step = step
-        var moves = (UInt8(0)...9).compactMap { digit -> BlockMove? in
-            guard let prefix = BlockPrefix(code: code.code, thousandsDigit: digit), scope.covers(prefix),
+        var moves = code.parts.compactMap { prefix -> BlockMove? in
+            guard scope.covers(prefix),
                 let route = routing(prefix, step).changedThousandsBlock
             else { return nil }
             return BlockMove(prefix: prefix, seen: block(prefix), route: route)
@@ -158,7 +159,7 @@ struct MergerInventory {
         MergerRouting(
             step,
             prefix: prefix,
-            thousands: prefix.flatMap(block),
+            thousands: prefix.flatMap { $0.thousandsDigit == nil ? nil : block($0) },
             code: prefix.flatMap { block($0.wholeCode) },
             source: records.tables.ocn(scope.source)?.record.routing ?? .none,
             target: records.tables.ocn(scope.target)?.record.routing ?? .none
@@ -202,11 +203,6 @@ struct MergerInventory {
             try await body(rows)
         }
     }
-}
-
-extension BlockPrefix {
-    /// The digits that the block's numbers start with.
-    var digits: String { "\(code)" + (thousandsDigit.map { "\($0)" } ?? "") }
 }
 
 extension NumberRecord {

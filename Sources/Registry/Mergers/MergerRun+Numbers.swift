@@ -37,7 +37,7 @@ extension MergerRun {
         _ decide: (MergeNumber) -> @Sendable (NumberRecord?, UInt64) -> Decision<NumberRecord>
     ) async throws -> Bool {
         var isDone = true
-        try await inventory.forNumbers(of: scope.target, startingWith: block.digits) { page in
+        try await inventory.forNumbers(of: scope.target, in: block) { page in
             let commands = inventory.commands(for: page, movedOrders: movedOrders).compactMap {
                 record,
                 merge -> Command<NumberRecord>? in

@@ -56,7 +56,7 @@ extension MergerInventory {
             guard !moves.isEmpty else { continue }
             survey.counts[.blocks] += moves.count { $0.seen?.holder != scope.target }
             // The receiving carrier's own numbers in these blocks begin to inherit from them.
-            try await forNumbers(of: scope.target, startingWith: code.digits) { page in
+            try await forNumbers(of: scope.target, in: code) { page in
                 for (record, merge) in commands(for: page, movedOrders: []) {
                     survey.note(merge.conflict(of: record), "\(record.number)")
                 }

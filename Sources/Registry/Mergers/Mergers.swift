@@ -34,6 +34,19 @@ public final class Mergers: Sendable {
         _ = await records.ask(for: [RegisterKeys.key(scope.source), RegisterKeys.key(scope.target)])
         let (source, target) = (records.tables.ocn(scope.source), records.tables.ocn(scope.target))
         if let refusal = scope.refusal(source: source?.record, target: target?.record) { return .rejected(refusal) }
+        // Any other range would move numbers without their block. On a lagging node, the survey reports it as not held.
+        for block in scope.blocks {
+            guard let other = records.tables.foreignBlocks.overlapping(block) else { continue }
+            return .rejected(
+                .field(
+                    FieldError(
+                        field: "blocks",
+                        value: block.written,
+                        rule: "must be whole blocks, such as \(other.written)"
+                    )
+                )
+            )
+        }
         func answer(besides other: Versioned<MergerRecord>) -> Answer<Versioned<MergerRecord>> {
             if other.record.scope == scope { return .done(other, isReplay: true) }
             let rule = "must wait until merger \(other.record.id.uuid) has completed"

@@ -35,10 +35,10 @@ public struct HoldingsQuery: Hashable, Sendable {
 
     /// The digits that all matching numbers start with, or `nil` if no number can match.
     var digits: String? {
-        let area = areaCode.map { "\($0.countryCode)\($0.digits)" } ?? ""
+        let area = areaCode?.prefix ?? ""
         guard let block else { return area }
-        let digits = "\(block.code)" + (block.thousandsDigit.map { "\($0)" } ?? "")
-        return digits.hasPrefix(area) ? digits : nil
+        let digits = block.numbers.commonDigits
+        return digits.hasPrefix(area) ? digits : area.hasPrefix(digits) ? area : nil
     }
 
     /// How many present records one page or count may read in vain.
@@ -50,11 +50,12 @@ public struct HoldingsQuery: Hashable, Sendable {
     func admits(_ row: RegistryIndex.NumberRow) -> Bool {
         if let state, let letter = row.state, letter != RegistryIndex.letter(state) { return false }
         if let type, let letter = row.type, letter != RegistryIndex.letter(type) { return false }
-        return text?.admits(row.number) ?? true
+        return block?.contains(row.number) != false && text?.admits(row.number) != false
     }
 
     /// Whether a record passes all filters.
     func admits(_ record: NumberRecord, at now: Timestamp) -> Bool {
+        guard block?.contains(record.number) != false else { return false }
         let effective = record.effectiveState(at: now)
         guard effective != .available, state.map({ $0 == effective }) ?? true else { return false }
         guard type.map({ $0 == record.type }) ?? true, ocn.map({ $0 == record.ocn }) ?? true else { return false }

@@ -5,7 +5,7 @@ extension Numbers {
     /// Returns the reference data for a number's area code and block.
     func facts(about number: TelephoneNumber) -> CodeFacts {
         guard let block = BlockPrefix.thousandsBlock(of: number) else {
-            return CodeFacts(areaCode: records.tables.areaCode(of: number), thousandsBlock: nil, wholeCode: nil)
+            return records.tables.foreignFacts(about: number)
         }
         return facts(about: block)
     }
@@ -17,6 +17,12 @@ extension Numbers {
             thousandsBlock: blockRecord(block),
             wholeCode: blockRecord(block.wholeCode)
         )
+    }
+
+    /// Returns the reason that no carrier can get an available number, if there is one.
+    func refusalToAnyCarrier(of number: TelephoneNumber, facts: CodeFacts) -> Refusal? {
+        let policy = policy
+        return policy.refusal(of: number, facts: facts) ?? policy.refusalByBlock(of: number, facts: facts)
     }
 
     private func blockRecord(_ prefix: BlockPrefix) -> BlockRecord? {

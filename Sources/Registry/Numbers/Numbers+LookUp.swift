@@ -50,7 +50,7 @@ extension Numbers {
                 let gainingRecord = gaining.flatMap { records.tables.ocn($0)?.record }
                 finding.obstacles = record.obstaclesToPorting(to: gaining, gainingRecord, at: now)
             } else {
-                finding.refusal = policy.refusal(of: number, facts: self.facts(about: number, knowing: &facts))
+                finding.refusal = refusalToAnyCarrier(of: number, facts: self.facts(about: number, knowing: &facts))
                 if finding.refusal == nil { finding.state = .available }
                 finding.obstacles = [.notAssigned]
             }

@@ -10,6 +10,7 @@ extension Numbers {
     func inform(about claims: some Sequence<(number: TelephoneNumber, ocn: OCN?)>, _ others: [OCN] = []) async {
         var facts: [BlockPrefix: CodeFacts] = [:]
         var grounds: Set<RegisterKey> = []
+        let policy = policy
         for ocn in others { grounds.formUnion(records.grounds(against: ocn)) }
         var last: (block: BlockPrefix?, ocn: OCN?) = (nil, nil)
         for (number, ocn) in claims {
@@ -19,9 +20,13 @@ extension Numbers {
             last = (block, ocn)
             if let ocn { grounds.formUnion(records.grounds(against: ocn)) }
             let facts = self.facts(about: number, knowing: &facts)
-            if facts.areaCode?.status != .open { grounds.formUnion(number.areaCodeKeys) }
-            let isForeign = facts.blockHolder.map { $0 != ocn } ?? false
-            if isForeign || facts.isBlockChanging { grounds.formUnion(number.blockKeys) }
+            let isRefused = policy.refusal(of: number, facts: facts) != nil
+            if isRefused { grounds.formUnion(number.planKeys) }
+            if isRefused, facts.areaCode?.status != .open { grounds.formUnion(number.areaCodeKeys) }
+            let isAnothers = facts.blockHolder.map { $0 != ocn } ?? false
+            if isAnothers || facts.isBlockChanging || policy.refusalByBlock(of: number, facts: facts) != nil {
+                grounds.formUnion(records.tables.blockKeys(of: number))
+            }
         }
         _ = await records.ask(for: grounds)
     }

@@ -48,7 +48,7 @@ public final class Numbers: Sendable {
         guard let ocn = ocn ?? request.caller.ocn else { return .rejected(.field(.missingOCN)) }
         let generation = records.inFlight.enter()
         defer { records.inFlight.leave(generation) }
-        var changes = await located(changes)
+        var changes = await located(changes, for: CollectionOfOne(number))
         do throws(FieldError) {
             changes = try await customers.naming(
                 changes,
@@ -86,7 +86,7 @@ public final class Numbers: Sendable {
         _ request: RegistryRequest
     ) async -> Answer<Versioned<NumberRecord>> {
         let context = records.context(request)
-        var changes = await located(changes)
+        var changes = await located(changes, for: CollectionOfOne(number))
         var refusal: Refusal?
         do throws(FieldError) {
             changes = try await customers.naming(changes, at: request.caller.carrier, for: [number], request)
@@ -188,7 +188,7 @@ public final class Numbers: Sendable {
 
     private func available(_ number: TelephoneNumber, version: UInt64) -> Answer<NumberStatus> {
         let facts = facts(about: number)
-        if let refusal = policy.refusal(of: number, facts: facts) { return .rejected(refusal) }
+        if let refusal = refusalToAnyCarrier(of: number, facts: facts) { return .rejected(refusal) }
         let available = AvailableNumber(number: number, version: version, blockHolder: facts.blockHolder)
         return .done(.available(available), isReplay: false)
     }
@@ -228,7 +228,7 @@ public final class Numbers: Sendable {
         let release = ReleaseNumber(
             context: context,
             number: number,
-            agingPolicy: records.tables.areaCode(of: number)?.agingPolicy ?? policy.aging,
+            agingPolicy: records.tables.aging(of: number) ?? policy.aging,
             gusi: records.identifiers.gusi()
         )
         return Command(key: RegisterKeys.key(number), decide: release.decide)

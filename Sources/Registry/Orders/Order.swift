@@ -123,3 +123,16 @@ public enum OrderError: Error, Hashable, Sendable {
     case unknown
     case unavailable
 }
+
+extension Order.Selection {
+    /// Whether all of the selected numbers are certain to be outside +1.
+    public var isAbroad: Bool {
+        switch self {
+        case .numbers(let numbers): !numbers.contains(where: \.hasCountryCodeOne)
+        case .range(let first, _): !first.hasCountryCodeOne
+        case .block(let block): !block.isNorthAmerican
+        case .matching(let query, _): query.place.filters.contains { if case .abroad = $0 { true } else { false } }
+        case .holdings(let query): query.digits?.first ?? "1" != "1"
+        }
+    }
+}

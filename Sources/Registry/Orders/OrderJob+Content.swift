@@ -105,7 +105,8 @@ extension OrderJob {
     private static func changes(_ lines: JobLines) -> NumberChanges? {
         var values: [String: String] = [:]
         for field in lines.all("field") where field.count == 2 { values[field[0]] = field[1] }
-        return values.isEmpty ? NumberChanges.none : try? NumberChanges(values)
+        // The values were checked for their country when the job was placed.
+        return values.isEmpty ? NumberChanges.none : try? NumberChanges(values, isAbroad: true)
     }
 
     // MARK: - Selections
@@ -128,6 +129,7 @@ extension OrderJob {
         switch place {
         case .everywhere: "everywhere"
         case .areaCode(let code): "area:\(code)"
+        case .abroad(let start): "abroad:\(start.digits)"
         case .block(let block): "block:\(block)"
         case .near(let point): "near:\(point.latitudeMicrodegrees):\(point.longitudeMicrodegrees)"
         case .region(let name): "region:\(name)"
@@ -150,6 +152,7 @@ extension OrderJob {
         switch kind {
         case "everywhere": return .everywhere
         case "area": return UInt16(rest).map { .areaCode($0) }
+        case "abroad": return TelephoneNumber(digits: rest).map { .abroad($0) }
         case "block": return BlockPrefix(rest).map { .block($0) }
         case "region": return .region(rest)
         case "centre": return RateCenter(rest).map { .rateCenter($0) }

@@ -78,7 +78,7 @@ extension Orders {
             let allocate = numbers.allocation(
                 of: row.number,
                 to: ocn,
-                changes: numbers.locatedHere(changes),
+                changes: numbers.locatedHere(changes, for: row.number),
                 context: context,
                 facts: numbers.facts(about: row.number, knowing: &facts)
             )

@@ -74,7 +74,7 @@ extension Orders {
         let context = records.context(request)
         var order = order
         if order.operation == .allocate { _ = try holder(order, request) }
-        order.changes = await self.numbers.located(order.changes)
+        order.changes = await self.numbers.located(order.changes, for: numbers)
         do throws(FieldError) {
             order.changes = try await self.numbers.customers.naming(
                 order.changes,

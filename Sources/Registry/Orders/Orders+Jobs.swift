@@ -34,9 +34,7 @@ extension Orders {
         switch order.selection {
         case .range(let first, let count): (selection, total) = (.range(first: first), count)
         case .block(let block):
-            let range = block.numbers
-            selection = .range(first: range.lowerBound)
-            total = Int(range.upperBound.value - range.lowerBound.value) + 1
+            (selection, total) = (.range(first: block.numbers.lowerBound), block.size)
         case .matching(let query, _) where query.isConsecutive:
             let rule = "must be at most \(AvailableQuery.longestRun) numbers, and cannot be ordered as a background job"
             throw .refused(.field(FieldError(field: "consecutive", value: "", rule: rule)))

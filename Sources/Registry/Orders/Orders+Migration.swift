@@ -112,7 +112,7 @@ extension Orders {
                 continue
             }
             var entry = row.entry
-            entry.changes = numbers.locatedHere(entry.changes)
+            entry.changes = numbers.locatedHere(entry.changes, for: row.number)
             let migration = MigrateNumber(
                 context: context,
                 claim: NumberClaim(
@@ -124,7 +124,7 @@ extension Orders {
                 ),
                 entry: entry,
                 source: source,
-                agingPolicy: records.tables.areaCode(of: row.number)?.agingPolicy ?? .standard,
+                agingPolicy: records.tables.aging(of: row.number) ?? .standard,
                 id: records.identifiers.recordID(at: context.now),
                 gusi: records.identifiers.gusi()
             )

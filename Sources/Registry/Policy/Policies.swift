@@ -52,6 +52,7 @@ public final class Policies: Sendable {
         {
             return .rejected(refusal)
         }
+        if let error = unplannedHomeCountry(in: changes) { return .rejected(.field(error)) }
         var files: [UInt16: [String: String]] = [:]
         // If this node has missed the first change, the command finds the record and ignores the files.
         let (configured, record) = records.tables.policy.current
@@ -70,6 +71,18 @@ public final class Policies: Sendable {
         let answer = await records.history(reading, window, caller)
         guard answer.refusal == .notFound else { return answer }
         return .done(TableHistory(entries: [], flaw: nil, next: nil, asOf: records.now), isReplay: false)
+    }
+
+    /// Plans are never removed, so a stale list can only refuse a country that was added a moment ago.
+    private func unplannedHomeCountry(in changes: [String: String]) -> FieldError? {
+        let (setting, countries) = (PolicySetting.homeCountry, records.tables.policy.numbering.plans.map(\.country))
+        for (name, text) in changes where (try? PolicySetting.named(name))?.name == setting.name {
+            guard let country = try? setting.normalized(text), !countries.contains(country) else { continue }
+            let rule =
+                "must be a country with a numbering plan (\(countries.joined(separator: ", "))); add the country first"
+            return FieldError(field: setting.name, value: text, rule: rule)
+        }
+        return nil
     }
 
     private func report(_ policy: ClusterPolicy, _ record: Versioned<PolicyRecord>?) -> PolicyReport {

@@ -6,6 +6,7 @@ import Synchronization
 /// Read a rule each time it is needed, because the policy can change at any time.
 public final class PolicyInForce: Sendable {
     private let state: Mutex<(policy: ClusterPolicy, record: Versioned<PolicyRecord>?)>
+    private let countries = Mutex<[UInt16: Versioned<CountryRecord>]>([:])
     /// A copy of one rule, so that route lookups take no lock.
     private let isRoutingByBlock: Atomic<Bool>
 
@@ -22,12 +23,29 @@ public final class PolicyInForce: Sendable {
     /// The whole policy, and the record that it comes from, if any.
     var current: (policy: ClusterPolicy, record: Versioned<PolicyRecord>?) { state.withLock { $0 } }
 
+    public func plan(of number: TelephoneNumber) -> NumberingPlan? { plan(code: number.callingCode) }
+
+    public func plan(code: UInt16) -> NumberingPlan? { state.withLock { $0.policy.numbering.plan(code: code) } }
+
+    func country(_ code: UInt16) -> Versioned<CountryRecord>? { countries.withLock { $0[code] } }
+
+    /// Applies a chosen version of a numbering plan unless a newer one is in force.
+    func note(_ record: CountryRecord?, _ version: UInt64) {
+        guard let record else { return }
+        countries.withLock { countries in
+            guard countries[record.plan.code]?.version ?? 0 < version else { return }
+            countries[record.plan.code] = Versioned(record, version: version)
+            state.withLock { $0.policy.numbering.adopt(record.plan) }
+        }
+    }
+
     /// Applies a chosen version unless a newer one is in force.
     func note(_ record: PolicyRecord?, _ version: UInt64) {
         guard let record else { return }
-        let policy = record.policy
+        var policy = record.policy
         state.withLock { state in
             guard state.record.map({ $0.version < version }) ?? true else { return }
+            for plan in state.policy.numbering.plans.dropFirst() { policy.numbering.adopt(plan) }
             state = (policy, Versioned(record, version: version))
             isRoutingByBlock.store(policy.numbering.routesByBlock, ordering: .relaxed)
         }

@@ -71,6 +71,12 @@ public final class PortOrders: Sendable {
 
     /// Checks the routing of an order, and returns a report that has nothing else.
     private func plan(_ place: PlacePortOrder, correcting earlier: PortOrderRecord?) -> Answer<Plan> {
+        let numbering = records.tables.policy.numbering
+        let countries = Set(place.numbers.map { numbering.plan(of: $0)?.code ?? 1 })
+        guard countries.count <= 1 else {
+            let rule = "must all be in one country, because each has its own deadlines; place one order for each"
+            return .rejected(.field(FieldError(field: "numbers", value: "", rule: rule)))
+        }
         var plan: Plan = (PortOrderReport(order: nil, numbers: [], obstacles: [:], losing: nil), place)
         if var inherited = earlier?.routing(forCorrecting: place.numbers) {
             let removed = ports.numbers.customers.removed(among: inherited.customers)

@@ -58,9 +58,10 @@ extension Ports {
         await allNumbers(of: id, for: .cancelPort, request.caller).flatMap { numbers in
             let context = context(forMany: request)
             // A calendar is expensive to build, so the numbers in one time zone share one.
-            var calendars: [String?: BusinessCalendar] = [:]
+            var calendars: [[String?]: BusinessCalendar] = [:]
             let commands = numbers.map { number in
-                let zone = records.tables.areaCode(of: number)?.timeZone
+                let plan = records.tables.policy.plan(of: number)
+                let zone = [plan?.country, records.tables.areaCode(of: number)?.timeZone ?? plan?.timeZone(of: number)]
                 let calendar = calendars[zone] ?? self.calendar(of: number)
                 calendars[zone] = calendar
                 // Only a step that reopens a port needs the gaining carrier's record.

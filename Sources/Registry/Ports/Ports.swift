@@ -280,6 +280,12 @@ public final class Ports: Sendable {
 
     /// Returns the business calendar for a number's location, which governs the deadlines of the number's port.
     public func calendar(of number: TelephoneNumber) -> BusinessCalendar {
-        BusinessCalendar(zone: TimeZones.zone(of: number, in: records), holidays: policy.holidays)
+        let plan = records.tables.policy.plan(of: number) ?? .northAmerica
+        // Other countries list their extra holidays in their own plans.
+        return BusinessCalendar(
+            zone: TimeZones.zone(of: number, in: records),
+            holidays: plan.code == 1 ? policy.holidays : [],
+            plan: plan
+        )
     }
 }

@@ -18,7 +18,7 @@ extension BlockRecord: AuditedRecord {
         [
             ("block", prefix.description), ("ocn", holder?.description), ("companyType", companyType?.rawValue),
             ("status", deactivation == nil ? nil : "changing"), ("routingNumber", routingNumber?.description),
-            ("rateCentre", rateCenter?.text),
+            ("rateCentre", rateCenter?.text), ("availability", availability == .open ? nil : availability.rawValue),
         ]
     }
 }
@@ -46,6 +46,7 @@ extension OCNRecord: AuditedRecord {
             ("ocn", ocn.description), ("company", company), ("state", state), ("companyType", companyType.rawValue),
             ("status", isActive ? "active" : deactivation == nil ? "inactive" : "closing"),
             ("contacts", contacts.isEmpty ? nil : contacts.joined(separator: " | ")),
+            ("listedAs", listedAs.isEmpty ? nil : listedAs.joined(separator: " | ")),
             ("routingNumber", routing.standard?.description),
             ("routingNumbers", routing.areas.isEmpty ? nil : routing.areas.map(\.description).joined(separator: ", ")),
         ]

@@ -40,7 +40,9 @@ extension StoredRecord {
         case let account as AccountRecord: account.role.featureLevel
         case let order as PortOrderRecord: order.needsRouting ? .fourth : max(.second, order.details.featureLevel)
         case let provider as IdentityProviderRecord: provider.acceptsUnverifiedEmail ? .third : .second
-        case is BlockRecord, is AreaCodeRecord, is OCNRecord, is SessionRecord: .first
+        case let block as BlockRecord: block.prefix.isNorthAmerican ? .first : .fourth
+        case is CountryRecord: .fourth
+        case is AreaCodeRecord, is OCNRecord, is SessionRecord: .first
         case is CustomerRecord, is BlockRequestRecord, is HookRecord, is CarrierCertificate: .second
         case is PolicyRecord, is MergerRecord, is PortReversalRecord: .third
         default: .current

@@ -14,9 +14,9 @@ extension Records {
         case impossible(Outcome.Refusal)
     }
 
-    /// The maximum number of attempts. Each attempt can reveal one more stale record: the carrier, the area code or the
-    /// block.
-    private static let attempts = 4
+    /// The maximum number of attempts. Each attempt can reveal one more stale record: the carrier, the plan, the
+    /// area code or the block.
+    private static let attempts = 5
     /// The maximum number of records to read concurrently.
     private static let questions = 256
 
@@ -30,7 +30,7 @@ extension Records {
         var answer = await attempt()
         for _ in 1..<Self.attempts {
             guard case .rejected(let refusal) = answer else { return answer }
-            switch await ask(for: refusal.grounds(number)) {
+            switch await ask(for: refusal.grounds(number, tables)) {
             case .news: answer = await attempt()
             case .nothingNew: return answer
             case .impossible(let reason): return .unavailable(reason)
@@ -49,6 +49,12 @@ extension Records {
     public func areaCode(_ areaCode: AreaCode) async -> Versioned<AreaCodeRecord>? {
         if tables.areaCode(areaCode) == nil { _ = await ask(for: [RegisterKeys.key(areaCode)]) }
         return tables.areaCode(areaCode)
+    }
+
+    /// Returns a country code's plan, using a quorum read if this node has none.
+    public func plan(code: UInt16) async -> NumberingPlan? {
+        if tables.policy.plan(code: code) == nil { _ = await ask(for: [RegisterKeys.key(country: code)]) }
+        return tables.policy.plan(code: code)
     }
 
     /// Returns the key of the carrier's record if this node's copy would cause the carrier to be rejected. Returns an
@@ -93,6 +99,7 @@ extension Records {
         switch RegisterKeys.kind(of: key) {
         case .ocn: RegisterKeys.ocn(key).flatMap(tables.ocn)?.version ?? 0
         case .areaCode: RegisterKeys.areaCode(key).flatMap(tables.areaCode)?.version ?? 0
+        case .country: RegisterKeys.country(key).flatMap(tables.policy.country)?.version ?? 0
         case .apiKey: RegisterKeys.apiKey(key).flatMap(tables.apiKey)?.version ?? 0
         default: block(key)?.version ?? 0
         }
@@ -110,18 +117,18 @@ extension Records {
 
 extension Refusal {
     /// Returns the keys of the reference data and block records that this refusal is based on. The set is empty if the
-    /// refusal is based on the number's own record or on the numbering plan.
-    fileprivate func grounds(_ number: TelephoneNumber) -> Set<RegisterKey> {
+    /// refusal is based on the number's own record or on the built-in plan.
+    fileprivate func grounds(_ number: TelephoneNumber, _ tables: ReferenceData) -> Set<RegisterKey> {
         switch self {
         case .ocnUnknown(let ocn), .ocnInactive(let ocn): ocn.isAllocatable ? [RegisterKeys.key(ocn)] : []
         case .areaCodeClosed: number.areaCodeKeys
-        case .blockHeldBy, .blockChanging: number.blockKeys
+        case .blockHeldBy, .blockChanging: tables.blockKeys(of: number)
         case .rule(let violation):
             switch violation.rule {
-            case .areaCodeInService, .serviceAreaCode: number.areaCodeKeys
-            case .serviceExchange: number.blockKeys
+            case .areaCodeInService, .serviceAreaCode: number.areaCodeKeys.union(number.planKeys)
+            case .serviceExchange, .blockNotOpen, .blockExtent: tables.blockKeys(of: number).union(number.planKeys)
             case .form, .expansionCode, .unassignableAreaCode, .fictionalExchange, .reservedExchange, .tollFreeReserved:
-                []
+                number.planKeys
             }
         default: []
         }
@@ -131,8 +138,16 @@ extension Refusal {
 extension TelephoneNumber {
     var areaCodeKeys: Set<RegisterKey> { Set(possibleAreaCodes.map { RegisterKeys.key($0) }) }
 
-    var blockKeys: Set<RegisterKey> {
-        guard let block = BlockPrefix.thousandsBlock(of: self) else { return [] }
-        return [RegisterKeys.key(block), RegisterKeys.key(block.wholeCode)]
+    var planKeys: Set<RegisterKey> { hasCountryCodeOne ? [] : [RegisterKeys.key(country: callingCode)] }
+}
+
+extension ReferenceData {
+    /// Returns the keys of the blocks that a number may be in. Outside +1, the key of a block that this node has not
+    /// heard of can be guessed only if the block is a prefix. Until gossip brings any other, the node refuses its numbers.
+    func blockKeys(of number: TelephoneNumber) -> Set<RegisterKey> {
+        let guesses = (2...7).filter { $0 < number.digitCount }.map(number.range).compactMap {
+            BlockPrefix(from: $0.lowerBound, through: $0.upperBound)
+        }
+        return Set((blocks(enclosing: number) + guesses).map { RegisterKeys.key($0) })
     }
 }

@@ -8,17 +8,19 @@ import Wire
 /// webhooks and identity providers.
 ///
 /// Every command needs these tables, so the tables are not read from the store each time. The tables track what this
-/// node knows to be chosen and can be briefly stale, like any local read. There are too many blocks to keep in these
-/// tables.
+/// node knows to be chosen and can be briefly stale, like any local read. There are too many +1 blocks to keep in
+/// these tables.
 public final class ReferenceData: Sendable {
     /// The first letters of the record keys for the kinds of records in these tables.
     static let kinds: Set<Character> = [
         RegisterKind.areaCode.rawValue, RegisterKind.ocn.rawValue, RegisterKind.apiKey.rawValue,
         RegisterKind.account.rawValue, RegisterKind.session.rawValue, RegisterKind.hook.rawValue,
         RegisterKind.certificate.rawValue, RegisterKind.identityProvider.rawValue, RegisterKind.policy.rawValue,
+        RegisterKind.country.rawValue,
     ]
 
     public let policy: PolicyInForce
+    let foreignBlocks = ForeignBlocks()
     private let tables: Mutex<Tables>
 
     private struct Tables {
@@ -66,6 +68,11 @@ public final class ReferenceData: Sendable {
             }
         }
         return tables.withLock { $0.nanp[nanp.areaCode]?.record }
+    }
+
+    /// Returns the aging periods that a number's plan or else its area code sets.
+    func aging(of number: TelephoneNumber) -> AgingPolicy? {
+        policy.plan(of: number)?.aging ?? areaCode(of: number)?.agingPolicy
     }
 
     /// All area codes, ascending.
@@ -220,6 +227,11 @@ public final class ReferenceData: Sendable {
         case .hook where RegisterKeys.hook(key) != nil: note(HookRecord(content: version.content), version.number)
         case .certificate: note(CarrierCertificate(content: version.content), version.number)
         case .identityProvider: note(IdentityProviderRecord(content: version.content), version.number)
+        case .country: policy.note(CountryRecord(content: version.content), version.number)
+        case .block:
+            (try? RecordCodec.decodeBlockListing(version.content)).map {
+                foreignBlocks.note($0, version: version.number)
+            }
         case .policy: policy.note(PolicyRecord(content: version.content), version.number)
         default: break
         }

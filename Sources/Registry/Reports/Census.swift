@@ -11,6 +11,7 @@ struct Census {
     private let growthSince: Timestamp
     /// The blocks of the area codes encountered so far.
     private var areas: [UInt16: BlockHolders.Area] = [:]
+    private var foreignCapacities: [OCN: Int]?
 
     /// Numbers allocated within this many days (six months) count as growth.
     private static let growthDays = 182
@@ -36,26 +37,24 @@ struct Census {
         return area
     }
 
+    private mutating func blockHolder(of number: TelephoneNumber) async -> OCN? {
+        guard let block = BlockPrefix.thousandsBlock(of: number) else {
+            return records.tables.foreignBlocks[number]?.holder
+        }
+        return await area(block.areaCode).holder(of: block)
+    }
+
     // MARK: - Numbers
 
-    /// Counts all numbers that start with these digits.
-    ///
-    /// `includes` receives a number's thousands-block and the block's holder, and decides whether to count the number
-    /// at all.
-    mutating func numbers(
-        digits: String,
-        isInBlock: (BlockPrefix, OCN?) -> Bool,
-        includes: (BlockPrefix, OCN?) -> Bool = { _, _ in true }
-    ) async -> Count {
+    /// Counts the numbers that start with these digits, and that the count `includes`.
+    mutating func numbers(digits: String, includes: (TelephoneNumber) -> Bool = { _ in true }) async -> Count {
         var count = Count()
         for await page in records.registers.pages(prefix: RegisterKeys.numberPrefix(digits), size: Self.pageSize) {
             for entry in page {
                 guard let record = NumberRecord(content: entry.accepted.version.content) else { continue }
-                let block = BlockPrefix.thousandsBlock(of: record.number)
-                let holder: OCN?
-                if let block { holder = await area(block.areaCode).holder(of: block) } else { holder = nil }
-                guard block.map({ includes($0, holder) }) ?? true else { continue }
-                add(record, isInBlock: block.map { isInBlock($0, holder) } ?? false, to: &count)
+                if includes(record.number) {
+                    add(record, isInBlock: await blockHolder(of: record.number) != nil, to: &count)
+                }
             }
         }
         return count
@@ -71,10 +70,7 @@ struct Census {
                     let record = records.local(RegisterKeys.key(number), as: NumberRecord.self)?.record,
                     record.ocn == ocn
                 else { continue }
-                let block = BlockPrefix.thousandsBlock(of: number)
-                let isOwn: Bool
-                if let block { isOwn = await area(block.areaCode).holder(of: block) == ocn } else { isOwn = false }
-                add(record, isInBlock: isOwn, to: &count)
+                add(record, isInBlock: await blockHolder(of: number) == ocn, to: &count)
             }
         }
         return count
@@ -89,9 +85,15 @@ struct Census {
 
     // MARK: - Capacity
 
-    /// Returns the capacity of an area code's thousands-blocks that are held by `ocn`, or by any carrier if `ocn` is
+    /// Returns the capacity of an area code's blocks that are held by `ocn`, or by any carrier if `ocn` is
     /// `nil`.
-    mutating func capacity(areaCode: UInt16, ocn: OCN?) async -> Int {
+    mutating func capacity(of wanted: AreaCode, ocn: OCN?) async -> Int {
+        guard let areaCode = wanted.nanp else {
+            return records.tables.foreignBlocks.occupying(startingWith: wanted.prefix)
+                .filter { $0.block.holder != nil && $0.block.holder == ocn ?? $0.block.holder }.reduce(0) {
+                    $0 + $1.numbers.size
+                }
+        }
         if let ocn {
             // Most carriers operate in only a few area codes, so avoid loading the blocks of area codes in which this
             // carrier holds nothing.
@@ -101,8 +103,17 @@ struct Census {
         return await area(areaCode).thousandsHeld(by: ocn) * 1_000
     }
 
-    /// Returns the area codes in which a carrier holds blocks, in ascending order.
-    func areaCodes(of ocn: OCN) async -> [UInt16] {
+    /// Returns the capacity of all of a carrier's blocks.
+    mutating func capacity(of ocn: OCN) async -> Int {
+        var total = 0
+        for code in await areaCodes(of: ocn) { total += await area(code).thousandsHeld(by: ocn) * 1_000 }
+        let abroad = foreignCapacities ?? records.tables.foreignBlocks.capacities
+        foreignCapacities = abroad
+        return total + abroad[ocn, default: 0]
+    }
+
+    /// Returns the +1 area codes in which a carrier holds blocks, in ascending order.
+    private func areaCodes(of ocn: OCN) async -> [UInt16] {
         var codes: Set<UInt16> = []
         var last: [UInt8]?
         while true {

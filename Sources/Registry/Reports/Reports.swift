@@ -40,10 +40,11 @@ public final class Reports: Sendable {
         var census = Census(records: records, blockHolders: blockHolders)
         var rows: [UtilizationRow] = []
         for ocn in rest.prefix(query.limit) {
-            var count = await census.numbers(of: ocn, digits: query.areaCode.map { "1\($0)" } ?? "")
-            let areas = if let code = query.areaCode { [code] } else { await census.areaCodes(of: ocn) }
-            var capacity = 0
-            for code in areas { capacity += await census.capacity(areaCode: code, ocn: ocn) }
+            var count = await census.numbers(of: ocn, digits: query.areaCode?.prefix ?? "")
+            let capacity =
+                if let code = query.areaCode { await census.capacity(of: code, ocn: ocn) } else {
+                    await census.capacity(of: ocn)
+                }
             count.utilization.close(capacity: capacity)
             rows.append(row("\(ocn)", ocn, count))
         }
@@ -51,19 +52,24 @@ public final class Reports: Sendable {
     }
 
     private func utilizationByAreaCode(_ query: ReportQuery) async -> Page<UtilizationRow, String> {
-        let all = query.areaCode.map { [$0] } ?? records.tables.areaCodes.compactMap(\.record.areaCode.nanp)
-        let rest = all.sorted().filter { code in query.after.map { $0 < "\(code)" } ?? true }
+        let all =
+            query.areaCode.map { [$0] }
+            ?? records.tables.areaCodes.map(\.record.areaCode).filter {
+                records.tables.policy.plan(code: $0.countryCode) != nil
+            }
+        let rest = all.sorted { $0.written < $1.written }.filter { code in query.after.map { $0 < code.written } ?? true
+        }
         var census = Census(records: records, blockHolders: blockHolders)
         var rows: [UtilizationRow] = []
         for code in rest.prefix(query.limit) {
             var count: Census.Count
             if let ocn = query.ocn {
-                count = await census.numbers(of: ocn, digits: "1\(code)")
+                count = await census.numbers(of: ocn, digits: code.prefix)
             } else {
-                count = await census.numbers(digits: "1\(code)", isInBlock: { $1 != nil })
+                count = await census.numbers(digits: code.prefix)
             }
-            count.utilization.close(capacity: await census.capacity(areaCode: code, ocn: query.ocn))
-            rows.append(row("\(code)", query.ocn, count))
+            count.utilization.close(capacity: await census.capacity(of: code, ocn: query.ocn))
+            rows.append(row(code.written, query.ocn, count))
         }
         return page(rows, isLast: rest.count <= query.limit, census)
     }
@@ -83,26 +89,13 @@ public final class Reports: Sendable {
         for entry in blocks.items {
             guard let holder = entry.record.holder else { continue }
             let prefix = entry.record.prefix
-            let area = await census.area(prefix.areaCode)
             // A thousands-block with its own record does not count as part of its CO code.
-            var parts: [UInt8] = []
-            if let digit = prefix.thousandsDigit {
-                parts = [digit]
-            } else {
-                for digit in UInt8(0)...9 {
-                    guard let part = BlockPrefix(code: prefix.code, thousandsDigit: digit), !area.hasOwnRecord(part)
-                    else { continue }
-                    parts.append(digit)
-                }
+            let others =
+                prefix.parts.isEmpty ? [] : prefix.parts.filter(await census.area(prefix.areaCode).hasOwnRecord)
+            var count = await census.numbers(digits: prefix.numbers.commonDigits) { number in
+                prefix.contains(number) && !others.contains { $0.contains(number) }
             }
-            let digits = "\(prefix.code)" + (prefix.thousandsDigit.map { "\($0)" } ?? "")
-            let included = parts
-            var count = await census.numbers(
-                digits: digits,
-                isInBlock: { _, _ in true },
-                includes: { block, _ in block.thousandsDigit.map { included.contains($0) } ?? false }
-            )
-            count.utilization.close(capacity: parts.count * 1_000)
+            count.utilization.close(capacity: prefix.size - others.count * 1_000)
             rows.append(row("\(prefix)", holder, count))
         }
         var page = page(rows, isLast: true, census)

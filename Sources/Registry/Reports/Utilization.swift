@@ -86,8 +86,7 @@ public struct ReportQuery: Hashable, Sendable {
     /// The carrier to report on. `nil` means the caller's carrier, or all carriers if the caller is a system
     /// administrator.
     public var ocn: OCN?
-    /// Limits the report to this +1 area code.
-    public var areaCode: UInt16?
+    public var areaCode: AreaCode?
     /// The `key` of the last row on the previous page.
     public var after: String?
     public var limit: Int

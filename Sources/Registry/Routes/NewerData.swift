@@ -10,7 +10,7 @@ import Wire
 /// the node stops serving routes until it is restarted.
 final class NewerData: Sendable {
     /// The kinds of records that routes take from `ReferenceData`, which ignores unreadable versions.
-    static let tableKinds = Set([RegisterKind.areaCode, .ocn, .policy].map(\.rawValue))
+    static let tableKinds = Set([RegisterKind.areaCode, .ocn, .policy, .country].map(\.rawValue))
 
     private let flag = Atomic(false)
 
@@ -33,6 +33,7 @@ final class NewerData: Sendable {
         switch RegisterKeys.kind(of: key) {
         case .areaCode: _ = read(version, as: AreaCodeRecord.self)
         case .ocn: _ = read(version, as: OCNRecord.self)
+        case .country: _ = read(version, as: CountryRecord.self)
         case .policy where key == RegisterKeys.policy: _ = read(version, as: PolicyRecord.self)
         default: break
         }

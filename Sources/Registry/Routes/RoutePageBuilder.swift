@@ -47,6 +47,9 @@ struct RoutePageBuilder {
         case .areaCode:
             guard let area = read(content, as: AreaCodeRecord.self) else { return }
             page.areas.append(.init(area.areaCode, version: version, isOpen: area.status == .open, place: area.place))
+        case .country:
+            guard let plan = read(content, as: CountryRecord.self)?.plan else { return }
+            page.countries.append(.init(plan.code, version: version, routingForms: plan.routingForms))
         case .ocn:
             guard let carrier = read(content, as: OCNRecord.self) else { return }
             page.carriers.append(
@@ -109,6 +112,7 @@ extension RoutePage {
     /// Adds the items of another page.
     mutating func append(_ other: RoutePage) {
         let offset = profiles.count
+        countries += other.countries
         areas += other.areas
         carriers += other.carriers
         blocks += other.blocks

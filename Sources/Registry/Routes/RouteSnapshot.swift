@@ -16,6 +16,7 @@ struct RouteSnapshot: Hashable, Sendable, CustomStringConvertible {
     private static let prefixes: [String] =
         [RegisterKind.areaCode, .ocn, .block].map(RegisterKeys.prefix)
         + (Array(10...19) + Array(2...9)).map { RegisterKeys.prefix(.number) + "\($0)" }
+        + [RegisterKeys.prefix(.country)]
 
     /// The unfinished sections.
     var sections: [Rest]

@@ -71,10 +71,12 @@ public final class Routes: Sendable {
     }
 
     func route(of number: TelephoneNumber, record: NumberRecord?, at now: Timestamp) -> NumberRoute {
-        let blocks = BlockPrefix.enclosing(number).compactMap(block)
-        return NumberRoute(of: number, record: record, blocks: blocks, routesByBlock: routesByBlock, at: now) {
+        let blocks = records.tables.blocks(enclosing: number).compactMap(block)
+        var route = NumberRoute(of: number, record: record, blocks: blocks, routesByBlock: routesByBlock, at: now) {
             records.tables.ocn($0)?.record
         }
+        route.findRoutingPrefix { records.tables.policy.plan(code: $0)?.routingForms ?? [] }
+        return route
     }
 
     private func block(_ prefix: BlockPrefix) -> BlockRecord? {

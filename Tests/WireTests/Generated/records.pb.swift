@@ -2244,11 +2244,127 @@ nonisolated struct WireBlock: @unchecked Sendable {
   /// Clears the value of `rateCenter`. Subsequent reads from it will return its default value.
   mutating func clearRateCenter() {_uniqueStorage()._rateCenter = nil}
 
+  /// Outside +1, in place of the code: the first and last number, as 442079460000-442079460999.
+  var range: String {
+    get {_storage._range ?? String()}
+    set {_uniqueStorage()._range = newValue}
+  }
+  /// Returns true if `range` has been explicitly set.
+  var hasRange: Bool {_storage._range != nil}
+  /// Clears the value of `range`. Subsequent reads from it will return its default value.
+  mutating func clearRange() {_uniqueStorage()._range = nil}
+
+  var availability: WireBlock.Availability {
+    get {_storage._availability}
+    set {_uniqueStorage()._availability = newValue}
+  }
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  nonisolated enum Availability: SwiftProtobuf.Enum, Swift.CaseIterable {
+    typealias RawValue = Int
+    case `open` // = 0
+    case closed // = 1
+    case withheld // = 2
+    case UNRECOGNIZED(Int)
+
+    init() {
+      self = .open
+    }
+
+    init?(rawValue: Int) {
+      switch rawValue {
+      case 0: self = .open
+      case 1: self = .closed
+      case 2: self = .withheld
+      default: self = .UNRECOGNIZED(rawValue)
+      }
+    }
+
+    var rawValue: Int {
+      switch self {
+      case .open: return 0
+      case .closed: return 1
+      case .withheld: return 2
+      case .UNRECOGNIZED(let i): return i
+      }
+    }
+
+    // The compiler won't synthesize support with the UNRECOGNIZED case.
+    static let allCases: [WireBlock.Availability] = [
+      .open,
+      .closed,
+      .withheld,
+    ]
+
+  }
 
   init() {}
 
   fileprivate var _storage = _StorageClass.defaultInstance
+}
+
+/// The numbering plan of a country code.
+nonisolated struct WireCountry: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  var provenance: WireProvenance {
+    get {_provenance ?? WireProvenance()}
+    set {_provenance = newValue}
+  }
+  /// Returns true if `provenance` has been explicitly set.
+  var hasProvenance: Bool {self._provenance != nil}
+  /// Clears the value of `provenance`. Subsequent reads from it will return its default value.
+  mutating func clearProvenance() {self._provenance = nil}
+
+  var requests: [WireRequest] = []
+
+  var plan: WirePlanValue {
+    get {_plan ?? WirePlanValue()}
+    set {_plan = newValue}
+  }
+  /// Returns true if `plan` has been explicitly set.
+  var hasPlan: Bool {self._plan != nil}
+  /// Clears the value of `plan`. Subsequent reads from it will return its default value.
+  mutating func clearPlan() {self._plan = nil}
+
+  var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  init() {}
+
+  fileprivate var _provenance: WireProvenance? = nil
+  fileprivate var _plan: WirePlanValue? = nil
+}
+
+/// A value of a plan file: text, a map, or otherwise a list.
+nonisolated struct WirePlanValue: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// Only in the items of a map.
+  var key: String = String()
+
+  var text: String {
+    get {_text ?? String()}
+    set {_text = newValue}
+  }
+  /// Returns true if `text` has been explicitly set.
+  var hasText: Bool {self._text != nil}
+  /// Clears the value of `text`. Subsequent reads from it will return its default value.
+  mutating func clearText() {self._text = nil}
+
+  var isMap: Bool = false
+
+  var items: [WirePlanValue] = []
+
+  var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  init() {}
+
+  fileprivate var _text: String? = nil
 }
 
 /// The progress of a carrier merger.
@@ -2617,6 +2733,16 @@ nonisolated struct WireBlockRequest: @unchecked Sendable {
     set {_uniqueStorage()._createdAt = newValue}
   }
 
+  /// Outside +1, in place of the area code, as 44-20.
+  var area: String {
+    get {_storage._area ?? String()}
+    set {_uniqueStorage()._area = newValue}
+  }
+  /// Returns true if `area` has been explicitly set.
+  var hasArea: Bool {_storage._area != nil}
+  /// Clears the value of `area`. Subsequent reads from it will return its default value.
+  mutating func clearArea() {_uniqueStorage()._area = nil}
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   nonisolated enum State: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -2959,6 +3085,12 @@ nonisolated struct WireOCN: @unchecked Sendable {
   var mergers: [Data] {
     get {_storage._mergers}
     set {_uniqueStorage()._mergers = newValue}
+  }
+
+  /// What other countries' lists call the carrier, as FR:FRTE.
+  var listedAs: [String] {
+    get {_storage._listedAs}
+    set {_uniqueStorage()._listedAs = newValue}
   }
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -5681,7 +5813,7 @@ nonisolated extension WireReachability: SwiftProtobuf.Message, SwiftProtobuf._Me
 
 nonisolated extension WireBlock: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Block"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}code\0\u{3}thousands_digit\0\u{1}holder\0\u{3}company_type\0\u{1}deactivation\0\u{3}routing_number\0\u{3}rate_center\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}code\0\u{3}thousands_digit\0\u{1}holder\0\u{3}company_type\0\u{1}deactivation\0\u{3}routing_number\0\u{3}rate_center\0\u{1}range\0\u{1}availability\0")
 
   fileprivate class _StorageClass {
     var _provenance: WireProvenance? = nil
@@ -5693,6 +5825,8 @@ nonisolated extension WireBlock: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
     var _deactivation: WireDeactivation? = nil
     var _routingNumber: UInt64 = 0
     var _rateCenter: String? = nil
+    var _range: String? = nil
+    var _availability: WireBlock.Availability = .open
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -5712,6 +5846,8 @@ nonisolated extension WireBlock: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
       _deactivation = source._deactivation
       _routingNumber = source._routingNumber
       _rateCenter = source._rateCenter
+      _range = source._range
+      _availability = source._availability
     }
   }
 
@@ -5739,6 +5875,8 @@ nonisolated extension WireBlock: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
         case 7: try { try decoder.decodeSingularMessageField(value: &_storage._deactivation) }()
         case 8: try { try decoder.decodeSingularUInt64Field(value: &_storage._routingNumber) }()
         case 9: try { try decoder.decodeSingularStringField(value: &_storage._rateCenter) }()
+        case 10: try { try decoder.decodeSingularStringField(value: &_storage._range) }()
+        case 11: try { try decoder.decodeSingularEnumField(value: &_storage._availability) }()
         default: break
         }
       }
@@ -5778,6 +5916,12 @@ nonisolated extension WireBlock: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
       try { if let v = _storage._rateCenter {
         try visitor.visitSingularStringField(value: v, fieldNumber: 9)
       } }()
+      try { if let v = _storage._range {
+        try visitor.visitSingularStringField(value: v, fieldNumber: 10)
+      } }()
+      if _storage._availability != .open {
+        try visitor.visitSingularEnumField(value: _storage._availability, fieldNumber: 11)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -5796,10 +5940,109 @@ nonisolated extension WireBlock: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
         if _storage._deactivation != rhs_storage._deactivation {return false}
         if _storage._routingNumber != rhs_storage._routingNumber {return false}
         if _storage._rateCenter != rhs_storage._rateCenter {return false}
+        if _storage._range != rhs_storage._range {return false}
+        if _storage._availability != rhs_storage._availability {return false}
         return true
       }
       if !storagesAreEqual {return false}
     }
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension WireBlock.Availability: SwiftProtobuf._ProtoNameProviding {
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0OPEN\0\u{1}CLOSED\0\u{1}WITHHELD\0")
+}
+
+nonisolated extension WireCountry: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  static let protoMessageName: String = _protobuf_package + ".Country"
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}plan\0")
+
+  mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularMessageField(value: &self._provenance) }()
+      case 2: try { try decoder.decodeRepeatedMessageField(value: &self.requests) }()
+      case 3: try { try decoder.decodeSingularMessageField(value: &self._plan) }()
+      default: break
+      }
+    }
+  }
+
+  func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    try { if let v = self._provenance {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+    } }()
+    if !self.requests.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.requests, fieldNumber: 2)
+    }
+    try { if let v = self._plan {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 3)
+    } }()
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  static func ==(lhs: WireCountry, rhs: WireCountry) -> Bool {
+    if lhs._provenance != rhs._provenance {return false}
+    if lhs.requests != rhs.requests {return false}
+    if lhs._plan != rhs._plan {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension WirePlanValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  static let protoMessageName: String = _protobuf_package + ".PlanValue"
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}key\0\u{1}text\0\u{3}is_map\0\u{1}items\0")
+
+  mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.key) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self._text) }()
+      case 3: try { try decoder.decodeSingularBoolField(value: &self.isMap) }()
+      case 4: try { try decoder.decodeRepeatedMessageField(value: &self.items) }()
+      default: break
+      }
+    }
+  }
+
+  func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if !self.key.isEmpty {
+      try visitor.visitSingularStringField(value: self.key, fieldNumber: 1)
+    }
+    try { if let v = self._text {
+      try visitor.visitSingularStringField(value: v, fieldNumber: 2)
+    } }()
+    if self.isMap != false {
+      try visitor.visitSingularBoolField(value: self.isMap, fieldNumber: 3)
+    }
+    if !self.items.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.items, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  static func ==(lhs: WirePlanValue, rhs: WirePlanValue) -> Bool {
+    if lhs.key != rhs.key {return false}
+    if lhs._text != rhs._text {return false}
+    if lhs.isMap != rhs.isMap {return false}
+    if lhs.items != rhs.items {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -6280,7 +6523,7 @@ nonisolated extension WirePortReversal.Skipped: SwiftProtobuf.Message, SwiftProt
 
 nonisolated extension WireBlockRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".BlockRequest"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}ocn\0\u{3}area_code\0\u{1}place\0\u{3}is_whole_code\0\u{1}purpose\0\u{1}state\0\u{1}block\0\u{1}reason\0\u{1}account\0\u{3}created_at\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}ocn\0\u{3}area_code\0\u{1}place\0\u{3}is_whole_code\0\u{1}purpose\0\u{1}state\0\u{1}block\0\u{1}reason\0\u{1}account\0\u{3}created_at\0\u{1}area\0")
 
   fileprivate class _StorageClass {
     var _provenance: WireProvenance? = nil
@@ -6296,6 +6539,7 @@ nonisolated extension WireBlockRequest: SwiftProtobuf.Message, SwiftProtobuf._Me
     var _reason: String? = nil
     var _account: String? = nil
     var _createdAt: UInt64 = 0
+    var _area: String? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -6319,6 +6563,7 @@ nonisolated extension WireBlockRequest: SwiftProtobuf.Message, SwiftProtobuf._Me
       _reason = source._reason
       _account = source._account
       _createdAt = source._createdAt
+      _area = source._area
     }
   }
 
@@ -6350,6 +6595,7 @@ nonisolated extension WireBlockRequest: SwiftProtobuf.Message, SwiftProtobuf._Me
         case 11: try { try decoder.decodeSingularStringField(value: &_storage._reason) }()
         case 12: try { try decoder.decodeSingularStringField(value: &_storage._account) }()
         case 13: try { try decoder.decodeSingularUInt64Field(value: &_storage._createdAt) }()
+        case 14: try { try decoder.decodeSingularStringField(value: &_storage._area) }()
         default: break
         }
       }
@@ -6401,6 +6647,9 @@ nonisolated extension WireBlockRequest: SwiftProtobuf.Message, SwiftProtobuf._Me
       if _storage._createdAt != 0 {
         try visitor.visitSingularUInt64Field(value: _storage._createdAt, fieldNumber: 13)
       }
+      try { if let v = _storage._area {
+        try visitor.visitSingularStringField(value: v, fieldNumber: 14)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -6423,6 +6672,7 @@ nonisolated extension WireBlockRequest: SwiftProtobuf.Message, SwiftProtobuf._Me
         if _storage._reason != rhs_storage._reason {return false}
         if _storage._account != rhs_storage._account {return false}
         if _storage._createdAt != rhs_storage._createdAt {return false}
+        if _storage._area != rhs_storage._area {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -6642,7 +6892,7 @@ nonisolated extension WirePosition: SwiftProtobuf.Message, SwiftProtobuf._Messag
 
 nonisolated extension WireOCN: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".OCN"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}ocn\0\u{1}company\0\u{1}state\0\u{3}company_type\0\u{3}is_inactive\0\u{1}contacts\0\u{1}deactivation\0\u{4}3port_attempts\0\u{3}routing_number\0\u{3}area_routing\0\u{4}\u{1c}pool_use\0\u{1}mergers\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}ocn\0\u{1}company\0\u{1}state\0\u{3}company_type\0\u{3}is_inactive\0\u{1}contacts\0\u{1}deactivation\0\u{4}3port_attempts\0\u{3}routing_number\0\u{3}area_routing\0\u{4}\u{1c}pool_use\0\u{1}mergers\0\u{3}listed_as\0")
 
   fileprivate class _StorageClass {
     var _provenance: WireProvenance? = nil
@@ -6659,6 +6909,7 @@ nonisolated extension WireOCN: SwiftProtobuf.Message, SwiftProtobuf._MessageImpl
     var _areaRouting: [WireAreaRouting] = []
     var _poolUse: WirePoolUse? = nil
     var _mergers: [Data] = []
+    var _listedAs: [String] = []
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -6683,6 +6934,7 @@ nonisolated extension WireOCN: SwiftProtobuf.Message, SwiftProtobuf._MessageImpl
       _areaRouting = source._areaRouting
       _poolUse = source._poolUse
       _mergers = source._mergers
+      _listedAs = source._listedAs
     }
   }
 
@@ -6715,6 +6967,7 @@ nonisolated extension WireOCN: SwiftProtobuf.Message, SwiftProtobuf._MessageImpl
         case 62: try { try decoder.decodeRepeatedMessageField(value: &_storage._areaRouting) }()
         case 90: try { try decoder.decodeSingularMessageField(value: &_storage._poolUse) }()
         case 91: try { try decoder.decodeRepeatedBytesField(value: &_storage._mergers) }()
+        case 92: try { try decoder.decodeRepeatedStringField(value: &_storage._listedAs) }()
         default: break
         }
       }
@@ -6769,6 +7022,9 @@ nonisolated extension WireOCN: SwiftProtobuf.Message, SwiftProtobuf._MessageImpl
       if !_storage._mergers.isEmpty {
         try visitor.visitRepeatedBytesField(value: _storage._mergers, fieldNumber: 91)
       }
+      if !_storage._listedAs.isEmpty {
+        try visitor.visitRepeatedStringField(value: _storage._listedAs, fieldNumber: 92)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -6792,6 +7048,7 @@ nonisolated extension WireOCN: SwiftProtobuf.Message, SwiftProtobuf._MessageImpl
         if _storage._areaRouting != rhs_storage._areaRouting {return false}
         if _storage._poolUse != rhs_storage._poolUse {return false}
         if _storage._mergers != rhs_storage._mergers {return false}
+        if _storage._listedAs != rhs_storage._listedAs {return false}
         return true
       }
       if !storagesAreEqual {return false}

@@ -8,6 +8,7 @@ public struct BlockListing: Hashable, Sendable {
     public let prefix: BlockPrefix
     /// The holder, or `nil` if the block is in the open pool.
     public let holder: OCN?
+    public let availability: BlockAvailability
     /// Whether the block is changing holders, during which none of its numbers can be assigned.
     public let isChanging: Bool
     public let rateCenter: RateCenter?
@@ -19,6 +20,7 @@ extension BlockListing {
         self.init(
             prefix: record.prefix,
             holder: record.holder,
+            availability: record.availability,
             isChanging: record.deactivation != nil,
             rateCenter: record.rateCenter
         )
@@ -36,6 +38,8 @@ extension ProtobufReader {
     fileprivate mutating func blockListing() throws(WireError) -> BlockListing {
         var code: UInt32 = 0
         var thousandsDigit: UInt8?
+        var range: BlockPrefix?
+        var availability = BlockAvailability.open
         var holder: OCN?
         var isChanging = false
         var rateCenter: RateCenter?
@@ -48,10 +52,20 @@ extension ProtobufReader {
                 isChanging = true
                 try skip(tag)
             case .bytes(9): rateCenter = try self.rateCenter()
+            case .bytes(10): range = BlockPrefix(try string())
+            case .varint(11): availability = try self.code("availability")
             default: try skip(tag)
             }
         }
-        guard let prefix = BlockPrefix(code: code, thousandsDigit: thousandsDigit) else { throw .invalid("code") }
-        return BlockListing(prefix: prefix, holder: holder, isChanging: isChanging, rateCenter: rateCenter)
+        guard let prefix = range ?? BlockPrefix(code: code, thousandsDigit: thousandsDigit) else {
+            throw .invalid("code")
+        }
+        return BlockListing(
+            prefix: prefix,
+            holder: holder,
+            availability: availability,
+            isChanging: isChanging,
+            rateCenter: rateCenter
+        )
     }
 }

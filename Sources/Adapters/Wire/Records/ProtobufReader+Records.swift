@@ -5,6 +5,8 @@ extension ProtobufReader {
         var head = RecordHead()
         var code: UInt32 = 0
         var thousandsDigit: UInt8?
+        var range: BlockPrefix?
+        var availability = BlockAvailability.open
         var holder: OCN?
         var companyType: CompanyType?
         var routingNumber: TelephoneNumber?
@@ -20,11 +22,15 @@ extension ProtobufReader {
             case .bytes(7): deactivation = try self.deactivation()
             case .varint(8): routingNumber = try telephoneNumber("routing_number")
             case .bytes(9): rateCenter = try self.rateCenter()
+            case .bytes(10): range = BlockPrefix(try string())
+            case .varint(11): availability = try self.code("availability")
             default: try skip(tag)
             }
         }
-        guard let prefix = BlockPrefix(code: code, thousandsDigit: thousandsDigit) else { throw .invalid("code") }
-        return BlockRecord(
+        guard let prefix = range ?? BlockPrefix(code: code, thousandsDigit: thousandsDigit) else {
+            throw .invalid("code")
+        }
+        var record = BlockRecord(
             prefix: prefix,
             holder: holder,
             companyType: companyType,
@@ -34,6 +40,8 @@ extension ProtobufReader {
             provenance: try head.resolvedProvenance(),
             requests: try head.resolvedRequests()
         )
+        record.availability = availability
+        return record
     }
 
     mutating func areaCodeRecord() throws(WireError) -> AreaCodeRecord {
@@ -73,6 +81,7 @@ extension ProtobufReader {
         var areaRouting: [CarrierRouting.Area] = []
         var poolUse: PoolUse?
         var mergers: [Identifier] = []
+        var listedAs: [String] = []
         var deactivation: Deactivation?
         while let tag = try tag() {
             if try head.read(tag, &self) { continue }
@@ -89,6 +98,7 @@ extension ProtobufReader {
             case .bytes(62): areaRouting.append(try self.areaRouting())
             case .bytes(90): poolUse = try self.poolUse()
             case .bytes(91): mergers.append(try identifier("mergers"))
+            case .bytes(92): listedAs.append(try string())
             default: try skip(tag)
             }
         }
@@ -108,6 +118,7 @@ extension ProtobufReader {
             requests: try head.resolvedRequests()
         )
         record.mergers = mergers
+        record.listedAs = listedAs
         return record
     }
 

@@ -3,9 +3,9 @@ import Numbering
 extension ProtobufWriter {
     /// The highest known field number of each kind of record.
     static let lastNumberField: UInt32 = 66
-    static let lastBlockField: UInt32 = 9
+    static let lastBlockField: UInt32 = 11
     static let lastAreaCodeField: UInt32 = 14
-    static let lastOCNField: UInt32 = 91
+    static let lastOCNField: UInt32 = 92
     static let lastAPIKeyField: UInt32 = 16
     static let lastCarrierCertificateField: UInt32 = 5
 
@@ -60,6 +60,8 @@ extension ProtobufWriter {
         if let deactivation = record.deactivation { message(7) { $0.write(deactivation) } }
         varint(8, record.routingNumber?.value ?? 0)
         optionalString(9, record.rateCenter?.text)
+        if !record.prefix.isNorthAmerican { string(10, record.prefix.description) }
+        code(11, record.availability)
     }
 
     mutating func write(_ record: AreaCodeRecord) {
@@ -98,6 +100,7 @@ extension ProtobufWriter {
             }
         }
         for merger in record.mergers { presentBytes(91, high: merger.high, low: merger.low) }
+        for listing in record.listedAs { presentString(92, listing) }
     }
 
     mutating func write(_ record: CarrierCertificate) {

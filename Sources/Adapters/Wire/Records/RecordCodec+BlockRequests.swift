@@ -1,7 +1,7 @@
 import Numbering
 
 extension ProtobufWriter {
-    static let lastBlockRequestField: UInt32 = 13
+    static let lastBlockRequestField: UInt32 = 14
 
     mutating func write(_ record: BlockRequestRecord) {
         write(record.provenance, record.requests)
@@ -16,6 +16,7 @@ extension ProtobufWriter {
         optionalString(11, record.reason)
         optionalString(12, record.account?.text)
         varint(13, record.createdAt.millisecondsSinceEpoch)
+        if record.area.nanp == nil { string(14, record.area.description) }
     }
 }
 
@@ -25,6 +26,7 @@ extension ProtobufReader {
         var id: BlockRequestID?
         var ocn: OCN?
         var areaCode: UInt16 = 0
+        var area: AreaCode?
         var place: String?
         var isWholeCode = false
         var purpose = ""
@@ -49,12 +51,14 @@ extension ProtobufReader {
             case .bytes(11): reason = try string()
             case .bytes(12): account = try mailAddress("account")
             case .varint(13): createdAt = try time("created_at")
+            case .bytes(14): area = AreaCode(try string())
             default: try skip(tag)
             }
         }
         guard let id else { throw .missing("id") }
         guard let ocn else { throw .missing("ocn") }
-        return BlockRequestRecord(
+        guard areaCode <= 999 else { throw .invalid("area_code") }
+        var record = BlockRequestRecord(
             id: id,
             ocn: ocn,
             areaCode: areaCode,
@@ -69,6 +73,8 @@ extension ProtobufReader {
             provenance: try head.resolvedProvenance(),
             requests: try head.resolvedRequests()
         )
+        record.area = area ?? record.area
+        return record
     }
 }
 

@@ -127,7 +127,8 @@ public struct CSVReader: Sendable {
     /// Signals the end of the input and calls `body` with the remaining records.
     public mutating func finish(_ body: (CSVRecord) -> Void) {
         while state == .quoted { goBack(because: .quoteNotClosed, body) }
-        guard !raw.isEmpty else { return }
+        // Some exports still end with the end-of-file mark of MS-DOS.
+        guard !raw.isEmpty, raw != [0x1A] else { return }
         endField()
         endRecord(isTerminated: false, body)
     }

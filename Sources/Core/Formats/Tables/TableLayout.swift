@@ -14,7 +14,7 @@ struct TableLayout {
     /// Detects the layout. `isWhole` indicates that `text` is the entire table rather than only its start.
     init(_ text: [UInt8], _ vocabulary: TableVocabulary, firstLine: Int, isWhole: Bool) throws(TableProblem) {
         startLine = firstLine
-        var separators = Self.separators
+        var separators = vocabulary.otherSeparators + Self.separators
         if let separator = Self.namedSeparator(text) {
             separators = [separator]
             skip(1, of: text)

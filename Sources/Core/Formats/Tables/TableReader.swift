@@ -93,6 +93,8 @@ public struct TableVocabulary: Sendable {
     public var columnsWithoutHeading: [String]?
     /// How many trailing columns of `columnsWithoutHeading` may be omitted.
     public var optionalColumnCount: Int
+    /// Delimiters to try besides the usual ones.
+    public var otherSeparators: [UInt8] = []
     /// Returns whether the given field values look like a data row of a table that has no header.
     public var isRow: @Sendable ([String]) -> Bool = { _ in true }
 

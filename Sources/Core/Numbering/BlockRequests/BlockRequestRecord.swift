@@ -12,8 +12,13 @@ public struct BlockRequestRecord: RegistryRecord {
     public var id: BlockRequestID
     /// The carrier that would receive the block.
     public var ocn: OCN
-    /// The +1 area code in which the carrier wants a block.
-    public var areaCode: UInt16
+    /// The area code in which the carrier wants a block. Outside +1, it can be any prefix.
+    public var area: AreaCode
+    /// The NPA of `area`, or 0 outside +1.
+    public var areaCode: UInt16 {
+        get { area.nanp ?? 0 }
+        set { area = AreaCode(nanp: newValue) }
+    }
     /// The preferred rate center or city, at most 60 characters, or `nil` for no preference.
     public var place: String?
     /// Whether the request is for an entire CO code instead of a thousands-block.
@@ -48,7 +53,7 @@ public struct BlockRequestRecord: RegistryRecord {
     ) {
         self.id = id
         self.ocn = ocn
-        self.areaCode = areaCode
+        area = AreaCode(nanp: areaCode)
         self.place = place
         self.isWholeCode = isWholeCode
         self.purpose = purpose

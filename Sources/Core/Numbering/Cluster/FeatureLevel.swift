@@ -17,7 +17,7 @@ public struct FeatureLevel: Hashable, Comparable, Sendable {
     public static let second = FeatureLevel(2)
     /// Adds erasure and the cluster's policy. From this level on, nodes announce their version.
     public static let third = FeatureLevel(3)
-    /// Adds the routing of ports, and remarks on the rejection or dispute of a single port.
+    /// Adds numbering plans, the routing of ports, and remarks on the rejection or dispute of a single port.
     public static let fourth = FeatureLevel(4)
     /// This program's level.
     public static let current = fourth

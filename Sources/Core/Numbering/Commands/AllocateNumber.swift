@@ -50,7 +50,9 @@ public struct AllocateNumber: Sendable {
         if let answer = replay(digest: digest, in: current) {
             return answer
         }
-        if let refusal = refusalWithoutRecord ?? refusal(by: current) ?? claim.refusalByBlock
+        if let refusal = refusalWithoutRecord ?? refusal(by: current) ?? claim.refusalByBlock(
+            isNew: current?.isAvailable(at: context.now) ?? true
+        )
             ?? context.mismatch(with: version, of: current?.provenance)
         {
             return .refuse(refusal)

@@ -16,7 +16,7 @@ extension CommandContext {
         if let current, LifeCycle.move(of: operation, from: current.effectiveState(at: now), isHeld: false) == nil {
             return current.refusalOfTaking(at: now)
         }
-        return claim.refusalByBlock ?? mismatch(with: version, of: current?.provenance)
+        return claim.refusalByBlock(isNew: true) ?? mismatch(with: version, of: current?.provenance)
     }
 
     /// Returns the new record for an available number that is being claimed. The caller must still pass the record to

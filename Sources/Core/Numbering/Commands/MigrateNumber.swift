@@ -140,7 +140,7 @@ public struct MigrateNumber: Sendable {
     /// The maximum number of days that can remain in the number's reservation or aging period.
     private var maximumDays: Int {
         entry.state == .reserved
-            ? ReserveNumber.maximumDays(of: claim.number) : AgingPolicy.maximumDays(for: entry.changes.businessClass)
+            ? ReserveNumber.maximumDays(of: claim.number) : agingPolicy.maximumDays(for: entry.changes.businessClass)
     }
 
     // MARK: - Refusals
@@ -153,7 +153,8 @@ public struct MigrateNumber: Sendable {
         // unknown.
         if entry.isDeletion { return claim.policy.refusal(of: claim.number, facts: claim.facts) }
         return claim.refusal ?? entry.changes.refusalOfCustomer(of: claim.ocn)
-            ?? entry.changes.refusalForSwitches(replacing: nil) ?? (isPorted ? nil : claim.refusalByBlock)
+            ?? entry.changes.refusalForSwitches(replacing: nil)
+            ?? (isPorted ? nil : claim.refusalByBlock(isNew: claim.facts.availability != .closed))
     }
 
     var denial: Refusal? {

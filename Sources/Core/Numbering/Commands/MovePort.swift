@@ -66,7 +66,7 @@ public struct MovePort: Sendable {
         self.number = number
         self.step = step
         self.gainingRecord = gainingRecord
-        self.policy = policy
+        self.policy = policy.following(calendar)
         self.calendar = calendar
         self.details = details
     }

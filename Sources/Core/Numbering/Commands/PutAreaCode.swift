@@ -59,6 +59,12 @@ public struct PutAreaCode: Sendable {
             provenance: context.provenance(of: .manageAreaCodes, after: current?.provenance),
             requests: current?.requests ?? RequestRing()
         )
+        if record.agingPolicy != current?.agingPolicy ?? policy.aging,
+            policy.plan(code: areaCode.countryCode)?.aging != nil
+        {
+            let rule = "is set by the numbering plan of +\(areaCode.countryCode), for all of its area codes"
+            return .refuse(.field(FieldError(field: "aging", value: "", rule: rule)))
+        }
         if let refusal = refusal(of: record) ?? context.mismatch(with: version) {
             return .refuse(refusal)
         }

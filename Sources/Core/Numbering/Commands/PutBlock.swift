@@ -33,6 +33,10 @@ public struct PutBlock: Sendable {
     public var isFenced: Bool
     /// The block's rate center. `nil` keeps the current rate center.
     public var rateCenter: RateCenter?
+    /// With `nil`, a closed block stays closed while it has a holder, and any other block becomes open.
+    public var availability: BlockAvailability?
+    /// Another held or withheld block that shares numbers with this one, outside +1.
+    public var overlapped: BlockPrefix?
 
     public init(
         context: CommandContext,
@@ -60,7 +64,7 @@ public struct PutBlock: Sendable {
     ///
     /// Source: 47 CFR 52.20; rule B1 of `docs/concepts/RULES.md`.
     public static func contaminationLimit(of prefix: BlockPrefix) -> Int {
-        (prefix.thousandsDigit == nil ? 10_000 : 1_000) / 10
+        prefix.size / 10
     }
 
     /// Decides the outcome from the block's current record and version (`nil` and 0 if it has no record).
@@ -72,6 +76,7 @@ public struct PutBlock: Sendable {
         // older releases.
         if let routingNumber { digest.combine(routingNumber.digits) }
         if let rateCenter { digest.combine(rateCenter.text) }
+        if let availability { digest.combine(availability.rawValue) }
         if let answer = context.replay(of: .manageBlocks, digest: digest, in: current) {
             return answer
         }
@@ -81,7 +86,9 @@ public struct PutBlock: Sendable {
         if mustExist, current == nil {
             return .refuse(.notFound)
         }
-        if let refusal = refusal ?? refusal(by: current?.holder) ?? context.mismatch(with: version) {
+        if let refusal = refusal ?? refusalOfExtent(after: current) ?? refusal(by: current)
+            ?? context.mismatch(with: version)
+        {
             return .refuse(refusal)
         }
         var record = BlockRecord(
@@ -95,6 +102,7 @@ public struct PutBlock: Sendable {
             provenance: context.provenance(of: .manageBlocks, after: current?.provenance),
             requests: current?.requests ?? RequestRing()
         )
+        record.availability = availability ?? (holder != nil && current?.availability == .closed ? .closed : .open)
         if isFenced, current == nil || current?.holder != holder {
             record.deactivation = Deactivation(began: version + 1)
         }
@@ -112,21 +120,54 @@ public struct PutBlock: Sendable {
         guard let holder else {
             return nil
         }
-        if let refusal = holderRecord.refusalAsHolder(holder) {
-            return refusal
-        }
+        return holderRecord.refusalAsHolder(holder) ?? refusalToAnyHolder
+    }
+
+    /// The refusal if the numbering plan lets no carrier hold the block.
+    package var refusalToAnyHolder: Refusal? {
         do throws(RuleViolation) {
             // An N11 CO code is allowed only if a carrier holds it (rule N6), so check the block as if it were already
             // granted.
-            try policy.checkBlock(prefix, facts: CodeFacts(areaCode: areaCode, blockHolder: holder))
+            try policy.checkBlock(prefix, facts: CodeFacts(areaCode: areaCode, blockHolder: holder ?? OCN("HELD")))
             return nil
         } catch {
             return .rule(error)
         }
     }
 
-    private func refusal(by present: OCN?) -> Refusal? {
+    /// A block that is already held or withheld can always change hands, even if the plan has changed since.
+    package func refusalOfExtent(after current: BlockRecord?) -> Refusal? {
+        guard current?.holder == nil, current?.availability != .withheld else { return nil }
+        let code = prefix.numbers.lowerBound.callingCode
+        guard let plan = policy.plan(code: code) else { return .rule(.noPlan(code)) }
+        guard plan.blockSizes.isEmpty || plan.blockSizes.contains(prefix.size) else {
+            let sizes = plan.blockSizes.map { "\($0)" }.joined(separator: ", ")
+            return .rule(
+                RuleViolation(
+                    .blockExtent,
+                    "\(prefix.written) has \(prefix.size) numbers, but the block sizes of +\(code) are \(sizes)"
+                )
+            )
+        }
+        return overlapped.map {
+            .rule(
+                RuleViolation(
+                    .blockExtent,
+                    "\(prefix.written) overlaps block \($0.written), which must be reclaimed first"
+                )
+            )
+        }
+    }
+
+    private func refusal(by current: BlockRecord?) -> Refusal? {
+        let (present, isWithheld) = (current?.holder, current?.availability == .withheld)
         switch purpose {
+        case .grant where isWithheld, .correction where isWithheld && availability == nil:
+            return .rule(
+                RuleViolation(.blockNotOpen, "block \(prefix.written) is withheld; reclaim it to make it free")
+            )
+        case .reclaim where isWithheld:
+            return nil
         case .grant:
             return present.flatMap { $0 == holder ? nil : .blockHeldBy($0) }
         case .transfer, .reclaim:

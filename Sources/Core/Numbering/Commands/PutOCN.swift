@@ -12,6 +12,8 @@ public struct PutOCN: Sendable {
 
     /// The maximum number of contacts.
     public static let maximumContactCount = 10
+    /// The maximum number of names in other countries' lists.
+    public static let maximumListingCount = 50
 
     public init(context: CommandContext, ocn: OCN, draft: OCNDraft, mustExist: Bool = false) {
         self.context = context
@@ -49,6 +51,7 @@ public struct PutOCN: Sendable {
             requests: current?.requests ?? RequestRing()
         )
         record.mergers = current?.mergers ?? []
+        record.listedAs = draft.listedAs ?? current?.listedAs ?? []
         if let refusal = Self.refusal(of: record) ?? context.mismatch(with: version, of: current?.provenance) {
             return .refuse(refusal)
         }
@@ -76,6 +79,12 @@ public struct PutOCN: Sendable {
         }
         if let problem = FieldText.problem(in: record.company, length: 1...100) {
             return field("company", record.company, problem)
+        }
+        guard record.listedAs.count <= maximumListingCount else {
+            return field("listedAs", "\(record.listedAs.count)", "must have at most \(maximumListingCount) entries")
+        }
+        for listing in record.listedAs {
+            if let problem = CarrierNames.problem(in: listing) { return field("listedAs", listing, problem) }
         }
         if let state = record.state, state.utf8.count != 2 || !state.utf8.allSatisfy(FieldText.isCapital) {
             return field("state", state, "must be 2 capital letters")

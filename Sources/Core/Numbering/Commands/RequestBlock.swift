@@ -6,6 +6,8 @@ public struct RequestBlock: Sendable {
     /// The carrier's record in the OCN table, or `nil` if it has none.
     public var ocnRecord: OCNRecord?
     public var areaCode: UInt16
+    /// The area outside +1, which takes the place of `areaCode`.
+    public var foreignArea: AreaCode?
     /// The area code's status, or `nil` if it has no record.
     public var areaStatus: AreaCodeStatus?
     public var place: String?
@@ -37,7 +39,7 @@ public struct RequestBlock: Sendable {
     /// Decides the outcome from the request's current record and version (`nil` and 0 if it has no record).
     public func decide(current: BlockRequestRecord?, version: UInt64) -> Decision<BlockRequestRecord> {
         var digest = context.digest(of: .requestBlock)
-        digest.combine("\(areaCode) \(isWholeCode)")
+        digest.combine("\(foreignArea?.description ?? String(areaCode)) \(isWholeCode)")
         digest.combine(place)
         digest.combine(purpose)
         if let answer = context.replay(of: .requestBlock, digest: digest, in: current) {
@@ -58,6 +60,7 @@ public struct RequestBlock: Sendable {
             createdAt: provenance.time,
             provenance: provenance
         )
+        record.area = foreignArea ?? record.area
         context.sign(&record, operation: .requestBlock, digest: digest, version: version, previous: nil)
         return .write(record)
     }

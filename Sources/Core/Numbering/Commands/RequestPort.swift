@@ -56,7 +56,7 @@ public struct RequestPort: Sendable {
         self.gainingRecord = gainingRecord
         self.proof = proof
         self.isSimple = isSimple
-        self.policy = policy
+        self.policy = policy.following(calendar)
         self.calendar = calendar
         self.details = details
     }

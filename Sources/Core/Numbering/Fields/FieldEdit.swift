@@ -34,10 +34,10 @@ public struct FieldEdit: Hashable, Sendable {
     /// Validates a text as the field's value. An empty text clears the field.
     ///
     /// - Throws: `FieldError` if the text breaks the field's rule or the field cannot be updated.
-    public init(_ field: NumberField, text: String) throws(FieldError) {
+    public init(_ field: NumberField, text: String, isAbroad: Bool = false) throws(FieldError) {
         self.field = field
         self.text = text
-        value = try FieldParser(field: field, text: text).parse()
+        value = try FieldParser(field: field, text: text).parse(isAbroad: isAbroad)
         isDerived = false
     }
 

@@ -8,11 +8,11 @@ struct FieldParser {
         self.text = FieldText.withPlainSpaces(text)
     }
 
-    func parse() throws(FieldError) -> FieldEdit.Value {
+    func parse(isAbroad: Bool = false) throws(FieldError) -> FieldEdit.Value {
         switch field {
         case .cnam: .cnam(try cnam())
         case .certificate: .certificate(try noCertificate())
-        case .locationZIP: .locationZIP(try locationZIP())
+        case .locationZIP: .locationZIP(try isAbroad ? postalCode() : locationZIP())
         case .location: .location(try plainText(upTo: 100))
         case .otc: .otc(try code("must be 6 digits") { FieldText.isDigits($0, count: 6) })
         case .rao:
@@ -68,6 +68,13 @@ struct FieldParser {
     private func locationZIP() throws(FieldError) -> String? {
         try code("must be a ZIP code (10025 or 10025-1234) or a Canadian postal code (K1A 0B1)") {
             FieldText.isDigits($0, count: 5) || Self.isLongPostalCode(Array($0.utf8.prefix(11)))
+        }
+    }
+
+    private func postalCode() throws(FieldError) -> String? {
+        try code("must be a postal code of 3 to 10 letters, digits, spaces or hyphens") { code in
+            (3...10).contains(code.utf8.count)
+                && code.utf8.allSatisfy { FieldText.isDigit($0) || FieldText.isCapital($0) || " -".utf8.contains($0) }
         }
     }
 

@@ -11,16 +11,17 @@ public struct NumberChanges: Hashable, Sendable {
     }
 
     /// Validates values keyed by API field name, or by the name of a `TagEdit`. An empty value clears its field.
+    /// `isAbroad` says that the number is outside +1, where postal codes have other forms.
     ///
     /// - Throws: `FieldError` for the first invalid value or unknown field, in order of field name.
-    public init(_ values: [String: String]) throws(FieldError) {
+    public init(_ values: [String: String], isAbroad: Bool = false) throws(FieldError) {
         var edits: [FieldEdit] = []
         edits.reserveCapacity(values.count)
         for (name, text) in values.sorted(by: { $0.key < $1.key }) where TagEdit(rawValue: name) == nil {
             guard let field = NumberField(rawValue: name) else {
                 throw FieldError(unknownField: name)
             }
-            Self.set(try FieldEdit(field, text: text), in: &edits)
+            Self.set(try FieldEdit(field, text: text, isAbroad: isAbroad), in: &edits)
         }
         self.edits = edits + (try Self.tagEdits(values))
     }

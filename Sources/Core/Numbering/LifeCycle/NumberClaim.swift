@@ -33,20 +33,20 @@ public struct NumberClaim: Sendable {
         return policy.refusal(of: number, facts: facts)
     }
 
-    /// The refusal if another carrier holds the number's block or the block is changing holders.
-    var refusalByBlock: Refusal? {
+    /// Returns the refusal if the number's block is another carrier's, is changing holders or gives out no numbers.
+    /// A number that the carrier already has is not `isNew`.
+    func refusalByBlock(isNew: Bool) -> Refusal? {
         if let holder = facts.blockHolder, holder != ocn {
             return .blockHeldBy(holder)
         }
-        return facts.isBlockChanging ? .blockChanging : nil
+        return facts.isBlockChanging ? .blockChanging : isNew ? policy.refusalByBlock(of: number, facts: facts) : nil
     }
 }
 
 extension NumberingPolicy {
     /// Returns the reason that no carrier can get a number, or `nil` if the number can be allocated.
     ///
-    /// The numbering plan rules apply only under +1, but a number in any other country must still be in an open area
-    /// code. Requiring an open area code prevents a typo from allocating a foreign number by accident.
+    /// In a country without a plan, a number must be in an open area code, so that a typo can't allocate it.
     public func refusal(of number: TelephoneNumber, facts: CodeFacts) -> Refusal? {
         do throws(RuleViolation) {
             try check(number, facts: facts)
@@ -54,6 +54,7 @@ extension NumberingPolicy {
             return .rule(error)
         }
         guard let areaCode = facts.areaCode else {
+            guard plan(of: number) == nil else { return nil }
             let isAmbiguous = DialedDigits.isNorthAmerican(Array(number.digits.utf8))
             return .rule(
                 RuleViolation(
@@ -64,6 +65,19 @@ extension NumberingPolicy {
             )
         }
         return areaCode.status == .closed ? .areaCodeClosed : nil
+    }
+
+    /// Returns the reason that no carrier can get a new number from this number's block, or from outside all blocks.
+    public func refusalByBlock(of number: TelephoneNumber, facts: CodeFacts) -> Refusal? {
+        let reason: String
+        switch facts.availability {
+        case .closed: reason = "is in a closed block, from which no new numbers are allocated"
+        case .withheld: reason = "is in a block that the regulator withholds"
+        case .open:
+            guard facts.blockHolder == nil, let plan = plan(of: number), !plan.hasOpenPool else { return nil }
+            reason = "is in no carrier's block, and +\(plan.code) has no open pool; request a block first"
+        }
+        return .rule(RuleViolation(.blockNotOpen, "\(number) \(reason)"))
     }
 }
 

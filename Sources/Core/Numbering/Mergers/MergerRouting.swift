@@ -16,7 +16,7 @@ public struct MergerRouting: Sendable {
     private let sourceRouting: CarrierRouting
     private let targetRouting: CarrierRouting
 
-    /// `prefix` is `nil` outside +1, where there are no blocks.
+    /// Outside +1, a block counts as a CO code without thousands-blocks, and `prefix` is `nil` if there is no block.
     public init(
         _ step: MergerStep,
         prefix: BlockPrefix?,

@@ -4,7 +4,7 @@ public struct MergerScope: Hashable, Sendable {
     public let source: OCN
     /// The carrier that receives them.
     public let target: OCN
-    /// The chosen CO codes and thousands-blocks in ascending order, none inside another. Empty for a whole carrier.
+    /// The chosen blocks in ascending order, none inside another. Empty for a whole carrier.
     public let blocks: [BlockPrefix]
     private let chosen: Set<BlockPrefix>
 
@@ -26,7 +26,7 @@ public struct MergerScope: Hashable, Sendable {
     }
 
     public func covers(_ number: TelephoneNumber) -> Bool {
-        BlockPrefix.thousandsBlock(of: number).map(covers) ?? isWhole
+        BlockPrefix.thousandsBlock(of: number).map(covers) ?? (isWhole || blocks.contains { $0.contains(number) })
     }
 
     /// Whether a port runs between the two merging carriers, in either direction.

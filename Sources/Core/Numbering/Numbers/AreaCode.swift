@@ -43,6 +43,12 @@ public struct AreaCode: Hashable, Sendable {
     public var nanp: UInt16? {
         countryCode == 1 && digits.utf8.count == 3 ? UInt16(digits) : nil
     }
+
+    /// The digits that the area's numbers start with, including the country code.
+    public var prefix: String { "\(countryCode)\(digits)" }
+
+    /// The area code as people enter it: `212` under +1, and `44-20` elsewhere.
+    public var written: String { nanp == nil ? description : digits }
 }
 
 extension AreaCode: Comparable {
@@ -66,7 +72,7 @@ extension TelephoneNumber {
 
     /// The digits of the country code.
     public var countryCode: String {
-        String(digits.prefix(CountryCode.length(in: Array(digits.utf8))))
+        String(callingCode)
     }
 
     /// Every area code that the number could belong to, longest first. A +1 number has one possible area code, and any

@@ -1,6 +1,8 @@
 extension BlockPrefix {
-    /// The block as people write it, such as `206-200` or `206-200-1`. Keys, URLs and files use `description`.
+    /// The block as people write it, such as `206-200-1`, `+44 2079460xxx` or `+52 9999483312 to 9999484983`.
+    /// Keys, URLs and files use `description`.
     public var written: String {
+        guard isNorthAmerican else { return writtenRange }
         let text = description.dropFirst()
         return "\(text.prefix(3))-\(text.dropFirst(3))"
     }
@@ -8,10 +10,54 @@ extension BlockPrefix {
     /// Parses a block as people write it: NPA-NXX or NPA-NXX-X, with or without the country code and punctuation, such
     /// as `206-200-1`, `1206200-1` or `(206) 200-1xxx`.
     ///
-    /// Punctuation is accepted only before one of those parts. Otherwise, a block that lost a digit, such as `120620-1`
-    /// or `206-200-`, would be read as an entire CO code.
+    /// A block in another country has its country code, and either an x for each digit that varies or a last number.
+    ///
+    /// Under +1, punctuation is accepted only before one of those parts. Otherwise, a block that lost a digit, such as
+    /// `120620-1` or `206-200-`, would be read as an entire CO code.
     public init?(written text: some StringProtocol) {
-        guard text.utf8.count <= 32 else { return nil }
+        guard text.utf8.count <= Self.longestText else { return nil }
+        let plain = String(text.drop { $0 == " " })
+        // Without this distinction, `+44 7400` would be CO code 447-400.
+        let isInternational = plain.first == "+" && plain.first(where: \.isNumber) != "1"
+        guard let block = isInternational ? Self(range: plain) : Self(northAmerican: plain) ?? Self(plain) else {
+            return nil
+        }
+        self = block
+    }
+
+    package static let longestText = 48
+    /// What a block must look like, for error messages.
+    package static let rule = "must be a block, such as 212-555, 212-555-1 or +44 20 7946 0xxx"
+
+    private var writtenRange: String {
+        let (first, last, common) = (numbers.lowerBound, numbers.upperBound, numbers.commonDigits)
+        let (code, varying) = (first.countryCode, first.digitCount - common.count)
+        guard varying > 0, first.range(varying: varying) == numbers else {
+            return "+\(code) \(first.digits.dropFirst(code.count)) to \(last.digits.dropFirst(code.count))"
+        }
+        return "+\(code) \(common.dropFirst(code.count))" + String(repeating: "x", count: varying)
+    }
+
+    private init?(range text: String) {
+        let plain = text.lowercased().split(separator: "(0)").joined()
+        let ends = plain.split(separator: "to", omittingEmptySubsequences: false).map {
+            String($0.filter { !" -.()+/".contains($0) })
+        }
+        let known = ends[0].prefix { $0 != "x" }
+        let varying = ends[0].count - known.count
+        guard let first = TelephoneNumber(digits: known + String(repeating: "0", count: varying)) else { return nil }
+        if ends.count == 1, varying > 0, ends[0].suffix(varying).allSatisfy({ $0 == "x" }) {
+            self.init(from: first, through: first.range(varying: varying).upperBound)
+        } else if ends.count == 2, varying == 0, !ends[1].isEmpty,
+            let last = TelephoneNumber(digits: known.dropLast(ends[1].count) + ends[1])
+        {
+            self.init(from: first, through: last)
+        } else {
+            return nil
+        }
+    }
+
+    private init?(northAmerican text: String) {
         let punctuation = Array(" -.()+/".utf8)
         let bytes = Array(text.utf8).drop { punctuation.contains($0) }
         guard let end = bytes.last, !punctuation.contains(end) else { return nil }

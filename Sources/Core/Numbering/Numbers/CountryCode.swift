@@ -11,9 +11,23 @@ enum CountryCode {
     /// Returns how many of the leading ASCII digits form the country code (1 to 3), whether or not that country code is
     /// assigned.
     static func length(in digits: [UInt8]) -> Int {
-        guard digits.count >= 2, digits[0] != UInt8(ascii: "1"), digits[0] != UInt8(ascii: "7") else {
-            return 1
-        }
-        return twoDigits.contains((digits[0] - 0x30) * 10 + digits[1] - 0x30) ? 2 : 3
+        digits.count < 2 ? 1 : length(startingWith: (digits[0] - 0x30) * 10 + digits[1] - 0x30)
+    }
+
+    fileprivate static func length(startingWith pair: UInt8) -> Int {
+        pair / 10 == 1 || pair / 10 == 7 ? 1 : twoDigits.contains(pair) ? 2 : 3
+    }
+}
+
+extension TelephoneNumber {
+    /// The country code as an integer.
+    public var callingCode: UInt16 {
+        guard nanp == nil else { return 1 }
+        var start = value
+        while start > 999 { start /= 10 }
+        guard start > 9 else { return UInt16(start) }
+        let pair = start > 99 ? start / 10 : start
+        let length = CountryCode.length(startingWith: UInt8(pair))
+        return UInt16(length == 1 ? pair / 10 : length == 2 ? pair : start)
     }
 }

@@ -45,6 +45,15 @@ public struct NumberText: Hashable, Sendable {
         hasCountryCode = number.hasCountryCode
     }
 
+    /// Parses a number that may be written in any country's national format.
+    package init?(anywhere text: String, allowsExtension: Bool = false) {
+        guard
+            let number = (try? Self(text, allowsExtension: allowsExtension))
+                ?? (try? Self(text, isNorthAmerican: false, allowsExtension: allowsExtension))
+        else { return nil }
+        self = number
+    }
+
     /// The digits, preceded by a plus sign if they begin with a country code.
     public var plain: String {
         (hasCountryCode ? "+" : "") + digits

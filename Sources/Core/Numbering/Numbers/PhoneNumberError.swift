@@ -32,6 +32,10 @@ public enum PhoneNumberError: Error, Hashable, Sendable {
     case decimals
     /// A spreadsheet converted the number to scientific notation and dropped digits ("1.2125E+10").
     case rounded
+    /// A number without a country code is not in the plan of the country that it was read in.
+    case notNational(country: String)
+    /// A number without a country code or trunk prefix has more than one reading.
+    case ambiguous(country: String)
     /// libphonenumber failed, for example because it ran out of memory. The text may be valid.
     case unavailable
 }
@@ -67,6 +71,10 @@ extension PhoneNumberError: CustomStringConvertible {
             "A telephone number cannot have digits after a decimal point."
         case .rounded:
             "A spreadsheet rounded the number and its last digits were lost. Format the column as text."
+        case .notNational(let country):
+            "The number is not valid in \(country). Check its digits, or begin with + and the country code."
+        case .ambiguous(let country):
+            "The number can be read in more than one way in \(country). Begin with + and the country code."
         case .unavailable:
             "The number could not be parsed because of a temporary error. Try again."
         }

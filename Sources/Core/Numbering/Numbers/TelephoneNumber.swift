@@ -93,6 +93,17 @@ public struct TelephoneNumber: Hashable, Sendable {
         }
         return later
     }
+
+    /// Returns the numbers that differ from this one only in the last `count` digits, which must leave the first digit.
+    public func range(varying count: Int) -> ClosedRange<TelephoneNumber> {
+        let size = (0..<count).reduce(UInt64(1)) { size, _ in size * 10 }
+        guard let first = TelephoneNumber(value: value - value % size),
+            let last = TelephoneNumber(value: first.value + size - 1)
+        else {
+            preconditionFailure("the first digit is kept")
+        }
+        return first...last
+    }
 }
 
 extension TelephoneNumber: Comparable {
@@ -106,5 +117,27 @@ extension TelephoneNumber: CustomStringConvertible {
     /// The canonical form, such as `"+12125550123"`.
     public var description: String {
         withDigits(after: UInt8(ascii: "+")) { String(decoding: $0, as: UTF8.self) }
+    }
+}
+
+extension ClosedRange<TelephoneNumber> {
+    /// The numbers of `length` digits that start with `digits`, or `nil` if there are none.
+    package init?(startingWith digits: String, length: Int) {
+        let rest = length - digits.utf8.count
+        guard rest >= 0, let first = TelephoneNumber(digits: digits + String(repeating: "0", count: rest)) else {
+            return nil
+        }
+        self = first.range(varying: rest)
+    }
+
+    /// The count of numbers.
+    package var size: Int { Int(upperBound.value - lowerBound.value) + 1 }
+
+    /// The digits that all of the numbers start with.
+    package var commonDigits: String {
+        String(
+            decoding: zip(lowerBound.digits.utf8, upperBound.digits.utf8).prefix { $0 == $1 }.map(\.0),
+            as: UTF8.self
+        )
     }
 }

@@ -6,6 +6,7 @@ public struct CodeFacts: Hashable, Sendable {
     public var blockHolder: OCN?
     /// Whether the number's block is changing holders, which temporarily prevents allocation from it.
     public var isBlockChanging: Bool
+    public var availability = BlockAvailability.open
 
     public init(areaCode: AreaCodeStanding?, blockHolder: OCN? = nil, isBlockChanging: Bool = false) {
         self.areaCode = areaCode
@@ -22,6 +23,7 @@ public struct CodeFacts: Hashable, Sendable {
         let block = thousandsBlock ?? wholeCode
         blockHolder = block?.holder
         isBlockChanging = block?.deactivation != nil
+        availability = block?.availability ?? .open
     }
 }
 

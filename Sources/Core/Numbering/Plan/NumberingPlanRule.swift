@@ -1,4 +1,4 @@
-/// A rule of the North American Numbering Plan that a number under +1 can break.
+/// A rule of a numbering plan that a number or a block can break. N1 to N9 are described as they apply under +1.
 ///
 /// `docs/concepts/RULES.md` lists the rules and their sources.
 public enum NumberingPlanRule: String, CaseIterable, Sendable {
@@ -22,6 +22,10 @@ public enum NumberingPlanRule: String, CaseIterable, Sendable {
     case reservedExchange = "N8"
     /// The central office codes 911 and 555 are reserved in toll-free area codes.
     case tollFreeReserved = "N9"
+    /// No number is allocated from a closed or withheld block, or outside a block in a country without an open pool.
+    case blockNotOpen = "B3"
+    /// A block outside +1 has a size that its country's plan allows, and overlaps no held or withheld block.
+    case blockExtent = "B4"
 }
 
 /// The reason that a number cannot be allocated to any carrier. HTTP 422, code `rule`.
@@ -33,5 +37,12 @@ public struct RuleViolation: Error, Hashable, Sendable {
     public init(_ rule: NumberingPlanRule, _ detail: String) {
         self.rule = rule
         self.detail = detail
+    }
+
+    package static func noPlan(_ code: UInt16) -> RuleViolation {
+        RuleViolation(
+            .blockExtent,
+            "+\(code) has no numbering plan, so it has no blocks; an administrator can add the country"
+        )
     }
 }

@@ -1,20 +1,19 @@
 /// Decides whether a number can be allocated at all, regardless of the caller.
 ///
-/// Rules N1 to N9 apply under +1. Numbers in other countries have no rules here, because libphonenumber validates them
-/// in the edge layer. Under +1, the result depends only on the NPA and NXX (except in CO code 555), so `checkBlock` can
-/// check a range once per block.
-///
-/// The rules are checked in the order N1, N2, N3, N5 for 710, N4, N5, N9, N6, N8, N7, and the first violation is
-/// reported. Problems with an area code therefore come before problems with the digits that follow it.
+/// The number's plan decides. A country without a plan has no rules here.
 public struct NumberingPolicy: Hashable, Sendable {
-    /// Whether the fictional numbers 555-0100 to 555-0199 and 800-555-0199 may be allocated, for use in demos.
+    /// Whether fictional numbers, such as 555-0100 to 555-0199, may be allocated, for use in demos.
     public var allowsFictionalNumbers: Bool
     /// Central office codes with a special use, each 200...999, in ascending order (rule N8).
     ///
     /// The industry also avoids CO codes that have the same digits as their own or an adjacent area code. The registry
     /// does not enforce that convention, because some of those CO codes are in use, but an operator can add them to
     /// this list.
-    public var reservedExchanges: [UInt16]
+    public var reservedExchanges: [UInt16] {
+        didSet { plans[0] = .northAmerica(reserving: reservedExchanges) }
+    }
+    /// The numbering plans in order of their country codes, starting with that of +1.
+    public private(set) var plans: [NumberingPlan]
 
     /// How many numbers a carrier can allocate from the open pool per month, or `nil` for no limit. See rule B2 of
     /// `docs/concepts/RULES.md`.
@@ -24,6 +23,8 @@ public struct NumberingPolicy: Hashable, Sendable {
     /// record of every number in service can turn off routing by block.
     public var routesByBlock = true
 
+    /// The country in which numbers without a country code are read. `US` stands for all of +1.
+    public var homeCountry = "US"
     /// The aging periods of an area code that is added without its own.
     public var aging = AgingPolicy.standard
 
@@ -33,165 +34,99 @@ public struct NumberingPolicy: Hashable, Sendable {
     public init(allowsFictionalNumbers: Bool = false, reservedExchanges: [UInt16] = standardReservedExchanges) {
         self.allowsFictionalNumbers = allowsFictionalNumbers
         self.reservedExchanges = reservedExchanges.sorted()
+        plans = [
+            self.reservedExchanges == Self.standardReservedExchanges
+                ? .northAmerica : .northAmerica(reserving: self.reservedExchanges)
+        ]
     }
+
+    // MARK: - Plans
+
+    /// Adds a country's plan, or replaces it.
+    public mutating func adopt(_ plan: NumberingPlan) {
+        plans = (plans.filter { $0.code != plan.code } + [plan]).sorted { $0.code < $1.code }
+    }
+
+    public func plan(code: UInt16) -> NumberingPlan? { plans.first { $0.code == code } }
+
+    public func plan(of number: TelephoneNumber) -> NumberingPlan? { plan(code: number.callingCode) }
+
+    /// The plan of the home country, or `nil` if it has not reached this node yet.
+    public var homePlan: NumberingPlan? { plans.first { $0.country == homeCountry } }
+
+    // MARK: - Rules
 
     /// Checks one number.
     ///
     /// - Throws: The first rule that the number breaks.
     public func check(_ number: TelephoneNumber, facts: CodeFacts) throws(RuleViolation) {
-        guard number.hasCountryCodeOne else {
-            return
+        if let violation = verdict(on: number, facts: facts).violation { throw violation }
+    }
+
+    /// Returns the first rule that a number breaks, and a number up to which the same facts give the same verdict.
+    public func verdict(on number: TelephoneNumber, facts: CodeFacts) -> (
+        violation: RuleViolation?, last: TelephoneNumber
+    ) {
+        guard let plan = plan(of: number) else { return (nil, number) }
+        let digits = plan.digits(of: number)
+        let (form, formDepth) = plan.forms.first(for: digits)
+        guard let form, form.lengths.contains(digits.count) else {
+            let lengths = form?.lengths.map { "\($0)" }.joined(separator: " or ")
+            let problem =
+                lengths.map { "has \(digits.count) digits after +\(plan.code) instead of \($0)" }
+                ?? "is in no range of the numbering plan of +\(plan.code)"
+            return (
+                RuleViolation(.form, "\(number) \(problem)"), number.range(varying: digits.count - formDepth).upperBound
+            )
         }
-        guard let nanp = number.nanp else {
-            throw RuleViolation(.form, "\(number) has \(number.digitCount - 1) digits after +1 instead of 10")
+        let (withholding, depth) = plan.withheld.first(for: digits) {
+            $0.applies(given: facts, allowsFiction: allowsFictionalNumbers)
         }
-        try checkCode(areaCode: nanp.areaCode, exchange: nanp.exchange, facts: facts)
-        guard nanp.exchange == 555 else {
-            return
-        }
-        let permitted = try permittedLines(areaCode: nanp.areaCode)
-        guard permitted.contains(nanp.line) else {
-            throw fictionViolation(areaCode: nanp.areaCode, line: nanp.line)
-        }
+        return (
+            withholding?.violation(by: digits), number.range(varying: digits.count - max(formDepth, depth)).upperBound
+        )
     }
 
     /// Checks all numbers in a block at once.
     ///
-    /// - Returns: The numbers that can be allocated: the entire block, or the fictional range of a 555 block.
-    /// - Throws: The first rule that every number in the block breaks.
+    /// - Returns: The first run of numbers that can be allocated, which is usually the entire block.
+    /// - Throws: The rule that the block's first number breaks, if no number can be allocated.
     @discardableResult
     public func checkBlock(_ block: BlockPrefix, facts: CodeFacts) throws(RuleViolation) -> ClosedRange<TelephoneNumber>
     {
-        try checkCode(areaCode: block.areaCode, exchange: block.exchange, facts: facts)
         let numbers = block.numbers
-        guard block.exchange == 555 else {
-            return numbers
+        guard plan(of: numbers.lowerBound) != nil else { throw .noPlan(numbers.lowerBound.callingCode) }
+        var run: ClosedRange<TelephoneNumber>?
+        var firstViolation: RuleViolation?
+        var next = Optional(numbers.lowerBound)
+        while let number = next, number <= numbers.upperBound {
+            let (violation, last) = verdict(on: number, facts: facts)
+            if violation == nil {
+                run = (run?.lowerBound ?? number)...min(last, numbers.upperBound)
+            } else if run != nil {
+                break
+            }
+            firstViolation = firstViolation ?? violation
+            next = last.advanced(by: 1)
         }
-        let lines = try permittedLines(areaCode: block.areaCode)
-        let whole = block.wholeCode.numbers.lowerBound
-        guard let first = whole.advanced(by: Int(lines.lowerBound)),
-            let last = whole.advanced(by: Int(lines.upperBound)),
-            numbers.contains(first)
-        else {
-            throw fictionViolation(areaCode: block.areaCode, line: UInt16(numbers.lowerBound.value % 10_000))
-        }
-        return first...last
+        if run == nil, let firstViolation { throw firstViolation }
+        return run ?? numbers
     }
 
     /// Checks whether an area code could ever be in service.
     ///
-    /// - Throws: A violation of rule N1, N2 or N3. Only area codes under +1 are checked.
+    /// - Throws: A violation of rule N1, N2 or N3.
     public func checkAreaCode(_ areaCode: AreaCode) throws(RuleViolation) {
-        guard areaCode.countryCode == 1 else {
-            return
-        }
-        guard let code = areaCode.nanp else {
+        guard areaCode.countryCode != 1 || areaCode.nanp != nil else {
             throw RuleViolation(.form, "area code \(areaCode.digits) does not have 3 digits")
         }
-        try checkForm(areaCode: code, exchange: nil)
-        try checkAreaCode(code)
-    }
-
-    // MARK: - Rules
-
-    private func checkCode(areaCode: UInt16, exchange: UInt16, facts: CodeFacts) throws(RuleViolation) {
-        try checkForm(areaCode: areaCode, exchange: exchange)
-        try checkAreaCode(areaCode)
-        try checkService(areaCode, facts: facts)
-        try checkExchange(exchange, areaCode: areaCode, isHeld: facts.blockHolder?.isAllocatable ?? false)
-    }
-
-    private func checkForm(areaCode: UInt16, exchange: UInt16?) throws(RuleViolation) {
-        if areaCode < 200 {
-            throw RuleViolation(
-                .form,
-                "area code \(threeDigits(areaCode)) starts with \(areaCode / 100), but must start with 2 to 9"
-            )
+        guard let plan = plan(code: areaCode.countryCode), let start = TelephoneNumber(digits: areaCode.prefix) else {
+            return
         }
-        if let exchange, exchange < 200 {
-            throw RuleViolation(
-                .form,
-                "central office code \(threeDigits(exchange)) starts with \(exchange / 100), but must start with 2 to 9"
-            )
+        let digits = plan.digits(of: start)
+        let found = plan.withheld.first(for: digits) {
+            [.form, .expansionCode, .unassignableAreaCode].contains($0.rule)
         }
-    }
-
-    private func checkAreaCode(_ areaCode: UInt16) throws(RuleViolation) {
-        if areaCode / 10 % 10 == 9 {
-            throw RuleViolation(
-                .expansionCode,
-                "area code \(areaCode) has 9 as its second digit; such codes are reserved for future expansion"
-            )
-        }
-        let reason: String? =
-            switch areaCode {
-            case _ where areaCode % 100 == 11: "is a service code"
-            case 370...379, 960...969: "is reserved by the Industry Numbering Committee"
-            case 555: "is for directory assistance"
-            case 950: "is for carrier access"
-            case 880...887, 889: "is set aside for toll-free service"
-            default: nil
-            }
-        if let reason {
-            throw RuleViolation(.unassignableAreaCode, "area code \(areaCode) \(reason)")
-        }
-    }
-
-    private func checkService(_ areaCode: UInt16, facts: CodeFacts) throws(RuleViolation) {
-        let pool = AreaCodePool(areaCode: areaCode)
-        if pool == .government {
-            throw RuleViolation(.serviceAreaCode, "area code \(areaCode) belongs to the United States government")
-        }
-        guard let standing = facts.areaCode else {
-            throw RuleViolation(
-                .areaCodeInService,
-                "area code \(areaCode) is not in service in this registry; if it is new, an administrator can add it "
-                    + "or import NANPA's current NPA report"
-            )
-        }
-        if standing.status == .closed {
-            throw RuleViolation(.areaCodeInService, "area code \(areaCode) is closed")
-        }
-        if pool != .general, standing.kind != .nongeographic {
-            throw RuleViolation(
-                .serviceAreaCode,
-                "area code \(areaCode) is in the \(pool.name) pool, but is not open as a non-geographic code"
-            )
-        }
-    }
-
-    private func checkExchange(_ exchange: UInt16, areaCode: UInt16, isHeld: Bool) throws(RuleViolation) {
-        if AreaCodePool(areaCode: areaCode) == .tollFree {
-            let isFictionPossible = areaCode == 800 && allowsFictionalNumbers
-            if exchange == 911 || (exchange == 555 && !isFictionPossible) {
-                throw RuleViolation(.tollFreeReserved, "\(areaCode)-\(exchange) is reserved in toll-free service")
-            }
-        }
-        if exchange % 100 == 11, !isHeld {
-            throw RuleViolation(
-                .serviceExchange,
-                "central office code \(exchange) is a service code and no carrier holds \(areaCode)-\(exchange)"
-            )
-        }
-        if reservedExchanges.contains(exchange) {
-            throw RuleViolation(.reservedExchange, "central office code \(exchange) is reserved for special use")
-        }
-    }
-
-    /// Returns the 555 line numbers that can be allocated in an area code.
-    private func permittedLines(areaCode: UInt16) throws(RuleViolation) -> ClosedRange<UInt16> {
-        guard allowsFictionalNumbers else {
-            throw RuleViolation(.fictionalExchange, "central office code 555 is never allocated")
-        }
-        return areaCode == 800 ? 199...199 : 100...199
-    }
-
-    private func fictionViolation(areaCode: UInt16, line: UInt16) -> RuleViolation {
-        let permitted = areaCode == 800 ? "only 800-555-0199 is" : "only 555-0100 to 555-0199 are"
-        let digits = String(10_000 + Int(line)).dropFirst()
-        return RuleViolation(
-            .fictionalExchange,
-            "\(areaCode)-555-\(digits) is never allocated: \(permitted) reserved for fictional use"
-        )
+        if let withholding = found.value { throw withholding.violation(by: digits) }
     }
 }

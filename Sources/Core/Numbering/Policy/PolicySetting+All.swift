@@ -71,7 +71,7 @@ extension PolicySetting {
         .flag(
             "policy.fictionalNumbers",
             \.numbering.allowsFictionalNumbers,
-            ("Fictional numbers", "555-0100 to 555-0199 can be allocated")
+            ("Fictional numbers", "Fictional numbers, such as 555-0100, can be allocated")
         ),
         .number(
             "aging.residentialDays",
@@ -87,7 +87,14 @@ extension PolicySetting {
             "days",
             ("Business aging", "Business aging period of a new area code, in days")
         ),
+        homeCountry,
     ]
+
+    public static let homeCountry = PolicySetting.country(
+        "policy.homeCountry",
+        \.numbering.homeCountry,
+        ("Home country", "Country of numbers that are entered without a country code")
+    )
 
     private static let logIn: [PolicySetting] = [
         .roles(

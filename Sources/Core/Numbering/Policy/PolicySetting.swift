@@ -12,6 +12,8 @@ public struct PolicySetting: Sendable {
         /// Any of the options.
         case set([Option])
         case dates
+        /// A country that has a numbering plan.
+        case country
     }
 
     /// A possible value, as it is stored and as people call it.
@@ -46,7 +48,7 @@ public struct PolicySetting: Sendable {
         switch kind {
         case .flag: ["true", "false"]
         case .choice(let options): options.map(\.value)
-        case .number, .limit, .set, .dates: []
+        case .number, .limit, .set, .dates, .country: []
         }
     }
 
@@ -172,6 +174,15 @@ extension PolicySetting {
             guard !isUnset(words) else { return [] }
             let isValid = words.count <= 1_000 && words.allSatisfy { Timestamp($0 + "T00:00:00Z") != nil }
             return isValid ? Set(words).sorted() : nil
+        }
+    }
+
+    static func country(_ name: String, _ place: any Place<String>, _ wording: Wording) -> Self {
+        Self(name, place, wording, rule: "must be a two-letter country code, such as GB", kind: .country) {
+            $0
+        } parse: {
+            $0.count == 1 && $0[0].utf8.count == 2 && $0[0].utf8.allSatisfy(FieldText.isLetter)
+                ? $0[0].uppercased() : nil
         }
     }
 

@@ -41,7 +41,7 @@ public struct ChangePortOrder: Sendable {
         self.step = step
         self.numbers = numbers.map { .sortedOnce($0) }
         self.remarks = remarks
-        self.policy = policy
+        self.policy = policy.following(calendar)
         self.calendar = calendar
     }
 

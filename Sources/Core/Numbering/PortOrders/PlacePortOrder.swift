@@ -55,7 +55,7 @@ public struct PlacePortOrder: Sendable {
         self.reference = reference
         self.details = details
         self.remarks = remarks
-        self.policy = policy
+        self.policy = policy.following(calendar)
         self.calendar = calendar
     }
 

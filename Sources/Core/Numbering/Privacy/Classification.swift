@@ -16,7 +16,7 @@ extension AreaCodeRecord: ClassifiedRecord {
 extension BlockRecord: ClassifiedRecord {
     public static let open = PropertyClass(
         .public,
-        ["prefix", "holder", "companyType", "routingNumber", "rateCenter", "deactivation"]
+        ["prefix", "holder", "availability", "companyType", "routingNumber", "rateCenter", "deactivation"]
     )
 
     public func stake(of caller: Caller) -> Stake { Stake(isCarrier: caller.isCarrier(holder)) }
@@ -25,7 +25,7 @@ extension BlockRecord: ClassifiedRecord {
 extension OCNRecord: ClassifiedRecord {
     public static let open = PropertyClass(
         .public,
-        ["ocn", "company", "state", "companyType", "isActive", "routing", "deactivation"]
+        ["ocn", "company", "listedAs", "state", "companyType", "isActive", "routing", "deactivation"]
     )
     public static let contactAccess = FieldAccess.managed
     public static let narrower = [
@@ -181,7 +181,7 @@ extension BlockRequestRecord: ClassifiedRecord {
     public static let open = PropertyClass(
         .managed,
         [
-            "id", "ocn", "areaCode", "place", "isWholeCode", "purpose", "state", "block", "reason", "account",
+            "id", "ocn", "area", "place", "isWholeCode", "purpose", "state", "block", "reason", "account",
             "createdAt",
         ]
     )

@@ -3,9 +3,9 @@
 /// FCC 18-177 (84 FR 11226) requires an aging period of at least 45 days, and of at most 90 days for residential
 /// numbers or 365 days for business numbers (rule S4).
 public struct AgingPolicy: Hashable, Sendable {
-    /// The aging period for residential numbers, from 45 to 90 days.
+    /// The aging period for residential numbers, in days.
     public internal(set) var residentialDays: Int
-    /// The aging period for business numbers, from 45 to 365 days.
+    /// The aging period for business numbers, in days.
     public internal(set) var businessDays: Int
 
     static let residentialRange = 45...90
@@ -22,6 +22,13 @@ public struct AgingPolicy: Hashable, Sendable {
         self.init(validResidentialDays: residentialDays, businessDays: businessDays)
     }
 
+    /// Reads a numbering plan's aging periods, to which the FCC's limits don't apply.
+    init(_ aging: PlanReader) throws(PlanError) {
+        try aging.limited(to: ["residentialDays", "businessDays"])
+        residentialDays = try aging.required("residentialDays").integer(in: 1...1_095)
+        businessDays = try aging["businessDays"]?.integer(in: 1...1_095) ?? residentialDays
+    }
+
     private init(validResidentialDays: Int, businessDays: Int) {
         residentialDays = validResidentialDays
         self.businessDays = businessDays
@@ -35,7 +42,10 @@ public struct AgingPolicy: Hashable, Sendable {
 
     /// Returns the longest aging period that any policy allows. A number that is not marked as residential or business
     /// gets the business limit, because it may have been a business number.
-    static func maximumDays(for businessClass: BusinessClass?) -> Int {
-        (businessClass == .residential ? residentialRange : businessRange).upperBound
+    func maximumDays(for businessClass: BusinessClass?) -> Int {
+        max(
+            (businessClass == .residential ? Self.residentialRange : Self.businessRange).upperBound,
+            days(for: businessClass ?? .business)
+        )
     }
 }

@@ -4,6 +4,7 @@ public struct BlockRecord: DeactivatableRecord {
     /// The carrier that holds the block, or `nil` if the block was returned to the open pool. A returned block's
     /// numbers are in the open pool even if a carrier holds the block's CO code.
     public var holder: OCN?
+    public var availability = BlockAvailability.open
     /// The holder's company type when it received the block.
     public var companyType: CompanyType?
     /// The LRN for the holder's numbers in the block, or `nil` to use the LRN from the carrier's own routing settings.
@@ -35,4 +36,14 @@ public struct BlockRecord: DeactivatableRecord {
         self.provenance = provenance
         self.requests = requests
     }
+}
+
+/// Whether numbers are allocated from a block. Under +1, every block is open.
+public enum BlockAvailability: String, CaseIterable, Sendable {
+    /// The holder can allocate from the block. Without a holder, the block is free and can be granted.
+    case open
+    /// The holder keeps the numbers that are in use, but gets no new ones.
+    case closed
+    /// The regulator keeps the block back. It has no holder and can't be granted.
+    case withheld
 }

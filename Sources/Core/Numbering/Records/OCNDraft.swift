@@ -1,6 +1,7 @@
 /// Changes to an OCN. Properties that are `nil` are left unchanged.
 public struct OCNDraft: Hashable, Sendable {
     public var company: String?
+    public var listedAs: [String]?
     /// The carrier's new two-letter state code, such as `NY`. Use `.some(nil)` to clear the state code.
     public var state: String??
     public var companyType: CompanyType?
@@ -58,6 +59,7 @@ public struct OCNDraft: Hashable, Sendable {
         digest.combine(contacts.map { "\($0.count)" })
         // Add the routing only when it is set, so that requests without routing have the same digest as in older
         // releases.
+        if let listedAs { digest.combine("listed as \(listedAs)") }
         if let routingNumber {
             digest.combine(routingNumber?.digits)
         }

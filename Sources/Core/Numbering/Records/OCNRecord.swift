@@ -3,6 +3,8 @@ public struct OCNRecord: DeactivatableRecord {
     public var ocn: OCN
     /// The company's name, 1 to 100 characters.
     public var company: String
+    /// What other countries' lists call the company, such as `FR:FRTE`.
+    public var listedAs: [String] = []
     /// The two-letter state code, such as `NY`, or `nil` if unknown.
     public var state: String?
     public var companyType: CompanyType

@@ -7,6 +7,8 @@ public struct NumberRoute: Hashable, Sendable {
         case number
         case thousandsBlock
         case coCode
+        /// A block outside +1.
+        case block
     }
 
     /// The maximum count of numbers in one bulk lookup.
@@ -24,6 +26,8 @@ public struct NumberRoute: Hashable, Sendable {
     public let blockHolder: OCN?
     /// The LRN of the switch that receives the call, or `nil` if there is none.
     public let lrn: TelephoneNumber?
+    /// The LRN as a national routing prefix, if it is one.
+    public private(set) var routingPrefix: RoutingPrefix?
 
     /// The number's LRN, or `nil` if the number has no LRN or is not recorded as in use.
     public var routingNumber: TelephoneNumber? { ocn == nil ? nil : lrn }
@@ -42,7 +46,7 @@ public struct NumberRoute: Hashable, Sendable {
     /// block's LRN. If the block has no LRN, the block holder's LRN is used only for a pooled block, where routing by
     /// the dialed digits would reach another carrier.
     ///
-    /// `carrierLRN` returns a carrier's LRN for this number.
+    /// `carrierLRN` returns a carrier's LRN for this number. Outside +1, `coCode` is the number's block.
     public init(
         of number: TelephoneNumber,
         own: OwnRoute?,
@@ -63,7 +67,7 @@ public struct NumberRoute: Hashable, Sendable {
             isPorted = (holder ?? own.originalOCN ?? own.ocn) != own.ocn
             lrn = own.routingNumber ?? blockLRN(own.ocn) ?? carrierLRN(own.ocn) ?? own.portRoutingNumber
         } else if routesByBlock, let holder {
-            routedBy = thousandsBlock == nil ? .coCode : .thousandsBlock
+            routedBy = thousandsBlock != nil ? .thousandsBlock : number.nanp == nil ? .block : .coCode
             isPorted = false
             let isPooled = (coCode?.holder ?? holder) != holder
             lrn = blockLRN(holder) ?? (isPooled ? carrierLRN(holder) : nil)
@@ -72,6 +76,12 @@ public struct NumberRoute: Hashable, Sendable {
             isPorted = false
             lrn = nil
         }
+    }
+
+    /// Sets `routingPrefix`. `forms` returns those of a country code.
+    public mutating func findRoutingPrefix(_ forms: (UInt16) -> [RoutingPrefixForm]) {
+        guard let lrn, lrn.nanp == nil else { return }
+        routingPrefix = RoutingPrefix(lrn, forms: forms(lrn.callingCode))
     }
 
     /// Derives a number's route from a node's records.

@@ -18,6 +18,18 @@ public struct RoutePage: Hashable, Sendable {
         }
     }
 
+    public struct Country: Hashable, Sendable {
+        public let code: UInt16
+        public let version: UInt64
+        public let routingForms: [RoutingPrefixForm]
+
+        public init(_ code: UInt16, version: UInt64, routingForms: [RoutingPrefixForm]) {
+            self.code = code
+            self.version = version
+            self.routingForms = routingForms
+        }
+    }
+
     public struct Carrier: Hashable, Sendable {
         public let ocn: OCN
         public let version: UInt64
@@ -73,6 +85,9 @@ public struct RoutePage: Hashable, Sendable {
     /// Whether the node can reach a majority of the cluster and store changes, which indicates that its data is not
     /// falling behind.
     public var isCurrent = false
+    /// Whether an earlier release encoded the page, and so left out any countries and blocks outside +1.
+    public var omitsCountries = false
+    public var countries: [Country] = []
     public var areas: [Area] = []
     public var carriers: [Carrier] = []
     public var blocks: [Block] = []
@@ -82,5 +97,7 @@ public struct RoutePage: Hashable, Sendable {
     public init() {}
 
     /// Whether the page has no items.
-    public var isEmpty: Bool { areas.isEmpty && carriers.isEmpty && blocks.isEmpty && numbers.isEmpty }
+    public var isEmpty: Bool {
+        countries.isEmpty && areas.isEmpty && carriers.isEmpty && blocks.isEmpty && numbers.isEmpty
+    }
 }

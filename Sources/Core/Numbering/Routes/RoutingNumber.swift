@@ -2,13 +2,19 @@ extension TelephoneNumber {
     /// Parses a location routing number (LRN), either as `+12125550000` or as ten digits in NPAC format.
     ///
     /// An LRN has the form of a telephone number and identifies a switch. Returns `nil` if the text is not a valid LRN.
-    /// Source: RFC 4694, section 5.1.
+    /// Outside +1, it can be as short as a routing prefix. Source: RFC 4694, section 5.1.
     public init?(routing text: String) {
         guard let written = try? NumberText(text) else {
             return nil
         }
+        // A letter in a routing prefix must not be read as the digit that it resembles.
+        guard
+            written.digits.utf8.count >= 10
+                || !text.utf8.drop(while: { !FieldText.isDigit($0) }).contains(where: FieldText.isLetter)
+        else { return nil }
         let isNational = !written.hasCountryCode && written.digits.utf8.count == 10
-        guard let number = TelephoneNumber(digits: (isNational ? "1" : "") + written.digits), number.digitCount >= 7,
+        guard let number = TelephoneNumber(digits: (isNational ? "1" : "") + written.digits),
+            number.digitCount >= number.countryCode.utf8.count + 3,
             written.hasCountryCode || number.hasCountryCodeOne,
             !number.hasCountryCodeOne || DialedDigits.isNorthAmerican(Array(number.digits.utf8.dropFirst()))
         else {
@@ -19,5 +25,6 @@ extension TelephoneNumber {
 
     /// The format requirement, for error messages.
     public static let routingRule =
-        "must be an LRN (the telephone number that identifies a switch), such as +12125550000"
+        "must be an LRN (the telephone number that identifies a switch), such as +12125550000, or a country code and "
+        + "the digits of a routing prefix, such as +49 451 for D451"
 }

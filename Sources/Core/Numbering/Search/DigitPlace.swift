@@ -29,6 +29,8 @@ public struct DigitPlace: Hashable, Sendable {
         return both == 0 ? nil : DigitPlace(digits: both)
     }
 
+    func union(_ other: DigitPlace) -> DigitPlace { DigitPlace(digits: digits | other.digits) }
+
     /// The smallest allowed digit.
     var first: UInt8 {
         UInt8(digits.trailingZeroBitCount)

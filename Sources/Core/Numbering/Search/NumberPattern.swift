@@ -86,6 +86,20 @@ public struct NumberPattern: Hashable, Sendable {
         }
     }
 
+    /// Returns one template for each position at which `contains` can match, in numbers of `length` digits that start
+    /// with `prefix`. The pattern applies to the digits from index `start` on.
+    func templates(length: Int, prefix: [UInt8] = [], from start: Int) -> [DigitTemplate] {
+        guard start + max(startsWith.count, endsWith.count, contains.count) <= length,
+            let fixed = DigitTemplate(places: Array(repeating: .any, count: length))
+                .setting(prefix.map { DigitPlace($0) }, at: 0)?
+                .setting(startsWith, at: start)?
+                .setting(endsWith, at: length - endsWith.count)
+        else { return [] }
+        return (start...(contains.isEmpty ? start : length - contains.count)).compactMap {
+            fixed.setting(contains, at: $0)
+        }
+    }
+
     /// Returns the first range of `digits` (each 0...9) that matches `contains`, or `nil` if there is none.
     public func firstMatch(in digits: [UInt8]) -> Range<Int>? {
         let starts = 0..<max(0, digits.count - contains.count + 1)

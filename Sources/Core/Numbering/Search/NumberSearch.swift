@@ -48,12 +48,7 @@ public struct NumberSearch: Sendable {
 
     /// Searches the numbers that begin with +1 and `prefix`, which must have at least three digits.
     private init(prefix: [UInt8], pattern: NumberPattern, from start: TelephoneNumber) {
-        let free: [DigitPlace] = Array(repeating: .any, count: 11)
-        let fixed = DigitTemplate(places: free).setting(([1] + prefix).map { DigitPlace($0) }, at: 0)?
-            .setting(pattern.startsWith, at: 4)?
-            .setting(pattern.endsWith, at: 11 - pattern.endsWith.count)
-        let places = pattern.contains.isEmpty ? 4...4 : 4...(11 - pattern.contains.count)
-        templates = fixed.map { fixed in places.compactMap { fixed.setting(pattern.contains, at: $0) } } ?? []
+        templates = pattern.templates(length: 11, prefix: [1] + prefix, from: 4)
         position = start
     }
 

@@ -42,6 +42,7 @@ public struct BlockList: NumberingList {
     )
     .union(companyTypeNames).union(statusNames).union(companyNames).union(routingNames).union(rateCenterNames)
 
+    private static let countryAdvice = "If the list is not from North America, name its country"
     private static let areaCodeNames: Set<String> = ["npa", "areacode"]
     private static let officeCodeNames: Set<String> = ["nxx", "cocode", "cocodenxx", "officecode", "centralofficecode"]
     private static let codeNames: Set<String> = ["npanxx", "npanxxx", "npanxxblock"]
@@ -90,8 +91,7 @@ public struct BlockList: NumberingList {
         block = try places.take(Self.blockNames)
         guard areaCode != nil || officeCode != nil || code != nil || block != nil else {
             let rule =
-                "is missing: the header row must include npa and nxx, or npa-nxx. Blocks exist only under +1; "
-                + "for another country, add its area codes and import the numbers"
+                "is missing: the header row must include npa and nxx, or npa-nxx. " + Self.countryAdvice
             throw FieldError(field: "npa", value: "", rule: rule)
         }
         guard let ocn = try places.take(Self.ocnNames) else {
@@ -99,7 +99,7 @@ public struct BlockList: NumberingList {
                 field: "ocn",
                 value: "",
                 rule: "is missing: the header row must include this column"
-                    + (officeCode == nil && code == nil ? ". Blocks exist only under +1" : "")
+                    + (officeCode == nil && code == nil ? ". " + Self.countryAdvice : "")
             )
         }
         self.ocn = ocn

@@ -118,6 +118,9 @@ public struct InventoryList: MappableList {
         NumberColumns.targets + ["ocn", StatusColumn.ownName] + Column.allCases.map(\.rawValue) + ["reference"]
         + otherFields.map(\.name)
 
+    /// Whether numbers without a country code are outside +1.
+    private let isFromAbroad: Bool
+
     public var targets: [Int: String] {
         let named = [(ocn, "ocn"), (status.place, StatusColumn.ownName), (reference, "reference")]
         var targets = numbers.targets
@@ -134,6 +137,7 @@ public struct InventoryList: MappableList {
         var places = try ColumnPlaces(header, mapping: mapping, targets: Self.targets)
         guard let numbers = try NumberColumns(&places) else { throw NumberColumnList.noColumn }
         self.numbers = numbers
+        isFromAbroad = mapping.plan != nil
         status = try StatusColumn(&places, otherNames: StatusColumn.otherNames, mapping: mapping)
         var ocn: Int?
         for names in Self.ocnNames where ocn == nil { ocn = try places.take(names) }
@@ -275,7 +279,8 @@ public struct InventoryList: MappableList {
         for (field, column) in fields {
             texts[field.name] = Self.said(try places.text(of: field, column, record)) ?? ""
         }
-        return try NumberChanges(texts)
+        let number = places.text(numbers.first, record)
+        return try NumberChanges(texts, isAbroad: number.hasPrefix("+") ? !number.hasPrefix("+1") : isFromAbroad)
     }
 }
 

@@ -6,6 +6,9 @@ public struct NumberList: MappableList {
     /// A row's field values as text, in table order. Only the fields that hold codes have been normalized.
     public struct Entry: Hashable, Sendable {
         public var values: [Value]
+
+        /// The number as it is written in the table.
+        public var number: String { values.first { $0.field == .number }?.text ?? "" }
     }
 
     public struct Value: Hashable, Sendable {

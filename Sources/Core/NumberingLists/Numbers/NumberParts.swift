@@ -45,7 +45,11 @@ struct NumberParts: Hashable, Sendable {
             return "\(written)? " + area + text
         }
         let length = text.count { $0.isNumber || $0.isLetter }
-        if code.isEmpty || code == "1" { return length < 10 ? area + text : text }
+        if code.isEmpty || code == "1" {
+            let national = length < 10 ? area + text : text
+            // The home country must not override a column that says +1.
+            return written.isEmpty || national.hasPrefix("1") ? national : "+1" + national
+        }
         return area.isEmpty && length > 10 && text.hasPrefix(code) ? "+" + text : "+" + code + area + text
     }
 }

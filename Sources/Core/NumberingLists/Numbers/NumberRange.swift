@@ -84,7 +84,8 @@ public struct NumberRange: RandomAccessCollection, Hashable, Sendable {
             let last = Digits(String(text.map { isWildcard($0) ? "9" : $0 })[...])
         else { return nil }
         // The count rules out the `x` that introduces an extension.
-        return first.isNorthAmerican || (first.hasPlus && first.text(first.value).prefix(2) != "+1")
+        let isNational = first.count >= 9 && first.text(first.value).first == "0"
+        return first.isNorthAmerican || isNational || (first.hasPlus && first.text(first.value).prefix(2) != "+1")
             ? (first, last) : nil
     }
 
@@ -114,9 +115,7 @@ public struct NumberRange: RandomAccessCollection, Hashable, Sendable {
         let hasPlus: Bool
 
         init?(_ text: Substring) {
-            // A national number outside North America can start with 0.
-            let text = String(text)
-            guard let number = (try? NumberText(text)) ?? (try? NumberText(text, isNorthAmerican: false)),
+            guard let number = NumberText(anywhere: String(text)),
                 number.digits.utf8.count <= TelephoneNumber.maximumDigitCount, let value = Int(number.digits)
             else { return nil }
             (self.value, count, hasPlus) = (value, number.digits.utf8.count, number.hasCountryCode)

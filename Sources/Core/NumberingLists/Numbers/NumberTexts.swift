@@ -210,10 +210,15 @@ public enum NumberTexts {
         return areRanges && (pairs.count > 1 || rows[start].hasTab) ? rows[start].line : nil
     }
 
+    /// Whether a text is grouped like `020 7946 0124`. Without the spaces, it could as well be an account number.
+    private static func isNationalAbroad(_ text: String) -> Bool {
+        text.contains(" ") && (9...14).contains(NumberText(anywhere: text)?.digits.count ?? 0)
+    }
+
     static func isNumber(_ cell: String) -> Bool {
         guard cell.count(where: \.isNumber) >= 8, case .plain(let text) = DialPlanText(cell) else { return false }
         // A UUID can be spelled like a vanity number.
         return text.count(where: \.isNumber) >= 8 && WrittenDay(text) == nil && Identifier(uuid: text) == nil
-            && ((try? NumberText(text)) != nil || (try? NumberRange(text)) != nil)
+            && ((try? NumberText(text)) != nil || isNationalAbroad(text) || (try? NumberRange(text)) != nil)
     }
 }

@@ -2,7 +2,7 @@ import Formats
 import Numbering
 
 extension API {
-    /// A CO code or a thousands-block, and the carrier that holds it.
+    /// A CO code, a thousands-block or a range outside +1, and the carrier that holds it.
     public struct Block: ResponseBody {
         public static let shape = Shape(Self())
         public let block = Member("block", .block)
@@ -14,6 +14,9 @@ extension API {
         public let deactivation = Deactivation()
         public let version = Member("version", .version)
         public let updatedAt = Member("updatedAt", .time)
+        public let availability = Member(
+            "availability", optional: .text, "Outside +1: open, closed (no new numbers) or withheld (by the regulator)."
+        )
         public let contaminated = Member(
             "contaminated", optional: .list(.number),
             "After a change of holder, the numbers that stay with other carriers."
@@ -29,6 +32,7 @@ extension API {
     public struct BlockQuery: RequestQuery {
         public static let shape = Shape(Self())
         public let ocn = Member.ocnFilter
+        public let country = Member.countryFilter
         public let areaCode = Member.areaCodeFilter
         public let cursor = Member.cursor(parse: { BlockPrefix($0) })
         public let limit = Member.limit()

@@ -17,6 +17,7 @@ extension EndpointDetails {
         case "kind": ValueType.choice(ContactKind.self).syntax.schema
         case "block": ValueType.blockInput.syntax.schema
         case "areaCode": ValueType.areaCode.syntax.schema
+        case "country": ValueType.country.syntax.schema.setting("examples", ["US"])
         case "ocn": ValueType.ocn.syntax.schema
         case "id", "delivery": ValueType.text(1...64).syntax.schema
         case "certificate": ValueType.text(8...96).syntax.schema

@@ -20,15 +20,17 @@ extension ValueType where Value == AreaCode {
 extension ValueType where Value == BlockPrefix {
     /// A block's key, for responses.
     package static let block = string(
-        "must be a CO code or thousands-block, such as 1212555 or 1212555-1",
-        schema: ["pattern": "^1[0-9]{6}(-[0-9])?$", "examples": ["1212736-1"]],
+        "must be a block, such as 1212555, 1212555-1 or 442079460000-442079460999",
+        schema: ["pattern": "^1[0-9]{6}(-[0-9])?$|^[2-9][0-9]+-[2-9][0-9]+$", "examples": ["1212736-1"]],
         parse: { BlockPrefix($0) }
     )
 
-    /// A block's key or its NPA-NXX-X, for requests.
+    /// A block's key or its written form, for requests.
     package static let blockInput = string(
-        "must be a CO code or thousands-block, such as 212-555 or 212-555-1",
-        schema: ["minLength": 6, "maxLength": 32, "examples": ["212-736-1", "1212736-1"]],
+        BlockPrefix.rule,
+        schema: [
+            "minLength": 6, "maxLength": .number("\(BlockPrefix.longestText)"), "examples": ["212-736-1", "1212736-1"],
+        ],
         parse: { BlockPrefix(written: $0) }
     )
 }

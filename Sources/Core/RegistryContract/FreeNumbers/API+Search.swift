@@ -5,6 +5,7 @@ extension API {
     /// Where to search for available numbers, and which digits they must have. A number must satisfy all filters.
     public struct SearchFilters: RequestBody {
         public static let shape = Shape(Self())
+        public let country = Member.countryFilter
         public let areaCode = Member.areaCodeFilter
         public let block = Member.blockFilter
         public let near = Member("near", optional: .searchTerm(3...60), "Search near this point, such as 40.71,-74.01.")

@@ -15,6 +15,8 @@ extension API {
             "Only the carrier itself and system administrators see the contacts."
         )
         public let lrn = Member("routingNumber", nullable: .number, "The default LRN.")
+        public let listedAs = Member(
+            "listedAs", optional: .list(.text), "What other countries' lists call the carrier.")
         public let areaLRNs = Member("routingNumbers", .map(.number), "LRNs by area code.")
         public let version = Member("version", .version)
         public let updatedAt = Member("updatedAt", .time)
@@ -60,6 +62,9 @@ extension API {
             "contacts", optional: .list(.object(CarrierContactDraft.self), limit: PutOCN.maximumContactCount),
             refusesNull: true, "These contacts replace all current ones."
         )
+        public let listedAs = Member(
+            "listedAs", optional: .list(.text, limit: PutOCN.maximumListingCount),
+            "What other countries' lists call the carrier, such as FR:FRTE. These names replace all current ones.")
         public let lrn = Member("routingNumber", clearable: .lrn, "The default LRN.")
         public let areaLRNs = Member(
             "routingNumbers", optional: .map(ValueType.text.orNull),

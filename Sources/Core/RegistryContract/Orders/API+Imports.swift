@@ -12,6 +12,8 @@ extension API {
         public static let shape = Shape(Self())
         public let firstLine = Member.firstLine
         public let sheet = Member.sheet
+        public let country = Member(
+            "country", optional: .country, "The country whose plan describes the list, such as GB. Omit it under +1.")
         public let unknownOCNs = Member(
             "unknownOCNs", .choice(UnknownOCNs.self), default: .add,
             "How to handle rows whose OCN is not in the registry."
@@ -30,6 +32,7 @@ extension API {
         public static let shape = Shape(Self())
         public let firstLine = Member.firstLine
         public let sheet = Member.sheet
+        public let country = Member.importCountry
         public let unknownColumns = Member(
             "unknownColumns", .choice(UnknownColumns.self), default: .reject,
             "How to handle columns that are not number fields."
@@ -48,6 +51,7 @@ extension API {
         public static let shape = Shape(Self())
         public let firstLine = Member.firstLine
         public let sheet = Member.sheet
+        public let country = Member.importCountry
         public let ocn = Member("ocn", optional: .ocn, "The default carrier for rows without one.")
         public let source = Member(
             "source", optional: .text.stating("minLength", 1),

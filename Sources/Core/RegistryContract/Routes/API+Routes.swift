@@ -20,6 +20,10 @@ extension API {
             "blockHolder", nullable: .ocn, "The carrier that holds the number's thousands-block, or else its CO code."
         )
         public let lrn = Member("lrn", nullable: .number, "The LRN to use for the call, or null if there is none.")
+        public let routingPrefix = Member(
+            "rn", optional: .text, "If the LRN is a national routing prefix, its local form (RFC 4694).")
+        public let routingContext = Member(
+            "rnContext", optional: .text, "The country code in which rn is valid, such as +49.")
     }
 
     public struct RouteList: RequestBody {

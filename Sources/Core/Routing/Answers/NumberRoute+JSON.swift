@@ -14,6 +14,10 @@ extension NumberRoute {
             text.put(#","routedBy":"#, routedBy.map(\.rawValue.utf8))
             text.put(#","blockHolder":"#, blockHolder)
             text.put(#","lrn":"#, lrn)
+            if let routingPrefix {
+                text.put(#","rn":"#, Optional(routingPrefix.text.utf8))
+                text.put(#","rnContext":"#, Optional(routingPrefix.context.utf8))
+            }
             text.put("}")
             count = text.count
         }
@@ -50,8 +54,8 @@ extension NumberRoute {
 
 /// Writes the members of a route's JSON.
 private struct RouteText {
-    /// The longest route has 168 bytes.
-    static let capacity = 192
+    /// The longest route has fewer than 220 bytes.
+    static let capacity = 224
 
     let buffer: UnsafeMutableBufferPointer<UInt8>
     var count = 0

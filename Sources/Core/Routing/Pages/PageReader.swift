@@ -6,7 +6,7 @@ public struct MalformedRoutePage: Error, CustomStringConvertible {
 }
 
 extension RoutePage {
-    /// Decodes a page. Bytes after the numbers are ignored, so that later releases can add to the format.
+    /// Decodes a page. Bytes after the last part are ignored, so that later releases can add to the format.
     public init(bytes: UnsafeRawBufferPointer) throws(MalformedRoutePage) {
         var reader = PageReader(bytes: bytes)
         self = try reader.page()
@@ -28,10 +28,23 @@ private struct PageReader {
         page.isCurrent = try flag()
         for _ in 0..<(try count()) { page.areas.append(try area()) }
         for _ in 0..<(try count()) { page.carriers.append(try carrier()) }
-        for _ in 0..<(try count()) { page.blocks.append(try block()) }
+        for _ in 0..<(try count()) { page.blocks.append(try block(northAmericanPrefix())) }
         for _ in 0..<(try count()) { page.profiles.append(try profile()) }
         page.numbers = try numbers(profileCount: page.profiles.count)
+        page.omitsCountries = place == bytes.count
+        guard !page.omitsCountries else { return page }
+        for _ in 0..<(try count()) { page.countries.append(try country()) }
+        for _ in 0..<(try count()) {
+            page.blocks.append(try block(present(BlockPrefix(from: present(number()), through: present(number())))))
+        }
         return page
+    }
+
+    private mutating func country() throws(MalformedRoutePage) -> RoutePage.Country {
+        let (code, version) = try (UInt16(clamping: integer()), integer())
+        var forms: [RoutingPrefixForm] = []
+        for _ in 0..<(try count()) { forms.append(try present(RoutingPrefixForm(text()))) }
+        return RoutePage.Country(code, version: version, routingForms: forms)
     }
 
     private mutating func area() throws(MalformedRoutePage) -> RoutePage.Area {
@@ -47,10 +60,13 @@ private struct PageReader {
         return RoutePage.Carrier(code, version: version, company: company, routing: routing)
     }
 
-    private mutating func block() throws(MalformedRoutePage) -> RoutePage.Block {
+    private mutating func northAmericanPrefix() throws(MalformedRoutePage) -> BlockPrefix {
         let (code, digit) = try (UInt32(clamping: integer()), UInt8(clamping: integer()))
-        let prefix = try present(BlockPrefix(code: code, thousandsDigit: digit == 0 ? nil : digit - 1))
-        return try RoutePage.Block(
+        return try present(BlockPrefix(code: code, thousandsDigit: digit == 0 ? nil : digit - 1))
+    }
+
+    private mutating func block(_ prefix: BlockPrefix) throws(MalformedRoutePage) -> RoutePage.Block {
+        try RoutePage.Block(
             prefix,
             version: integer(),
             route: BlockRoute(holder: ocn(), routingNumber: number())

@@ -34,12 +34,14 @@ extension RoutePage {
 ///    whether the node has more, and whether it reaches a majority.
 /// 2. A list of area codes: the code as text (`1-212`), its version, whether it is open, and its state.
 /// 3. A list of carriers: the OCN, version, company and default LRN, and a list of area codes as text with their LRNs.
-/// 4. A list of blocks: the CO code (1212555), the thousands digit plus 1 or 0 for a CO code, and the version, holder
-///    and LRN.
+/// 4. A list of blocks under +1: the CO code (1212555), the thousands digit plus 1 or 0 for a CO code, and the version,
+///    holder and LRN.
 /// 5. A list of profiles: a destination and a flag for a scheduled port. If it is set, the due time and the next
 ///    destination follow.
 /// 6. A list of numbers: the difference from the previous number or from 0 in zigzag encoding, the version, and an
-///    index into this page's profiles.
+///    index into this page's profiles. The pages of release 0.3.0 end here.
+/// 7. A list of countries: the country code, the version, and a list of the forms of its routing prefixes as text.
+/// 8. A list of blocks outside +1: the first and last number, and the version, holder and LRN.
 ///
 /// A destination starts with the number's OCN, and ends there if that is 0, for a number that is not in use. Otherwise
 /// it continues with the number's LRN, its original OCN, the LRN recorded with its last port, its line type (see
@@ -66,17 +68,34 @@ private struct PageWriter {
         }
         put(UInt64(page.carriers.count))
         for carrier in page.carriers { put(carrier) }
-        put(UInt64(page.blocks.count))
-        for block in page.blocks {
-            put(UInt64(block.prefix.code))
-            put(block.prefix.thousandsDigit.map { UInt64($0) + 1 } ?? 0)
+        put(page.blocks.filter(\.prefix.isNorthAmerican))
+        put(UInt64(page.profiles.count))
+        for profile in page.profiles { put(profile) }
+        put(page.numbers)
+        put(UInt64(page.countries.count))
+        for country in page.countries {
+            put(UInt64(country.code))
+            put(country.version)
+            put(UInt64(country.routingForms.count))
+            for form in country.routingForms { put(form.description) }
+        }
+        put(page.blocks.filter { !$0.prefix.isNorthAmerican })
+    }
+
+    private mutating func put(_ blocks: [RoutePage.Block]) {
+        put(UInt64(blocks.count))
+        for block in blocks {
+            if block.prefix.isNorthAmerican {
+                put(UInt64(block.prefix.code))
+                put(block.prefix.thousandsDigit.map { UInt64($0) + 1 } ?? 0)
+            } else {
+                put(block.prefix.numbers.lowerBound)
+                put(block.prefix.numbers.upperBound)
+            }
             put(block.version)
             put(block.route.holder)
             put(block.route.routingNumber)
         }
-        put(UInt64(page.profiles.count))
-        for profile in page.profiles { put(profile) }
-        put(page.numbers)
     }
 
     private mutating func put(_ carrier: RoutePage.Carrier) {

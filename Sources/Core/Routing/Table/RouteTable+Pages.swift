@@ -13,6 +13,10 @@ extension RouteTable {
         try writeBlocks(on: blank, write)
         try writeNumbers(on: blank, write)
         var last = blank
+        last.countries = countries.values.sorted { $0.code < $1.code }
+        last.blocks = foreignBlocks.entries.sorted { $0.key < $1.key }.map {
+            RoutePage.Block($0, version: $1.version, route: $1.value)
+        }
         last.areas = areas.values.sorted { $0.code < $1.code }
         last.carriers = carriers.sortedKeys.compactMap { carriers[$0]?.pointee }
         last.cursor = cursor

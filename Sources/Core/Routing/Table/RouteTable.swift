@@ -49,6 +49,8 @@ public final class RouteTable {
     private(set) var profiles = ProfileStore()
     /// Keyed by `blockKey`.
     private(set) var blocks = IntegerMap<StoredBlock>()
+    private(set) var foreignBlocks = BlockMap<BlockRoute>()
+    private(set) var countries: [UInt16: RoutePage.Country] = [:]
     /// Keyed by the packed OCN.
     private(set) var carriers = IntegerMap<UnsafeMutablePointer<RoutePage.Carrier>>()
     private(set) var areas: [AreaCode: RoutePage.Area] = [:]
@@ -62,7 +64,7 @@ public final class RouteTable {
         carriers.forEach { _, carrier in carrier.deinitialize(count: 1).deallocate() }
     }
 
-    public var blockCount: Int { blocks.count }
+    public var blockCount: Int { blocks.count + foreignBlocks.entries.count }
 
     /// The count of distinct profiles that numbers use.
     public var profileCount: Int { profiles.count }
@@ -80,13 +82,14 @@ public final class RouteTable {
             }
         }
         let prefix = code.hasThousandsBlocks ? BlockPrefix.thousandsBlock(of: number) : nil
-        let route = NumberRoute(
+        var route = NumberRoute(
             of: number,
             own: destination?.route,
             thousandsBlock: prefix.flatMap { blocks[Self.blockKey($0)]?.route },
-            coCode: code.block.version == 0 ? nil : code.block.route,
+            coCode: code.block.version != 0 ? code.block.route : number.nanp == nil ? foreignBlocks[number] : nil,
             routesByBlock: routesByBlock
         ) { carriers[UInt64($0.packed)]?.pointee.routing.routingNumber(for: number) }
+        route.findRoutingPrefix { countries[$0]?.routingForms ?? [] }
         let addresses = destination?.addresses ?? UnsafeRawBufferPointer(start: nil, count: 0)
         return Entry(route: route, type: destination?.route?.type, addresses: addresses)
     }
@@ -104,6 +107,9 @@ public final class RouteTable {
     /// change that another node delivered.
     public func apply(_ page: RoutePage) {
         for area in page.areas where area.version > areas[area.code]?.version ?? 0 { areas[area.code] = area }
+        for country in page.countries where country.version > countries[country.code]?.version ?? 0 {
+            countries[country.code] = country
+        }
         for carrier in page.carriers { apply(carrier) }
         for block in page.blocks { apply(block) }
         let ids = page.profiles.map { profiles.add($0) }
@@ -133,6 +139,14 @@ public final class RouteTable {
     }
 
     private func apply(_ block: RoutePage.Block) {
+        guard block.prefix.isNorthAmerican else {
+            return foreignBlocks.note(
+                block.prefix,
+                block.route,
+                version: block.version,
+                occupies: block.route.holder != nil
+            )
+        }
         let key = Self.blockKey(block.prefix)
         guard block.version > blocks[key]?.version ?? 0 else { return }
         let stored = StoredBlock(

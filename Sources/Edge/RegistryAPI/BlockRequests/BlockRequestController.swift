@@ -38,12 +38,12 @@ struct BlockRequestController: Controller {
         let record = entry.record
         var query = ReportQuery(grouping: .ocn, limit: 1)
         query.ocn = record.ocn
-        query.areaCode = record.areaCode
+        query.areaCode = record.area
         let use = try await reports.utilization(query, caller: caller).get().items.first
         let free =
             caller.role == .systemAdministrator && record.state == .open
             ? await freeNumbers.blocks(
-                in: record.areaCode,
+                in: record.area,
                 near: record.place,
                 isWholeCode: record.isWholeCode,
                 limit: Self.suggestions
@@ -65,8 +65,9 @@ struct BlockRequestController: Controller {
         _ call: APIRequest,
         _ body: Model<API.BlockRequestDraft>
     ) async throws(Problem) -> Reply<API.BlockRequest> {
-        guard let areaCode = body.areaCode.nanp, areaCode >= 200 else {
-            throw .field("areaCode", "must be a +1 area code, such as 212", value: body.areaCode.description)
+        let areaCode = body.areaCode
+        guard areaCode.countryCode != 1 || areaCode.nanp ?? 0 >= 200 else {
+            throw .field("areaCode", "must be an area code, such as 212 or 44-20", value: body.areaCode.description)
         }
         var draft = BlockRequestDraft(areaCode: areaCode, purpose: body.purpose)
         draft.place = body.place == "" ? nil : body.place
@@ -111,7 +112,7 @@ struct BlockRequestController: Controller {
             $0.state = record.state
             $0.ocn = record.ocn
             $0.company = records.tables.company(of: record.ocn)
-            $0.areaCode = "\(record.areaCode)"
+            $0.areaCode = record.area.written
             $0.place = record.place
             $0.wholeCode = record.isWholeCode
             $0.purpose = record.purpose

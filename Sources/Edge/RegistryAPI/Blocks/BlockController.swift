@@ -3,7 +3,7 @@ import Registry
 import RegistryContract
 import RegistryHTTP
 
-/// `/v1/blocks`: manages which carrier holds each CO code and thousands-block.
+/// `/v1/blocks`: manages which carrier holds each block.
 struct BlockController: Controller {
     let registry: Registry
 
@@ -26,7 +26,8 @@ struct BlockController: Controller {
     > {
         var wanted = BlockQuery(limit: query.limit)
         wanted.ocn = query.ocn
-        wanted.areaCode = try query.areaCode.blockFilter()
+        wanted.areaCode = try registry.countries.policy.planned(query.areaCode)
+        wanted.countryCode = try registry.countries.policy.plan(named: query.country)?.code
         wanted.after = query.cursor
         return Reply(await blocks.list(wanted), cursor: \.description, item: model)
     }
@@ -97,6 +98,7 @@ extension Model<API.Block> {
             $0.deactivation = .init(record.deactivation, voters: voters)
             $0.version = entry.version
             $0.updatedAt = record.updatedAt
+            if !record.prefix.isNorthAmerican { $0.availability = record.availability.rawValue }
         }
     }
 }

@@ -1,4 +1,3 @@
-import Numbering
 import RegistryHTTP
 
 extension String? {
@@ -11,16 +10,5 @@ extension String? {
 
     func parsedCursor<Cursor>(_ parse: (String) -> Cursor?) throws(Problem) -> Cursor? {
         try parsed("cursor", "must be the `next` value of a previous page", parse)
-    }
-}
-
-extension AreaCode? {
-    /// The NPA of an `areaCode` filter on blocks, or on a report that counts by block.
-    func blockFilter() throws(Problem) -> UInt16? {
-        guard let self else { return nil }
-        guard let code = self.nanp else {
-            throw .field("areaCode", "must be under +1, because blocks exist only there", value: self.description)
-        }
-        return code
     }
 }

@@ -85,6 +85,7 @@ extension AvailableQuery {
         path: String = ""
     ) throws(Problem) {
         let place = try SearchPlace(
+            country: filters.country,
             areaCode: filters.areaCode,
             block: filters.block,
             near: try filters.near.parsed(path + "near", SearchPlace.nearRule, GeographicPosition.parse),

@@ -7,7 +7,7 @@ import RegistryHTTP
 enum NumberFieldValues {
     /// Accepts strings, null (which clears the field), a list of strings for tags and a list of objects for
     /// `reachability`. Names can have either spelling.
-    static func changes(_ members: [JSONValue.Member]) throws(Problem) -> NumberChanges {
+    static func changes(_ members: [JSONValue.Member], isAbroad: Bool = false) throws(Problem) -> NumberChanges {
         guard !members.isEmpty else { return .none }
         var values: [String: String] = [:]
         values.reserveCapacity(members.count)
@@ -25,7 +25,7 @@ enum NumberFieldValues {
             }
         }
         do throws(FieldError) {
-            return try NumberChanges(values)
+            return try NumberChanges(values, isAbroad: isAbroad)
         } catch {
             throw Problem(error)
         }

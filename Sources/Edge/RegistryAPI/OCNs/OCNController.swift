@@ -53,6 +53,7 @@ struct OCNController: Controller {
     private func draft(_ body: Model<API.CarrierChange>) throws(Problem) -> OCNDraft {
         var draft = OCNDraft()
         draft.company = body.company
+        draft.listedAs = body.listedAs
         draft.state = body.state.map(\.value)
         draft.companyType = body.companyType
         draft.isActive = body.status.map { $0 == .active }
@@ -103,6 +104,7 @@ extension Model<API.Carrier> {
                 }
             }
             $0.lrn = record.routing.standard
+            if !record.listedAs.isEmpty { $0.listedAs = record.listedAs }
             $0.areaLRNs = record.routing.areas.map { ($0.areaCode.description, $0.routingNumber) }
             $0.version = entry.version
             $0.updatedAt = record.updatedAt

@@ -35,28 +35,53 @@ struct ImportController: Controller {
         API.ImportReport
     > {
         let command = try call.command()
-        let table: ListTable<BlockList> = try await ImportedTable.read(
-            call,
-            firstLine: query.firstLine,
-            sheet: query.sheet
-        )
-        let parser = BlockImportParser(table)
-        let answer = await blocks.importRows(parser.rows, addsOCNs: query.unknownOCNs == .add, command)
-        let report = try answer.get(command.id)
-        note(.blocks, report, unread: parser.problems.count, command)
-        return try Reply(
-            report,
-            parser.problems,
-            rows: parser.rows.count,
-            noHolder: parser.noHolder,
-            unusedColumns: table.list.unusedColumns
-        )
+        let (plan, addsOCNs) = (try await registry.countries.plan(ofImport: query.country), query.unknownOCNs == .add)
+        func load<List: NumberingList>(
+            _: List.Type,
+            _ write: ([(line: Int, entry: List.Entry)]) async -> Answer<ImportReport>
+        ) async throws(Problem) -> Reply<API.ImportReport> {
+            let table: ListTable<List> = try await ImportedTable.read(
+                call,
+                firstLine: query.firstLine,
+                sheet: query.sheet,
+                plan: plan
+            )
+            let rows = ImportedRows(table)
+            let report = try await write(rows.entries).get(command.id)
+            note(.blocks, report, unread: rows.problems.count, command)
+            return try Reply(
+                report,
+                rows.problems,
+                rows: rows.entries.count,
+                noHolder: rows.skipped,
+                unusedColumns: table.list.unusedColumns
+            )
+        }
+        if let plan, plan.code != 1 {
+            return try await load(CountryBlockList.self) {
+                await blocks.importRows($0, country: plan.country, addsOCNs: addsOCNs, command)
+            }
+        }
+        return try await load(BlockList.self) { entries in
+            let rows = entries.map {
+                BlockImportRow(
+                    line: $0,
+                    prefix: $1.prefix,
+                    ocn: $1.ocn,
+                    companyType: $1.companyType,
+                    routingNumber: $1.routingNumber,
+                    rateCenter: $1.rateCenter
+                )
+            }
+            return await blocks.importRows(rows, addsOCNs: addsOCNs, command)
+        }
     }
 
     private func importNumbers(_ call: APIRequest, _ query: Model<API.NumberImportQuery>) async throws(Problem)
         -> Reply<API.ImportReport>
     {
         let command = try call.command()
+        let plan = try await registry.countries.plan(ofImport: query.country)
         let table: ListTable<NumberList> = try await ImportedTable.read(
             call,
             firstLine: query.firstLine,
@@ -74,7 +99,11 @@ struct ImportController: Controller {
         let warnings = table.list.survey?.warnings ?? []
         // A later chunk can't show that the whole file has the same status.
         if query.firstLine > 1, let error = warnings.compactMap(\.problemOfPart).first { throw Problem(error) }
-        let parser = NumberImportParser(table, keepsBlank: query.blankCells == .keep, configuration: configuration)
+        let parser = NumberImportParser(
+            table,
+            keepsBlank: query.blankCells == .keep,
+            configuration: configuration.reading(in: plan)
+        )
         let orders = query.dryRun ? dryRun : orders
         let report = try await orders.importNumbers(parser.rows, listsOverwrites: query.dryRun, command).get(command.id)
         if !query.dryRun { note(.numbers, report, unread: parser.problems.count, command) }
@@ -93,15 +122,17 @@ struct ImportController: Controller {
         API.ImportReport
     > {
         let command = try call.command()
+        let plan = try await registry.countries.plan(ofImport: query.country)
         let table: ListTable<InventoryList> = try await ImportedTable.read(
             call,
             firstLine: query.firstLine,
             sheet: query.sheet,
             columns: query.columns,
             statuses: query.statuses,
-            lineTypes: query.lineTypes
+            lineTypes: query.lineTypes,
+            plan: plan ?? registry.countries.policy.homePlan
         )
-        let parser = InventoryParser(table, ocn: query.ocn, configuration: configuration)
+        let parser = InventoryParser(table, ocn: query.ocn, configuration: configuration.reading(in: plan))
         let answer = await orders.migrate(parser.rows, from: query.source, isDryRun: query.dryRun, command)
         let report = try answer.get(command.id)
         if !query.dryRun { note(.migration, report.rows, unread: parser.problems.count, command) }

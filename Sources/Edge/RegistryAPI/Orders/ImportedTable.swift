@@ -15,15 +15,17 @@ enum ImportedTable {
         sheet: String?,
         columns: String? = nil,
         statuses: String? = nil,
-        lineTypes: String? = nil
+        lineTypes: String? = nil,
+        plan: NumberingPlan? = nil
     ) async throws(Problem) -> ListTable<List> {
         let pairs = { (text: String?) in text?.split(separator: ",").map(String.init) ?? [] }
-        let mapping: ColumnMapping
+        var mapping: ColumnMapping
         do {
             mapping = try ColumnMapping(columns: pairs(columns), states: pairs(statuses), lineTypes: pairs(lineTypes))
         } catch {
             throw Problem(error)
         }
+        if plan?.code != 1 { (mapping.plan, mapping.otherPlans) = (plan, call.records.tables.policy.numbering.plans) }
         let body = try await call.csv()
         do {
             let limit = call.configuration.bulkBodyLimit
@@ -53,6 +55,25 @@ extension Problem {
             self.init(error)
         case .table:
             self.init(.malformedCSV, "\(problem)")
+        }
+    }
+}
+
+/// The rows of a list, sorted into entries and problems.
+struct ImportedRows<Entry> {
+    private(set) var entries: [(line: Int, entry: Entry)] = []
+    private(set) var problems: [ImportReport.RowFailure] = []
+    /// The number of rows with nothing to import.
+    private(set) var skipped = 0
+
+    init<List>(_ table: ListTable<List>) where List.Entry == Entry {
+        for record in table.records {
+            switch table.list.read(record) {
+            case .entry(let entry): entries.append((record.line, entry))
+            case .nothing: skipped += 1
+            case .malformed(let problem): problems.append(.init(line: record.line, reason: .malformed(problem)))
+            case .wrong(let error): problems.append(.init(line: record.line, reason: .malformed(error.sentence)))
+            }
         }
     }
 }

@@ -21,7 +21,10 @@ struct OrderController: Controller {
         var unread: [Unread] = []
         var order = Order(operation: Order.Operation(body.operation), selection: try selection(body, unread: &unread))
         order.ocn = body.ocn
-        order.changes = try NumberFieldValues.changes(body[json: \.fields]?.members ?? [])
+        order.changes = try NumberFieldValues.changes(
+            body[json: \.fields]?.members ?? [],
+            isAbroad: order.selection.isAbroad
+        )
         order.locks = body.locks
         order.isDryRun = body.dryRun
         order.isAllOrNothing = body.allOrNothing

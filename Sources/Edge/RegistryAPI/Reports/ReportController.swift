@@ -29,7 +29,7 @@ struct ReportController: Controller {
         return try await Self.reply(query.format, from: query.cursor, row) { (cursor) throws(Problem) in
             var report = ReportQuery(grouping: query.by, limit: query.limit)
             report.ocn = query.ocn
-            report.areaCode = try query.areaCode.blockFilter()
+            report.areaCode = try registry.countries.policy.planned(query.areaCode)
             report.after = cursor
             return try await reports.utilization(report, caller: caller).get()
         }

@@ -22,6 +22,8 @@ public struct ClientConfiguration: Sendable {
     public var connectionsPerNode = 32
     /// Whether writes are dry runs: the node responds as usual but writes nothing.
     public var isDryRun = false
+    /// Called before a request that writes, or previews a write of, a number without a country code.
+    package var onNationalNumber: (@Sendable (RegistryClient) async -> Void)?
     /// How long a node stays at the end of the failover order after it fails. The time grows with repeated failures.
     public var distrust: Duration = .seconds(3)
 

@@ -52,6 +52,7 @@ public final class RegistryClient: Sendable {
     package func send(_ request: ClientRequest) async throws(ClientError) -> ClientResponse {
         var request = request
         if configuration.isDryRun, request.requestID != nil, !request.saysDryRunInBody { request.askForDryRun() }
+        if let notify = configuration.onNationalNumber, request.writesNationalNumber { await notify(self) }
         let deadline = clock.now + (request.timeout ?? configuration.timeout)
         var unknownCause: String?
         var failures: [Int: (reason: String, problem: Problem?)] = [:]

@@ -30,6 +30,7 @@ enum ImportAnswer {
         var request = request
         request.body = ClientRequest.Body(contentType: "text/csv", bytes: writer.bytes)
         request.preferredNode = node
+        if let column = header?.firstIndex(of: "number") { request.listedNumbers = rows.map { $0[column] } }
         let response = try await client.send(request)
         let report: Model<API.ImportReport> = try client.model(response)
         var balance = InventoryBalance()

@@ -12,7 +12,11 @@ package struct InventoryImport: ImportFormat {
     /// The name that the history of each imported number shows as its source.
     package let source: String
 
-    package init(client: RegistryClient, ocn: OCN?, source: String) {
+    /// The country of numbers without a country code, or `nil` for the home country.
+    private let country: String?
+
+    package init(client: RegistryClient, ocn: OCN?, source: String, country: String? = nil) {
+        self.country = country
         self.client = client
         self.ocn = ocn
         self.source = source
@@ -30,7 +34,10 @@ package struct InventoryImport: ImportFormat {
         }
         var sent = try await ImportAnswer.rows(
             client,
-            client.v1.orders.migrate.request((), id: requestID) { $0.source = source },
+            client.v1.orders.migrate.request((), id: requestID) {
+                $0.source = source
+                $0.country = country
+            },
             // All rows of a list have the same columns.
             header: rows.first?.columns,
             rows: rows.map(\.fields),

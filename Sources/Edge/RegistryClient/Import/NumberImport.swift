@@ -9,9 +9,12 @@ package struct NumberImport: ImportFormat {
     package let client: RegistryClient
     /// Whether a blank cell keeps the stored value instead of clearing it.
     package let keepsBlank: Bool
+    /// The country of numbers without a country code, or `nil` for the home country.
+    private let country: String?
     private var isPreview = false
 
-    package init(client: RegistryClient, keepsBlank: Bool = false) {
+    package init(client: RegistryClient, keepsBlank: Bool = false, country: String? = nil) {
+        self.country = country
         self.client = client
         self.keepsBlank = keepsBlank
     }
@@ -32,6 +35,7 @@ package struct NumberImport: ImportFormat {
             client.v1.orders.importNumbers.request((), id: requestID) {
                 // An older node refuses parameters that it doesn't know, so the defaults are not sent.
                 if keepsBlank { $0.blankCells = .keep }
+                $0.country = country
                 if isPreview { $0.dryRun = true }
             },
             // All rows of a list have the same fields.

@@ -122,7 +122,8 @@ package struct RecordImport<List: NumberingList, Draft: RequestBody, Record: Res
     }
 }
 
-extension RecordImport where List == AreaCodeList, Draft == API.AreaCodeDraft, Record == API.AreaCodeDetails {
+extension RecordImport
+where List.Entry == AreaCodeList.Entry, Draft == API.AreaCodeDraft, Record == API.AreaCodeDetails {
     package init(areaCodesOf client: RegistryClient, replaces: Bool) {
         self.init(
             client: client,

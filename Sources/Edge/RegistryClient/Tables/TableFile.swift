@@ -54,7 +54,14 @@ package final class TableFile<List: NumberingList> {
             let line = reader.headingLine.map { "line \($0): " } ?? ""
             throw FileProblem("\(path): \(line)\(error.field) \(error.rule)" + Self.mappingAdvice)
         } catch TableProblem.noHeading(let line, let text) {
-            let advice = List.self == BlockList.self ? ". Blocks exist only under +1" : Self.mappingAdvice
+            let advice =
+                switch List.self {
+                case is BlockList.Type, is AreaCodeList.Type:
+                    ". If the list is not from North America, name its country with --country."
+                case is CountryBlockList.Type: ". Describe its columns under blockLists in the country's plan."
+                case is CountryAreaCodeList.Type: ". Describe its columns under areaCodeLists in the country's plan."
+                default: Self.mappingAdvice
+                }
             throw FileProblem("\(path): \(TableProblem.noHeading(line: line, text: text))" + advice)
         } catch {
             throw FileProblem(error, path: path)

@@ -4,6 +4,7 @@ import RegistryContract
 
 /// The location filters of a search for available numbers. A number must satisfy all of them.
 package struct SearchPlace {
+    package var country: String?
     package var areaCode: AreaCode?
     package var block: BlockPrefix?
     package var near: GeographicPosition?
@@ -16,6 +17,7 @@ package struct SearchPlace {
     package static let nearRule = "must be latitude,longitude in degrees, such as 40.71,-74.01"
 
     package init(
+        country: String? = nil,
         areaCode: AreaCode? = nil,
         block: BlockPrefix? = nil,
         near: GeographicPosition? = nil,
@@ -24,6 +26,7 @@ package struct SearchPlace {
         rateCenter: String? = nil,
         path: String = ""
     ) {
+        self.country = country
         self.areaCode = areaCode
         self.block = block
         self.near = near
@@ -35,6 +38,7 @@ package struct SearchPlace {
 
     /// Resolves the filters to a place, or to `.everywhere` if no field is set.
     package func resolved(_ freeNumbers: FreeNumbers) throws(Problem) -> AvailableQuery.Place {
+        if let place = try abroad(freeNumbers.policy) { return place }
         var filters: [AvailableQuery.Place] = []
         if let areaCode {
             guard let code = areaCode.nanp, code >= 200 else {
@@ -65,6 +69,27 @@ package struct SearchPlace {
             filters.append(filter)
         }
         return filters.count > 1 ? .all(filters) : filters.first ?? .everywhere
+    }
+
+    /// Returns the place if it is outside +1. A search without any filter is in the home country.
+    private func abroad(_ policy: NumberingPolicy) throws(Problem) -> AvailableQuery.Place? {
+        let named = [
+            try policy.plan(named: country, field: path + "country")?.code, areaCode?.countryCode,
+            block?.numbers.lowerBound.callingCode,
+        ].compactMap(\.self)
+        guard Set(named).count <= 1 else {
+            throw .field(path + "country", "must be the same in the country, area code and block filters")
+        }
+        let local = [
+            ("near", near != nil), ("zip", zip != nil), ("place", place != nil), ("rateCentre", rateCenter != nil),
+        ].first(where: \.1)?.0
+        guard let code = named.first ?? (local == nil ? policy.homePlan?.code : nil), code != 1,
+            let start = TelephoneNumber(
+                digits: try policy.planned(areaCode, field: path + "areaCode")?.prefix ?? "\(code)"
+            )
+        else { return nil }
+        if let local { throw .field(path + local, "applies only under +1; search by area code instead, such as 44-20") }
+        return block.map { .all([.abroad(start), .block($0)]) } ?? .abroad(start)
     }
 
     /// Returns the place of a postal code, if its position is known.

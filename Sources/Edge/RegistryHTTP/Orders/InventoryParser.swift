@@ -16,7 +16,9 @@ package struct InventoryParser {
             switch table.list.read(record) {
             case .entry(let entry):
                 do throws(FieldError) {
-                    let number = try configuration.listedNumber(entry.number)
+                    // The NPAC has only +1 numbers, whatever the home country is.
+                    let reader = entry.entry.npac == nil ? configuration : configuration.reading(in: .northAmerica)
+                    let number = try reader.listedNumber(entry.number)
                     let carrier = entry.ocn ?? ocn
                     rows.append(InventoryRow(line: record.line, number: number, ocn: carrier, entry: entry.entry))
                 } catch {

@@ -41,15 +41,15 @@ package struct NumberImportParser {
     }
 
     private func row(_ entry: NumberList.Entry, line: Int) throws(FieldError) -> NumberImportRow {
-        var number: TelephoneNumber?
+        let number = try configuration.listedNumber(entry.number)
+        let isAbroad = !number.hasCountryCodeOne
         var ocn: OCN?
         var changes: [String: String] = [:]
         var padded: [NumberField: FieldError] = [:]
         for value in entry.values {
             let text = value.text
             switch value.field {
-            case .number:
-                number = try configuration.listedNumber(text)
+            case .number: break
             case .ocn where !text.isEmpty:
                 guard let code = OCN(written: text) else {
                     throw FieldError(field: "ocn", value: text, rule: "must be 4 digits or capital letters")
@@ -59,7 +59,7 @@ package struct NumberImportParser {
                 throw NumberList.problem(state: text)
             case let field where field.editors != .registry:
                 if keepsBlank, text.allSatisfy(\.isWhitespace) { break }
-                let whole = SpreadsheetDigits.padded(text, as: field)
+                let whole = isAbroad && field == .locationZIP ? nil : SpreadsheetDigits.padded(text, as: field)
                 changes[field.name] = whole ?? text
                 guard let whole else { break }
                 let rule = "is too short: a spreadsheet may have dropped the leading zero of \(whole)"
@@ -68,8 +68,13 @@ package struct NumberImportParser {
                 break
             }
         }
-        guard let number else { preconditionFailure("a number list always has a number column") }
-        var row = NumberImportRow(line: line, number: number, ocn: ocn, changes: try NumberChanges(changes))
+
+        var row = NumberImportRow(
+            line: line,
+            number: number,
+            ocn: ocn,
+            changes: try NumberChanges(changes, isAbroad: isAbroad)
+        )
         row.padded = padded
         return row
     }

@@ -21,6 +21,7 @@ aging: {residentialDays: 45, businessDays: 45}
 porting: {simpleDays: 3, otherDays: 7, cutoffHour: 0}
 holidays: [01-01, easter+1, 05-01, 05-08, easter+39, easter+50, 07-14, 08-15, 11-01, 11-11, 12-25]
 routing: ["0XXXXX", "0XXXX"]
+words: {pin: RIO}
 blockLists:
   - first: Tranche_Debut
     last: Tranche_Fin

@@ -21,6 +21,7 @@ aging: {residentialDays: 31, businessDays: 31}
 porting: {simpleDays: 1, cutoffHour: 0}
 holidays: [01-01 next, easter-2, easter+1, 05 first mon, 05 last mon, 08 last mon, 12-25 next, 12-26 next]
 routing: [76XX]
+words: {pin: PAC, postalCode: postcode}
 blockLists:
   - prefix: "NMS Number Block: Number Block"
     digits: Geographic Number Length

@@ -19,8 +19,10 @@ numbers:
   - {prefix: [900], digits: [10], kind: premium}
 blocks: {openPool: false}
 porting: {simpleDays: 1, cutoffHour: 0}
-holidays: [01-01, 02 first mon, 03 third mon, 05-01, 09-16, 11 third mon, 12-25]
+holidays: [2030-10-01,
+  01-01, 02 first mon, 03 third mon, 05-01, 09-16, 11 third mon, 12-25]
 routing: [XXX]
+words: {pin: NIP}
 blockLists:
   - prefix: [NIR, SERIE]
     first: NUMERACION_INICIAL
@@ -37,5 +39,5 @@ sources:
   - "Porting: the IFT's limit of 24 hours, secondhand from the press and OXIO, approximated as the end of the next
     business day."
   - "No aging period or fictional range was confirmed."
-  - "Holidays: the Python package holidays 0.111. Inauguration day, October 1 of every sixth year (next in 2030), is
-    omitted."
+  - "Holidays: the Python package holidays 0.111. Inauguration day, October 1 of every sixth year, is listed only for
+    2030."

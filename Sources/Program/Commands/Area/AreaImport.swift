@@ -1,3 +1,4 @@
+import NumberingLists
 import ArgumentParser
 import Foundation
 import RegistryClient
@@ -26,6 +27,7 @@ struct AreaImport: AsyncParsableCommand {
             Examples:
               e164 area import --country CA
               e164 area import npa_report.csv
+              e164 area import ONB.csv --country DE
             """
     )
 
@@ -35,7 +37,8 @@ struct AreaImport: AsyncParsableCommand {
     @Option(
         help: ArgumentHelp(
             """
-            Open all area codes of this country instead of reading a file. Separate multiple countries with commas. \
+            With a file, the country whose plan describes it, such as DE. Otherwise, open all of a country's area \
+            codes. Separate multiple countries with commas. \
             The available countries are \(PublishedTables.countries.joined(separator: " ")).
             """,
             valueName: "code"
@@ -49,9 +52,10 @@ struct AreaImport: AsyncParsableCommand {
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
     func validate() throws {
-        guard (path == nil) != (country == nil) else {
+        guard path != nil || country != nil else {
             throw ValidationError("Specify either a file or a country, such as --country CA.")
         }
+        guard path == nil else { return }
         let unknown = countries.subtracting(PublishedTables.countries).sorted()
         guard unknown.isEmpty, country == nil || !countries.isEmpty else {
             let known = PublishedTables.countries.joined(separator: ", ")
@@ -80,9 +84,22 @@ struct AreaImport: AsyncParsableCommand {
 
     private func load(_ path: String) async throws {
         try await client.run(change: { $0.rounds = 40 }) { client in
-            let format = RecordImport(areaCodesOf: client, replaces: replacement.replace)
-            try await ImportRun(path: path, options: options, confirmation: confirmation)
-                .run(format, nodes: client.configuration.nodes.count)
+            var run = ImportRun(path: path, options: options, confirmation: confirmation)
+            let (nodes, replaces) = (client.configuration.nodes.count, replacement.replace)
+            if self.path != nil, country != nil {
+                run.mapping = try await ClusterPlans(client).mapping(country: country)
+            }
+            if run.mapping.plan == nil {
+                try await run.run(
+                    RecordImport<AreaCodeList, _, _>(areaCodesOf: client, replaces: replaces),
+                    nodes: nodes
+                )
+            } else {
+                try await run.run(
+                    RecordImport<CountryAreaCodeList, _, _>(areaCodesOf: client, replaces: replaces),
+                    nodes: nodes
+                )
+            }
         }
     }
 }

@@ -6,7 +6,7 @@ import RegistryContract
 struct BlockCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "block",
-        abstract: "Manage the CO codes and thousands-blocks that carriers hold.",
+        abstract: "Manage the blocks of numbers that carriers hold.",
         subcommands: [
             BlockList.self, BlockShow.self, BlockRequestCommand.self, BlockRequestAdd.self,
             Former<Word.Refuse, BlockRequestReject>.self, BlockGrant.self, Former<Word.Add, BlockGrant>.self,
@@ -18,6 +18,9 @@ struct BlockCommand: AsyncParsableCommand {
     static let columns = [
         "block", "ocn", "companyType", "status", "version", "updatedAt", "routingNumber", "rateCentre",
     ]
+
+    static let help: ArgumentHelp =
+        "A CO code such as 212-736, a thousands-block such as 212-736-1, or a range such as +442079460xxx."
 
     /// Asks for confirmation, removes a block from its holder, and prints the result.
     static func move<Input>(
@@ -46,11 +49,15 @@ struct BlockList: AsyncParsableCommand {
     @Option(help: ArgumentHelp("Filter by area code.", valueName: "code"))
     var areaCode: String?
 
+    @Option(help: ArgumentHelp("Filter by country, such as GB.", valueName: "code"))
+    var country: String?
+
     @OptionGroup var list: PagedListOptions
 
     func run() async throws {
-        try await list.run(\.blocks.list, id: "block", columns: BlockCommand.columns) {
+        try await list.run(\.blocks.list, id: "block", columns: BlockCommand.columns + ["availability"]) {
             $0[text: \.ocn] = ocn
+            $0.country = country
             $0[text: \.areaCode] = areaCode
         }
     }
@@ -64,7 +71,7 @@ struct BlockShow: AsyncParsableCommand {
         example: "e164 block show 212-736-1"
     )
 
-    @Argument(help: "A CO code such as 212-736, or a thousands-block such as 212-736-1.")
+    @Argument(help: BlockCommand.help)
     var block: String
 
     @OptionGroup var show: ShowOptions

@@ -15,7 +15,7 @@ struct BlockDonate: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "A CO code such as 212-736, or a thousands-block such as 212-736-1.")
+    @Argument(help: BlockCommand.help)
     var block: String
 
     @OptionGroup var options: ChangeOptions

@@ -16,7 +16,7 @@ struct BlockGrant: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "A CO code such as 212-736, or a thousands-block such as 212-736-1.")
+    @Argument(help: BlockCommand.help)
     var block: String
 
     @Option(help: ArgumentHelp("The carrier that receives the block.", valueName: "ocn"))

@@ -1,3 +1,5 @@
+import NumberingLists
+import Numbering
 import ArgumentParser
 import RegistryClient
 
@@ -13,18 +15,22 @@ struct BlockImportCommand: AsyncParsableCommand {
             the x column empty or set it to A. Rows with a status such as "available" or "reserved" have no holder, \
             and the summary counts them separately.
 
+            With --country, the file is that country's regulator's list as its plan describes it, or a table with the \
+            columns block, holder and availability. Holders are found by their national code or name.
+
             A blank cell keeps the block's stored value, but a block that changes holders loses its LRN. On a terminal, \
             the command first shows the holders and values that it would overwrite, and asks for confirmation.
 
             \(ImportRun.files)
 
-            Each block's area code must be open (see `e164 area import`). Before writing anything, the command reports \
+            Under +1, a block's area code must be open (see `e164 area import`). The command first reports \
             any area codes that are not open. Blocks in those area codes are rejected, and the exit status is 1.
 
             \(ImportRun.discussion)
 
             Examples:
               e164 block import npanxx_blocks.csv.gz --create-ocns
+              e164 block import ofcom.csv --country GB --create-ocns
               e164 block import fixed.csv --rejects rejected.csv
             """
     )
@@ -38,12 +44,16 @@ struct BlockImportCommand: AsyncParsableCommand {
     )
     var createOCNs = false
 
+    @OptionGroup var origin: ImportCountryOptions
     @OptionGroup var confirmation: Confirmation
     @OptionGroup(title: "Import") var options: ImportRunOptions
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
     func run() async throws {
         try await client.run(change: { $0.rounds = 40 }) { client in
+            let plans = try await ClusterPlans(client)
+            let mapping = try plans.mapping(country: origin.country)
+            if let plan = mapping.plan { return try await load(plan, mapping, plans, client) }
             let (plan, survey) = try await look(client)
             let left = survey.unopened.values.reduce(0, +)
             if left > 0 {
@@ -64,6 +74,31 @@ struct BlockImportCommand: AsyncParsableCommand {
                 }
             guard left == 0 else { throw ExitStatus.refused.code }
         }
+    }
+
+    /// Imports a list from outside +1.
+    private func load(_ plan: NumberingPlan, _ mapping: ColumnMapping, _ plans: ClusterPlans, _ client: RegistryClient)
+        async throws
+    {
+        let run = ImportRun(path: path, options: options, mapping: mapping, confirmation: confirmation)
+        let nodes = client.configuration.nodes.count
+        let survey: CountryBlockSurvey
+        do {
+            survey = try CountryBlockSurvey(path: path, mapping: mapping)
+        } catch {
+            guard (try? TableFile<CountryAreaCodeList>(path: path, mapping: mapping)) != nil else { throw error }
+            Terminal.say("This list has area codes and no blocks, so it is loaded as by `e164 area import`.")
+            return try await run.run(
+                RecordImport<CountryAreaCodeList, _, _>(areaCodesOf: client, replaces: false),
+                nodes: nodes
+            )
+        }
+        if !options.quiet { Terminal.say(survey.sentence) }
+        if let advice = plans.adviceOnTerritories(of: plan) { Terminal.say(advice) }
+        try await run.run(
+            CountryBlockImport(client: client, plan: plan, addsOCNs: createOCNs, survey: survey),
+            nodes: nodes
+        )
     }
 
     /// Scans the file to find the area codes and OCNs it needs. Retries once, because a node may not have learned yet

@@ -14,7 +14,7 @@ struct BlockTransfer: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "A CO code such as 212-736, or a thousands-block such as 212-736-1.")
+    @Argument(help: BlockCommand.help)
     var block: String
 
     @Option(help: ArgumentHelp("The gaining carrier.", valueName: "ocn"))

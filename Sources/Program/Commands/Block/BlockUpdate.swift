@@ -15,7 +15,7 @@ struct BlockUpdate: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "A CO code such as 212-736, or a thousands-block such as 212-736-1.")
+    @Argument(help: BlockCommand.help)
     var block: String
 
     @Option(

@@ -29,7 +29,7 @@ struct BlockHistory: AsyncParsableCommand {
         example: "e164 block history 212-736-1 --verify"
     )
 
-    @Argument(help: "A CO code such as 212-736, or a thousands-block such as 212-736-1.")
+    @Argument(help: BlockCommand.help)
     var block: String
 
     @OptionGroup var table: TableHistoryOptions

@@ -56,11 +56,12 @@ struct NumberAllocate: AsyncParsableCommand {
             throw ValidationError("Specify either phone numbers or --count.")
         }
         guard
-            quantity == nil || search.areaCode != nil || search.block != nil || search.near != nil
+            quantity == nil || search.country != nil || search.areaCode != nil || search.block != nil
+                || search.near != nil
                 || search.zip != nil || search.place != nil
         else {
             let option = count == nil ? "--consecutive" : "--count"
-            throw ValidationError("\(option) requires --area-code, --block, --near, --zip or --place.")
+            throw ValidationError("\(option) requires --area-code, --block, --near, --zip, --place or --country.")
         }
     }
 

@@ -4,7 +4,10 @@ import RegistryContract
 
 /// Search criteria for available numbers.
 struct SearchOptions: ParsableArguments {
-    @Option(help: ArgumentHelp("Select numbers in this area code, such as 212.", valueName: "code"))
+    @Option(help: ArgumentHelp("Search in this country, such as GB. [default: the home country]", valueName: "code"))
+    var country: String?
+
+    @Option(help: ArgumentHelp("Select numbers in this area code, such as 212 or 44-20.", valueName: "code"))
     var areaCode: String?
 
     @Option(help: ArgumentHelp("Select numbers in this block, such as 212-555 or 212-555-1.", valueName: "block"))
@@ -56,6 +59,7 @@ struct SearchOptions: ParsableArguments {
 
     var filters: Model<API.SearchFilters> {
         Model {
+            $0.country = country
             $0[text: \.areaCode] = areaCode
             $0[text: \.block] = block
             $0.near = near

@@ -35,6 +35,7 @@ struct NumberImportCommand: AsyncParsableCommand {
     @Flag(help: "Keep a stored value if its cell is blank, instead of clearing it.")
     var keepBlank = false
 
+    @OptionGroup var origin: ImportCountryOptions
     @OptionGroup var dryRun: DryRunOptions
     @OptionGroup var confirmation: Confirmation
     @OptionGroup(title: "Mapping") var mapping: MappingOptions
@@ -50,11 +51,14 @@ struct NumberImportCommand: AsyncParsableCommand {
             try await ImportRun(
                 path: path,
                 options: options,
-                mapping: try mapping.mapping(),
+                mapping: try await ClusterPlans(client).mapping(mapping.mapping(), country: origin.country),
                 isDryRun: dryRun.isOn,
                 confirmation: confirmation
             )
-            .run(NumberImport(client: client, keepsBlank: keepBlank), nodes: client.configuration.nodes.count)
+            .run(
+                NumberImport(client: client, keepsBlank: keepBlank, country: origin.country),
+                nodes: client.configuration.nodes.count
+            )
         }
     }
 }

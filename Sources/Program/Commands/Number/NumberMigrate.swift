@@ -44,6 +44,7 @@ struct NumberMigrate: AsyncParsableCommand {
     @Option(help: "The carrier to use for rows that have no OCN.")
     var ocn: String?
 
+    @OptionGroup var origin: ImportCountryOptions
     @OptionGroup var dryRun: DryRunOptions
     @OptionGroup(title: "Mapping") var mapping: MappingOptions
     @OptionGroup(title: "Import") var options: ImportRunOptions
@@ -63,12 +64,13 @@ struct NumberMigrate: AsyncParsableCommand {
             let format = InventoryImport(
                 client: client,
                 ocn: ocn.flatMap { OCN(written: $0) },
-                source: URL(filePath: path).lastPathComponent
+                source: URL(filePath: path).lastPathComponent,
+                country: origin.country
             )
             try await ImportRun(
                 path: path,
                 options: options,
-                mapping: try mapping.mapping(),
+                mapping: try await ClusterPlans(client).mapping(mapping.mapping(), country: origin.country),
                 isDryRun: dryRun.isOn
             )
             .run(format, nodes: client.configuration.nodes.count)

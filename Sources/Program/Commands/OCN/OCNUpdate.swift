@@ -1,3 +1,4 @@
+import Numbering
 import ArgumentParser
 import RegistryClient
 import RegistryContract
@@ -18,6 +19,14 @@ struct OCNDetails: ParsableArguments {
     )
     var status: String?
 
+    @Option(
+        help: ArgumentHelp(
+            "What a country's lists call the carrier, such as FR:FRTE. Can be repeated, and replaces all such names.",
+            valueName: "country:name"
+        )
+    )
+    var listedAs: [String] = []
+
     func members(company: String?, contacts: OCNContactOptions) throws -> Model<API.CarrierChange> {
         let contacts = try contacts.values()
         return Model {
@@ -26,6 +35,7 @@ struct OCNDetails: ParsableArguments {
             $0[text: \.companyType] = companyType
             $0[text: \.status] = status
             $0.contacts = contacts
+            if !listedAs.isEmpty { $0.listedAs = listedAs.filter { !$0.isEmpty } }
         }
     }
 }
@@ -36,13 +46,14 @@ struct OCNAdd: AsyncParsableCommand {
         commandName: "add",
         abstract: "Add an OCN.",
         discussion: """
-            Example:
+            Examples:
+              e164 ocn add --company "Example Telecom" --listed-as "GB:Example Telecom Ltd"
               e164 ocn add 9104 --company "Verizon New York, Inc." --state NY --company-type RBOC
             """
     )
 
-    @Argument(help: "The OCN, which consists of four digits or capital letters.")
-    var ocn: String
+    @Argument(help: "The OCN, which consists of four digits or capital letters. With --listed-as, it is optional.")
+    var ocn: String?
 
     @Option(help: ArgumentHelp("The company's name.", valueName: "name"))
     var company: String
@@ -56,9 +67,29 @@ struct OCNAdd: AsyncParsableCommand {
     @OptionGroup(title: "Output") var output: OutputOptions
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
+    func validate() throws {
+        guard ocn != nil || !details.listedAs.isEmpty else {
+            throw ValidationError("Specify the OCN. For a carrier that has none, use --listed-as, as in GB:Example.")
+        }
+    }
+
+    /// Returns the given OCN, or else the one that an import would give the carrier.
+    private func code(_ client: RegistryClient) async throws -> String {
+        if let ocn { return ocn }
+        let listing = details.listedAs[0]
+        var free = CarrierNames.candidates(for: listing)
+        for try await carrier in client.v1.carriers.list.items() {
+            if carrier.listedAs?.contains(where: { $0.listKey == listing.listKey }) == true { return "\(carrier.ocn)" }
+            free.removeAll { $0 == carrier.ocn }
+        }
+        guard let code = free.first else { throw UsageProblem("No OCN could be generated, so specify one.") }
+        return "\(code)"
+    }
+
     func run() async throws {
         let members = try details.members(company: company, contacts: contacts)
         try await client.run(change: dryRun.apply) { client in
+            let ocn = try await code(client)
             if replacement.replace {
                 try await confirmation.review(client.v1.carriers.create, (), id: request.id, isDryRun: dryRun.isOn) {
                     $0[text: \.ocn] = ocn

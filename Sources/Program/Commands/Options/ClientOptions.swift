@@ -164,6 +164,7 @@ package struct ClientOptions: ParsableArguments, Sendable {
             Terminal.complain("\(error)")
             throw ExitStatus.usage.code
         }
+        configuration.onNationalNumber = ClusterPlans.nameHomeCountry
         change(&configuration)
         let client: RegistryClient
         do {

@@ -135,7 +135,9 @@ package final class RouteFile {
         let count = Int(UInt32(truncatingIfNeeded: frame))
         guard count <= remaining - frameLength, let bytes = try file.read(upToCount: count) else { return nil }
         return bytes.withUnsafeBytes { bytes in
-            guard checksum(bytes) == frame >> 32, let page = try? RoutePage(bytes: bytes) else { return nil }
+            guard checksum(bytes) == frame >> 32, var page = try? RoutePage(bytes: bytes) else { return nil }
+            // The cursor may be past blocks that the earlier release skipped. Without one, a node sends everything again.
+            if page.omitsCountries { page.cursor = "" }
             return (page, frameLength + count)
         }
     }

@@ -133,6 +133,12 @@ struct RouteCalls: Sendable {
         do throws(PhoneNumberError) {
             return try PhoneNumberParser.parse(text)
         } catch {
+            // A plan can have longer numbers than libphonenumber knows.
+            if error == .tooLong || error == .wrongLength, let number = TelephoneNumber(e164: text),
+                !number.hasCountryCodeOne
+            {
+                return number
+            }
             let plain = (try? NumberText(text, allowsExtension: true))?.plain
             guard let plain, let number = try? PhoneNumberParser.parse(plain) else {
                 throw .problem(.number, "\(error)")

@@ -1,0 +1,54 @@
+/// Adds a country's numbering plan, or replaces it. Numbers and blocks that exist are not checked again.
+public struct PutCountry: Sendable {
+    public var context: CommandContext
+    public var plan: NumberingPlan
+    /// The plans in force.
+    public var plans: [NumberingPlan]
+
+    public init(context: CommandContext, plan: NumberingPlan, plans: [NumberingPlan]) {
+        self.context = context
+        self.plan = plan
+        self.plans = plans
+    }
+
+    /// Decides the outcome from the current record and version (`nil` and 0 if there is no record).
+    public func decide(current: CountryRecord?, version: UInt64) -> Decision<CountryRecord> {
+        var digest = context.digest(of: .managePolicy)
+        digest.combine(plan.document.description)
+        if let answer = context.replay(of: .managePolicy, digest: digest, in: current) {
+            return answer
+        }
+        if let refusal = context.denial(of: .managePolicy, resource: .common) ?? refusal
+            ?? context.mismatch(with: version)
+        {
+            return .refuse(refusal)
+        }
+        // The home country and carriers' listed names refer to the plan by its letters.
+        if let country = current?.plan.country, country != plan.country {
+            return .refuse(
+                .field(
+                    FieldError(field: "country", value: plan.country, rule: "must remain \(country) for +\(plan.code)")
+                )
+            )
+        }
+        if let current, current.plan == plan { return .repeated(current) }
+        var record = CountryRecord(
+            plan: plan,
+            provenance: context.provenance(of: .managePolicy, after: current?.provenance),
+            requests: current?.requests ?? RequestRing()
+        )
+        context.sign(&record, operation: .managePolicy, digest: digest, version: version, previous: current?.provenance)
+        return .write(record)
+    }
+
+    private var refusal: Refusal? {
+        guard plan.code != 1 else {
+            return .field(
+                FieldError(field: "code", value: "1", rule: "must not be 1, because the plan of +1 is built in")
+            )
+        }
+        return plans.first { $0.country == plan.country && $0.code != plan.code }.map {
+            .field(FieldError(field: "country", value: plan.country, rule: "already names the plan of +\($0.code)"))
+        }
+    }
+}

@@ -1,0 +1,62 @@
+/// Finds carriers by the codes or names that one country's lists use for them.
+///
+/// Those can't be OCNs: names are too long, and the French carrier `3620` is not the American one.
+package struct CarrierNames: Sendable {
+    private let country: String
+    private var listed: [String: Set<OCN>] = [:]
+    /// The company names of the carriers that have no name in this country yet.
+    private var unlisted: [String: Set<OCN>] = [:]
+
+    package init(country: String) { self.country = country }
+
+    package mutating func add(_ ocn: OCN, company: String, listedAs: [String]) {
+        let own = listedAs.filter { $0.hasPrefix(country + ":") }
+        if own.isEmpty { unlisted[company.listKey, default: []].insert(ocn) }
+        for listing in own {
+            listed[String(listing.dropFirst(3)).listKey, default: []].insert(ocn)
+        }
+    }
+
+    /// Returns the carriers that a list may mean by a name, in ascending order.
+    package func carriers(named name: String) -> [OCN] {
+        let key = name.listKey
+        return (listed[key] ?? unlisted[key] ?? []).sorted()
+    }
+
+    /// Returns the OCNs to try, in order, for a new carrier that is listed as `GB:Example`. Every node derives the same
+    /// ones, so two imports can't create the carrier twice. They start with a letter, unlike the OCNs that NECA assigns.
+    package static func candidates(for listing: String) -> [OCN] {
+        let alphabet = Array("ABCDEFGHJKLMNPQRSTUVWXYZ")
+        return (0..<8).compactMap { attempt in
+            var digest = RequestDigest()
+            digest.combine("\(attempt) \(listing.listKey)")
+            let bits = Int(digest.value % 1_000_000_007)
+            // The digit keeps an OCN from spelling a word.
+            return OCN(
+                "\(alphabet[bits % 24])\(bits / 24 % 10)\(alphabet[bits / 240 % 24])\(alphabet[bits / 5_760 % 24])"
+            )
+        }
+    }
+
+    /// Returns what is wrong with an entry of `OCNRecord.listedAs`, if anything is.
+    static func problem(in listing: String) -> String? {
+        guard listing.utf8.prefix(2).allSatisfy(FieldText.isCapital), listing.dropFirst(2).first == ":",
+            listing.listKey.count > 2
+        else {
+            return "must be a country and the carrier's code or name there, such as FR:FRTE"
+        }
+        return FieldText.problem(in: listing, length: 4...200)
+    }
+}
+
+extension String {
+    /// The letters and digits in lowercase, by which headings, statuses and names in lists are compared.
+    package var listKey: String {
+        var key = ""
+        for scalar in WrittenCode.plain(self).unicodeScalars
+        where scalar.properties.isAlphabetic || scalar.properties.numericType != nil {
+            key += scalar.properties.lowercaseMapping
+        }
+        return key
+    }
+}

@@ -1,0 +1,158 @@
+/// The rules of one country code. `docs/reference/PLANS.md` describes the file that they are read from.
+public final class NumberingPlan: Sendable {
+    /// What a range of numbers is for.
+    public enum Kind: String, CaseIterable, Sendable {
+        case geographic, mobile, nongeographic, tollFree, premium, other
+    }
+
+    struct NumberForm {
+        /// The possible counts of digits after the country code.
+        let lengths: [Int]
+        let kind: Kind
+    }
+
+    public let document: PlanValue
+    /// The ISO 3166 code, such as `GB`.
+    public let country: String
+    public let name: String
+    /// The country calling code, such as 44.
+    public let code: UInt16
+    /// What callers in the country dial before a number.
+    public let trunkPrefix: String?
+    /// The sizes that a block can have, or none if it can have any.
+    public let blockSizes: [Int]
+    /// Whether any carrier can allocate numbers that are in no carrier's block.
+    public let hasOpenPool: Bool
+    /// The aging periods, or `nil` if area codes and the cluster's policy set them.
+    public let aging: AgingPolicy?
+    public let routingForms: [RoutingPrefixForm]
+    /// What the country calls a porting PIN, such as `PAC`.
+    public let pinWord: String
+    /// What the country calls a postal code, such as `postcode`.
+    public let postalCodeWord: String
+    package let blockLists: [BlockListLayout]
+    package let areaCodeLists: [AreaCodeListLayout]
+    let forms: PrefixTable<NumberForm>
+    let withheld: PrefixTable<Withholding>
+    let deadlines: PortingDeadlines
+    let businessDays: BusinessDays
+    private let mainTimeZone: String
+    private let otherTimeZones: PrefixTable<String>
+
+    public static let keys = [
+        "country", "name", "code", "trunkPrefix", "timeZone", "otherTimeZones", "numbers", "withheld", "fictional",
+        "blocks", "aging", "porting", "weekend", "holidays", "routing", "words", "blockLists", "areaCodeLists",
+        "sources",
+    ]
+    /// The maximum size of a plan's keys and values, which keeps it within one record and one request.
+    public static let byteLimit = 20_000
+
+    /// Reads a plan. `isTimeZone` checks a name against the tz database, which a stored plan must not depend on.
+    public init(_ document: PlanValue, isTimeZone: (String) -> Bool = { _ in true }) throws(PlanError) {
+        let plan = try PlanReader(value: document).limited(to: Self.keys)
+        guard document.description.utf8.count <= Self.byteLimit else {
+            throw plan.error("must be at most \(Self.byteLimit) bytes, not counting comments")
+        }
+        self.document = document
+        country = try plan.required("country").one("must be a two-letter country code, such as GB") {
+            $0.utf8.count == 2 && $0.utf8.allSatisfy(FieldText.isLetter) ? $0.uppercased() : nil
+        }
+        name = try plan["name"]?.text() ?? country
+        code = try plan.required("code").countryCode()
+        trunkPrefix = try plan["trunkPrefix"]?.one("must be 1 to 4 digits, such as \"0\"") {
+            $0.utf8.count <= 4 && $0.utf8.allSatisfy(FieldText.isDigit) ? $0 : nil
+        }
+        mainTimeZone = try plan.required("timeZone").one(Self.zoneRule) { isTimeZone($0) ? $0 : nil }
+        otherTimeZones = try Self.timeZones(plan["otherTimeZones"], isTimeZone)
+        forms = try Self.forms(plan.required("numbers"), code: code)
+        withheld = try Withholding.table(of: plan)
+        let blocks = try plan["blocks"]?.limited(to: ["sizes", "openPool"])
+        blockSizes = try blocks?["sizes"]?.integers(in: 1...BlockPrefix.maximumSize) ?? []
+        hasOpenPool = try blocks?["openPool"]?.one("must be true or false") { Bool($0.lowercased()) } ?? false
+        aging = try plan["aging"].map(AgingPolicy.init)
+        deadlines = try PortingDeadlines(plan["porting"])
+        businessDays = try BusinessDays(weekend: plan["weekend"], holidays: plan["holidays"])
+        routingForms = try plan["routing"]?.all(RoutingPrefixForm.rule, RoutingPrefixForm.init) ?? []
+        let words = try plan["words"]?.limited(to: ["pin", "postalCode"])
+        let word = { (text: String) in
+            text.count <= 30 && text.allSatisfy { $0.isLetter || " -".contains($0) } ? text : nil
+        }
+        pinWord = try words?["pin"]?.one("must be up to 30 letters", word) ?? "PIN"
+        postalCodeWord = try words?["postalCode"]?.one("must be up to 30 letters", word) ?? "postal code"
+        blockLists = try plan["blockLists"]?.items.map(BlockListLayout.init) ?? []
+        areaCodeLists = try plan["areaCodeLists"]?.items.map(AreaCodeListLayout.init) ?? []
+        _ = try plan["sources"]?.texts()
+    }
+
+    /// The name with the calling code, such as `United Kingdom (+44)`.
+    public var title: String { "\(name) (+\(code))" }
+
+    /// The count of digits after the country code in the plan's widest range, or the greatest if it has several.
+    public var usualLength: Int { forms.values.last?.lengths.max() ?? 0 }
+
+    /// Returns the counts of digits that can follow the country code in numbers that start like this one.
+    public func lengths(like number: TelephoneNumber) -> [Int] {
+        forms.first(for: digits(of: number)).value?.lengths ?? []
+    }
+
+    /// Returns a number's kind, or `nil` if the plan has no such number.
+    public func kind(of number: TelephoneNumber) -> Kind? {
+        let digits = digits(of: number)
+        return forms.first(for: digits).value.flatMap { $0.lengths.contains(digits.count) ? $0.kind : nil }
+    }
+
+    /// Returns the name of a number's time zone in the tz database.
+    public func timeZone(of number: TelephoneNumber) -> String {
+        otherTimeZones.first(for: digits(of: number)).value ?? mainTimeZone
+    }
+
+    func digits(of number: TelephoneNumber) -> NationalDigits { NationalDigits(number, countryCode: code) }
+
+    // MARK: - Reading
+
+    private static let zoneRule = "must be a zone of the tz database, such as Europe/London"
+
+    private static func timeZones(_ zones: PlanReader?, _ isTimeZone: (String) -> Bool) throws(PlanError)
+        -> PrefixTable<String>
+    {
+        var entries: [(prefix: [DigitPlace], value: String)] = []
+        for (name, prefixes) in try zones?.members() ?? [] {
+            guard isTimeZone(name) else { throw prefixes.error(zoneRule) }
+            entries += try prefixes.prefixes(for: name)
+        }
+        return PrefixTable(longestFirst: entries)
+    }
+
+    private static func forms(_ numbers: PlanReader, code: UInt16) throws(PlanError) -> PrefixTable<NumberForm> {
+        var entries: [(prefix: [DigitPlace], value: NumberForm)] = []
+        for item in numbers.items {
+            try item.limited(to: ["prefix", "digits", "kind"])
+            let form = NumberForm(
+                lengths: try item.required("digits").integers(
+                    in: 4...TelephoneNumber.maximumDigitCount - "\(code)".count
+                ),
+                kind: try item["kind"]?.choice(Kind.self) ?? .other
+            )
+            let prefixes = try item.required("prefix")
+            for (entry, place) in zip(try prefixes.prefixes(for: form), prefixes.items) {
+                guard !entries.contains(where: { $0.prefix == entry.prefix }) else {
+                    throw place.error("is given more than once; list all of a prefix's lengths in one entry")
+                }
+                entries.append(entry)
+            }
+        }
+        return PrefixTable(longestFirst: entries)
+    }
+}
+
+extension NumberingPlan: Hashable {
+    public static func == (one: NumberingPlan, other: NumberingPlan) -> Bool { one.document == other.document }
+    public func hash(into hasher: inout Hasher) { hasher.combine(code) }
+}
+
+extension [NumberingPlan] {
+    /// Returns the plan that people call `GB`, `gb`, `44` or `+44`.
+    public func named(_ text: String) -> NumberingPlan? {
+        first { $0.country == text.uppercased() || $0.code == UInt16(text) }
+    }
+}

@@ -1,0 +1,36 @@
+import Numbering
+import Registry
+
+extension NumberingPolicy {
+    /// Returns the plan that a request's field names, or `nil` if the field is absent.
+    package func plan(named name: String?, field: String = "country") throws(Problem) -> NumberingPlan? {
+        guard let name else { return nil }
+        guard let plan = plans.named(name) else {
+            throw .field(
+                field,
+                "must be a country with a numbering plan: " + plans.map(\.country).joined(separator: ", "),
+                value: name
+            )
+        }
+        return plan
+    }
+
+    /// Checks that an area code in a request is in a country that has blocks.
+    package func planned(_ areaCode: AreaCode?, field: String = "areaCode") throws(Problem) -> AreaCode? {
+        guard let areaCode, areaCode.nanp == nil, areaCode.countryCode == 1 || plan(code: areaCode.countryCode) == nil
+        else { return areaCode }
+        throw .field(
+            field,
+            "must be an area code under +1, or in a country that has a numbering plan",
+            value: areaCode.description
+        )
+    }
+}
+
+extension Countries {
+    /// Returns the plan that an import names, or `nil` if it names none.
+    package func plan(ofImport name: String?) async throws(Problem) -> NumberingPlan? {
+        if let name, let entry = await named(name) { return entry.record.plan }
+        return try policy.plan(named: name)
+    }
+}

@@ -1,0 +1,71 @@
+import ArgumentParser
+import Numbering
+import NumberingLists
+import RegistryClient
+import RegistryContract
+import Synchronization
+
+/// The numbering plans and the home country of a cluster.
+struct ClusterPlans {
+    private var plans: [NumberingPlan] = []
+    private(set) var home = NumberingPlan.northAmerica
+
+    init(_ client: RegistryClient) async throws {
+        do {
+            for try await country in client.v1.countries.list.items() {
+                guard let plan = try? NumberingPlan(country.plan) else {
+                    throw UsageProblem("The plan of \(country.country) needs a newer release of e164.")
+                }
+                plans.append(plan)
+                if country.isHome { home = plan }
+            }
+        } catch {
+            // An earlier release has only +1.
+            guard (error as? ClientError)?.problem?.status == 404 else { throw error }
+            plans = [.northAmerica]
+        }
+    }
+
+    /// Returns a mapping for reading a file from a country, or else from the home country.
+    func mapping(_ given: ColumnMapping = ColumnMapping(), country: String?) throws -> ColumnMapping {
+        guard let plan = country.map(plans.named) ?? home else {
+            let known = plans.map(\.country).joined(separator: ", ")
+            throw UsageProblem(
+                "\(country ?? "") has no numbering plan. Add it with `e164 country add`, or use one of \(known)."
+            )
+        }
+        var mapping = given
+        if plan.code != 1 { (mapping.plan, mapping.otherPlans) = (plan, plans) }
+        return mapping
+    }
+
+    /// Names the other countries that a regulator's list covers, if they have no plan yet.
+    func adviceOnTerritories(of plan: NumberingPlan) -> String? {
+        let codes = Set(plan.blockLists.flatMap(\.codes.values)).subtracting(plans.map(\.code) + [plan.code]).sorted()
+        guard !codes.isEmpty else { return nil }
+        let shipped = (try? KnownPlans.shipped()) ?? []
+        let names = codes.map { shipped.named("\($0)")?.country ?? "+\($0)" }.joined(separator: ", ")
+        return "The regulator's list also covers \(names). To load those rows, run `e164 country add` for each."
+    }
+
+    private static let hasNamedHome = Atomic(false)
+
+    /// Says once in which country the nodes read numbers without a country code.
+    @Sendable static func nameHomeCountry(_ client: RegistryClient) async {
+        guard !hasNamedHome.exchange(true, ordering: .relaxed), let plans = try? await ClusterPlans(client) else {
+            return
+        }
+        Terminal.say("Numbers without a country code are read as \(plans.home.title).")
+    }
+}
+
+/// The `--country` option of imports.
+struct ImportCountryOptions: ParsableArguments {
+    @Option(
+        help: ArgumentHelp(
+            "The country that the file is from, such as GB. [default: the home country]",
+            valueName: "code"
+        )
+    )
+    var country: String?
+}

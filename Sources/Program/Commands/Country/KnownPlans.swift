@@ -1,0 +1,73 @@
+import CPublishedTables
+import Foundation
+import Numbering
+import PhoneNumbers
+
+/// The numbering plans that the program can supply.
+package enum KnownPlans {
+    /// The plans that ship with the program.
+    package static func shipped() throws -> [NumberingPlan] {
+        try String(cString: ctable_plans).split(separator: "\u{C}").map {
+            try PlanFile.read(String($0), name: "a shipped plan")
+        }
+    }
+
+    /// Returns a country's shipped plan, or else a basic plan from libphonenumber's data.
+    static func plan(of country: String) throws -> NumberingPlan {
+        let (region, shipped) = (country.uppercased(), try shipped())
+        if let plan = shipped.named(region) { return plan }
+        guard let facts = RegionFacts(region) else {
+            throw UsageProblem(
+                "'\(country)' is not a known country. Use its two-letter ISO code, such as GB for the United Kingdom."
+            )
+        }
+        guard facts.code != 1 else {
+            throw UsageProblem(
+                "The plan of +1 is built in. To open its area codes, run `e164 area import --country \(region)`."
+            )
+        }
+        if let plan = shipped.named("\(facts.code)") {
+            throw UsageProblem("\(facts.name) shares +\(facts.code) with \(plan.name), so use \(plan.country).")
+        }
+        let numbers: PlanValue = [
+            [
+                "prefix": facts.trunkPrefix == "0" ? "[1-9]" : "X", "digits": .list(facts.lengths.map { "\($0)" }),
+                "kind": "other",
+            ]
+        ]
+        var members = [PlanValue.Member("country", .text(region)), .init("name", .text(facts.name))]
+        members.append(.init("code", "\(facts.code)"))
+        if let prefix = facts.trunkPrefix { members.append(.init("trunkPrefix", .text(prefix))) }
+        members.append(.init("timeZone", .text(timeZones(of: region).first ?? "UTC")))
+        members.append(.init("numbers", numbers))
+        members.append(
+            .init("sources", ["Lengths and trunk prefix from libphonenumber", "Time zone from the tz database"])
+        )
+        return try NumberingPlan(.map(members))
+    }
+
+    private static func timeZones(of region: String) -> [String] {
+        let table = (try? String(contentsOfFile: "/usr/share/zoneinfo/zone.tab", encoding: .utf8)) ?? ""
+        let rows: [[String]] = table.components(separatedBy: "\n").map { $0.components(separatedBy: "\t") }
+        return rows.filter { $0.count > 2 && $0.first == region }.map { $0[2] }
+    }
+
+    /// Returns what a plan leaves out, and what applies instead.
+    static func gaps(in plan: NumberingPlan) -> [String] {
+        let document = plan.document
+        let defaults = [
+            ("fictional", "no numbers are kept for fiction"), ("blocks", "blocks can have any size"),
+            ("aging", "the cluster's aging periods apply"), ("porting", "the US porting intervals apply"),
+            ("holidays", "every weekday is a business day"), ("routing", "LRNs are returned as full numbers"),
+            ("blockLists", "only lists with the columns block and holder can be imported"),
+        ]
+        var gaps = defaults.filter { document[$0.0] == nil }.map { "\($0): \($1)" }
+        if case .list(let ranges) = document["numbers"], ranges.allSatisfy({ $0["kind"] ?? "other" == "other" }) {
+            gaps.insert("kinds and withheld ranges: any number of the right length is valid", at: 0)
+            if timeZones(of: plan.country).count != 1, document["otherTimeZones"] == nil {
+                gaps.append("otherTimeZones: all deadlines follow \(document["timeZone"] ?? "")")
+            }
+        }
+        return gaps
+    }
+}

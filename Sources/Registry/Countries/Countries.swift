@@ -1,0 +1,55 @@
+import Numbering
+import Paxos
+import Wire
+
+/// Manages the numbering plans.
+public final class Countries: Sendable {
+    /// A plan in force. The built-in plan has version 0 and no time.
+    public typealias Entry = Versioned<(plan: NumberingPlan, updatedAt: Timestamp?)>
+
+    private let records: Records
+    public var policy: NumberingPolicy { records.tables.policy.numbering }
+
+    init(records: Records) {
+        self.records = records
+    }
+
+    /// Adds a country's plan, or replaces it.
+    public func put(_ document: PlanValue, _ request: RegistryRequest) async -> Answer<Entry> {
+        if let denial = records.denial(of: .managePolicy, caller: request.caller, resource: .common) {
+            return .rejected(denial)
+        }
+        let plan: NumberingPlan
+        do throws(PlanError) { plan = try NumberingPlan(document) { ZoneDatabase.system.names.contains($0) } } catch {
+            return .rejected(.field(error.cause))
+        }
+        // On a lagging node, two country codes can get the same letters. Each can still be named by its digits.
+        let put = PutCountry(context: records.context(request), plan: plan, plans: policy.plans)
+        return await records.run(RegisterKeys.key(country: plan.code), put.decide).map(Self.entry)
+    }
+
+    /// The plans that this node knows, in order of their country codes.
+    public var all: [Entry] {
+        policy.plans.map { plan in
+            records.tables.policy.country(plan.code).map(Self.entry) ?? Versioned((plan, nil), version: 0)
+        }
+    }
+
+    /// Returns the plan that is called `GB` or `44`. Only the digits find a plan that this node has not heard of yet.
+    public func named(_ name: String) async -> Entry? {
+        if let code = UInt16(name), code <= 999 { _ = await records.plan(code: code) }
+        let all = all
+        return all.map(\.record.plan).named(name).flatMap { plan in all.first { $0.record.plan === plan } }
+    }
+
+    /// Returns the history of a plan. Only system administrators and auditors can read it.
+    public func history(of code: UInt16, _ window: HistoryWindow = .first, caller: Caller) async -> Answer<TableHistory>
+    {
+        let reading = TableReading<CountryRecord>(RegisterKeys.key(country: code), .readHistory) { _ in .common }
+        return await records.history(reading, window, caller)
+    }
+
+    private static func entry(_ stored: Versioned<CountryRecord>) -> Entry {
+        Versioned((stored.record.plan, stored.record.updatedAt), version: stored.version)
+    }
+}
