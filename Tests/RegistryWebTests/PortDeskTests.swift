@@ -218,7 +218,7 @@ struct PortDeskTests {
         for visitor in [WebFixture.Visitor.carrier, .ocnManager] {
             #expect(try await page("/home", as: visitor).contains("Approve or reject"))
         }
-        let draft = BlockRequestDraft(areaCode: 212, purpose: "A new campus")
+        let draft = BlockRequestDraft(areaCode: AreaCode(nanp: 212), purpose: "A new campus")
         _ = try world.value(await registry.blockRequests.ask(draft, for: nil, world.request(telnyx)))
         #expect(!(try await page("/home")).contains("A new campus"))
         let quiet = try await page("/home", as: .systemAdministrator)

@@ -42,7 +42,7 @@ struct WebFixture: Sendable {
         parseNumber: @escaping PhoneNumberParsing = WebFixture.digits
     ) async throws {
         core = try await RegistryFixture(policy: policy, porting: porting)
-        var api = APIConfiguration(parseNumber: parseNumber)
+        var api = APIConfiguration(parseNumber: parseNumber).following(core.registry)
         api.certificates = { certificates }
         let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
         var configuration = WebConfiguration(api: api, isSecure: isSecure)

@@ -72,6 +72,9 @@ static const cconsole_file files[] = {
     {"templates/area-codes.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/area-codes.mustache"
     , 0}},
+    {"templates/area-input.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/area-input.mustache"
+    , 0}},
     {"templates/block-request.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/block-request.mustache"
     , 0}},
@@ -107,6 +110,12 @@ static const cconsole_file files[] = {
     , 0}},
     {"templates/copy.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/copy.mustache"
+    , 0}},
+    {"templates/countries.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/countries.mustache"
+    , 0}},
+    {"templates/country.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/country.mustache"
     , 0}},
     {"templates/customer-fields.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/customer-fields.mustache"
@@ -401,6 +410,9 @@ static const cconsole_file files[] = {
     , 0}},
     {"templates/subscribe.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/subscribe.mustache"
+    , 0}},
+    {"templates/table-country.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/table-country.mustache"
     , 0}},
     {"templates/table-mapping.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/table-mapping.mustache"

@@ -13,7 +13,7 @@ struct AreaCodePages: Sendable {
         natural: "code",
         pageSize: 100,
         columns: [
-            .init(key: "code", title: "Code") { $0.record.areaCode.digits },
+            .init(key: "code", title: "Code") { $0.record.areaCode.written },
             .init(key: "location", title: "Location") { $0.record.place ?? "" },
             .init(key: "country", title: "Country", style: "phone-column") { $0.record.country ?? "" },
             .init(key: "type", title: "Type", style: "phone-column") { $0.record.kind.rawValue },
@@ -35,6 +35,7 @@ struct AreaCodePages: Sendable {
         let text = (request.query["q"] ?? "").lowercased()
         let found = request.records.tables.areaCodes.filter { entry in
             text.isEmpty || entry.record.areaCode.digits.hasPrefix(text)
+                || entry.record.areaCode.written.hasPrefix(text)
                 || (entry.record.place ?? "").lowercased().contains(text)
         }
         if Self.table.isDownload(request) { return Self.table.download(found, request) }
@@ -45,7 +46,7 @@ struct AreaCodePages: Sendable {
             "code": request.form["code"] ?? "", "place": request.form["place"] ?? "", "list": list,
             "rows": shown.map { entry -> Model in
                 [
-                    "code": entry.record.areaCode.digits, "path": "/area-codes/\(entry.record.areaCode)",
+                    "code": entry.record.areaCode.written, "path": "/area-codes/\(entry.record.areaCode)",
                     "place": entry.record.place ?? "", "country": entry.record.country ?? "",
                     "kind": entry.record.kind.rawValue, "isOpen": entry.record.status == .open,
                     "overlay": entry.record.overlay?.replacing("/", with: ", ") ?? "",
@@ -58,7 +59,7 @@ struct AreaCodePages: Sendable {
 
     private func add(_ request: PageRequest) async throws -> Response {
         do {
-            let code = try request.form.read("code", "must be three digits, such as 212") { AreaCode($0) }
+            let code = try request.areaCode(request.form, "code")
             guard let code else { throw Explanation.field("code", "is required") }
             var draft = AreaCodeDraft()
             draft.status = .open
@@ -70,7 +71,7 @@ struct AreaCodePages: Sendable {
             let entry = try await areaCodes.put(code, draft, command).value(request.site, adding: "This area code")
             return request.redirect(
                 "/area-codes/\(code)",
-                notice: "Area code \(code.digits) was added.|" + DecisionWords.make(entry.version, start, request.site)
+                notice: "Area code \(code.written) was added.|" + DecisionWords.make(entry.version, start, request.site)
             )
         } catch let explanation as Explanation where !explanation.isUnknown {
             return try list(request, problem: explanation)
@@ -86,6 +87,8 @@ struct AreaCodePages: Sendable {
         let code = try code(request)
         guard let entry = await request.records.areaCode(code) else { throw Explanation.notFound }
         let record = entry.record
+        request.country.follow(code.countryCode)
+        let aging = request.country.plan.aging ?? record.agingPolicy
         let edit = EditForm(
             request,
             [
@@ -95,10 +98,11 @@ struct AreaCodePages: Sendable {
             ]
         )
         var model: Model = [
-            "code": code.digits, "path": "/area-codes/\(code)", "isOpen": record.status == .open,
+            "code": code.written, "path": "/area-codes/\(code)", "isOpen": record.status == .open,
             "isDeactivating": record.deactivation != nil, "kind": record.kind.rawValue, "place": record.place ?? "",
             "country": record.country ?? "", "timeZone": record.timeZone ?? "", "overlay": record.overlay ?? "",
-            "residential": "\(record.agingPolicy.residentialDays)", "business": "\(record.agingPolicy.businessDays)",
+            "residential": "\(aging.residentialDays)", "business": "\(aging.businessDays)", "linked": code.linked,
+            "hasPlanAging": request.country.plan.aging != nil,
             "version": "\(entry.version)", "updated": request.site.timeModel(record.updatedAt),
             "canManage": request.may(.manageAreaCodes, .common), "isSearched": record.kind == .geographic,
             "formPlace": edit["place"], "formZone": edit["timeZone"], "formOverlay": edit["overlay"],
@@ -111,7 +115,7 @@ struct AreaCodePages: Sendable {
             model["chain"] = HistoryModel.chain(history)
         }
         if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("area-code", title: "Area code \(code.digits)", model, status: problem?.status ?? .ok)
+        return request.page("area-code", title: "Area code \(code.written)", model, status: problem?.status ?? .ok)
     }
 
     private func change(_ request: PageRequest) async throws -> Response {

@@ -77,8 +77,8 @@ struct BlockRequestPages: Sendable {
     private static func model(_ entry: Versioned<BlockRequestRecord>, _ site: Site) -> Model {
         let record = entry.record
         var model: Model = [
-            "id": record.id.text, "path": "/block-requests/\(record.id)", "areaCode": "\(record.areaCode)",
-            "purpose": record.purpose, "size": record.isWholeCode ? "10,000" : "1,000",
+            "id": record.id.text, "path": "/block-requests/\(record.id)", "areaCode": record.area.written,
+            "purpose": record.purpose, "size": record.area.nanp == nil ? "" : record.isWholeCode ? "10,000" : "1,000",
             "state": record.state.rawValue, "isOpen": record.state == .open,
             "class": record.state == .granted ? "tag-ok" : record.state == .refused ? "tag-bad" : "tag-warn",
             "carrier": site.carrierModel(record.ocn) ?? [:], "created": site.timeModel(record.createdAt),
@@ -94,8 +94,8 @@ struct BlockRequestPages: Sendable {
     private func ask(_ request: PageRequest) async throws -> Response {
         try await request.failing({ try await list(request, problem: $0) }) {
             let form = request.form
-            guard let areaCode = AreaCode(form["areaCode"] ?? "")?.nanp else {
-                throw Explanation.field("areaCode", "must be three digits, such as 212")
+            guard let areaCode = try request.areaCode(form) else {
+                throw Explanation.field("areaCode", "is required")
             }
             var draft = BlockRequestDraft(
                 areaCode: areaCode,
@@ -120,9 +120,10 @@ struct BlockRequestPages: Sendable {
         let caller = try request.person()
         let entry = try await blockRequests.show(try Self.id(request), caller: caller).value(request.site)
         let record = entry.record
+        request.country.follow(record.area.countryCode)
         var query = ReportQuery(grouping: .ocn, limit: 1)
         query.ocn = record.ocn
-        query.areaCode = record.areaCode
+        query.areaCode = record.area
         let use = try await reports.utilization(query, caller: caller).value(request.site).items.first
         var model = Self.model(entry, request.site)
         let canAnswer = blockRequests.allows(.refuse(reason: "Any reason"), on: entry, caller: caller)
@@ -141,7 +142,7 @@ struct BlockRequestPages: Sendable {
         model["isJustified"] = use?.justifiesGrowth ?? false
         if canAnswer {
             let free = await freeNumbers.blocks(
-                in: record.areaCode,
+                in: record.area,
                 near: record.place,
                 isWholeCode: record.isWholeCode,
                 limit: Self.suggestions

@@ -2,7 +2,7 @@ import Hummingbird
 import Numbering
 import Registry
 
-/// `/blocks`: the list of blocks and their holders, and the grid of a thousands-block.
+/// `/blocks`: the list of blocks and their holders, and the grid of a small block.
 struct BlockPages: Sendable {
     let numbers: Numbers
     let blocks: Blocks
@@ -30,7 +30,9 @@ struct BlockPages: Sendable {
         wanted.ocn =
             isCarrier ? request.caller?.ocn : try query["ocn"].map { try request.carrier(named: $0, field: "ocn") }
         if request.http.method == .post { wanted.ocn = request.caller?.ocn }
-        wanted.areaCode = try query.read("areaCode", "must be three digits, such as 212") { AreaCode($0)?.nanp }
+        wanted.countryCode = try request.chooseCountry(query)?.code
+        wanted.areaCode = try request.areaCode(query)
+        request.country.follow(wanted.areaCode?.countryCode)
         let read: SortedList<BlockRecord>.Reader = { [wanted] cursor, limit, _ in
             var query = wanted
             (query.after, query.limit) = (cursor.flatMap { BlockPrefix($0) }, limit)
@@ -49,7 +51,8 @@ struct BlockPages: Sendable {
             "rows": shown.map { block -> Model in
                 var row: Model = [
                     "block": block.prefix.description, "text": block.prefix.written,
-                    "size": block.prefix.thousandsDigit == nil ? "10,000" : "1,000",
+                    "size": CountWords.grouped(block.prefix.size), "vacancy": Self.vacancy(of: block, request),
+                    "isClosed": block.availability == .closed,
                     "updated": request.site.timeModel(block.updatedAt), "isChanging": block.deactivation != nil,
                 ]
                 if let carrier = request.site.carrierModel(block.holder) { row["carrier"] = carrier }
@@ -76,11 +79,20 @@ struct BlockPages: Sendable {
         )
     }
 
+    /// What a block is if it has no holder.
+    private static func vacancy(of block: BlockRecord, _ request: PageRequest) -> String {
+        if block.availability == .withheld { return "withheld" }
+        return request.country.policy.plan(of: block.prefix.numbers.lowerBound)?.hasOpenPool == true
+            ? "open pool" : "free"
+    }
+
     /// A link to a block: the key for its address, and its text.
     static func link(_ prefix: BlockPrefix) -> Model { ["block": prefix.description, "text": prefix.written] }
 
     /// What a field for a block must be.
-    static let rule = "must be a block, such as 212-555 or 212-555-1"
+    static var rule: String {
+        PageCountry.current.hasSeveral ? BlockPrefix.rule : "must be a block, such as 212-555 or 212-555-1"
+    }
 
     static func prefix(_ text: String) throws -> BlockPrefix {
         guard let prefix = BlockPrefix(written: text) else { throw Explanation.field("block", rule) }
@@ -150,8 +162,10 @@ struct BlockPages: Sendable {
     private static func notice(_ grant: BlockGrant, _ start: ContinuousClock.Instant, _ request: PageRequest) -> String
     {
         let record = grant.block.record
+        let hasPool = request.country.policy.plan(of: record.prefix.numbers.lowerBound)?.hasOpenPool ?? false
         let holder =
-            record.holder.map { request.site.carrier($0) + " holds the block." } ?? "The block is in the open pool."
+            record.holder.map { request.site.carrier($0) + " holds the block." }
+            ?? (hasPool ? "The block is in the open pool." : "The block is free.")
         let count = grant.contaminated.count
         let rest = count == 0 ? "" : " \(count)\(grant.isTruncated ? "+" : "") of its numbers stay with other carriers."
         return holder + rest + "|" + DecisionWords.make(grant.block.version, start, request.site)
@@ -161,9 +175,19 @@ struct BlockPages: Sendable {
 
     private func show(_ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let prefix = try Self.prefix(try request.parameter("block"))
+        let first = prefix.numbers.lowerBound
+        guard request.country.policy.plan(of: first) != nil else { throw Explanation.notFound }
+        request.country.follow(first.callingCode)
+        // Any range can be written as a block, but its numbers belong to the block that is recorded.
+        if !prefix.isNorthAmerican, problem == nil, let other = request.records.tables.block(of: first),
+            other != prefix, blocks.show(prefix) == nil
+        {
+            return request.redirect("/blocks/\(other)")
+        }
         let record = blocks.show(prefix) ?? blocks.show(prefix.wholeCode)
         var model: Model = [
-            "block": prefix.description, "text": prefix.written, "isThousand": prefix.thousandsDigit != nil,
+            "block": prefix.description, "text": prefix.written, "hasParts": !prefix.parts.isEmpty,
+            "isClosed": record?.record.availability == .closed, "isWithheld": record?.record.availability == .withheld,
             "hasRecord": blocks.show(prefix) != nil, "canManage": request.may(.manageBlocks, .common),
             "isAdministrator": request.caller?.role == .systemAdministrator, "formOCN": request.form["ocn"] ?? "",
         ]
@@ -176,14 +200,16 @@ struct BlockPages: Sendable {
         if let carrier = request.site.carrierModel(record?.record.holder) { model["carrier"] = carrier }
         if let record { model["updated"] = request.site.timeModel(record.record.updatedAt) }
         if let center = record?.record.rateCenter { model["rateCentre"] = center.text }
-        if prefix.thousandsDigit == nil {
-            model["parts"] = (0...9).compactMap { digit -> Model? in
-                guard let part = BlockPrefix(code: prefix.code, thousandsDigit: UInt8(digit)) else { return nil }
+        if !prefix.parts.isEmpty {
+            model["parts"] = prefix.parts.map { part -> Model in
                 var row: Model = ["block": part.description, "text": part.written]
                 let holder = blocks.show(part)?.record.holder ?? record?.record.holder
                 if let carrier = request.site.carrierModel(holder) { row["carrier"] = carrier }
                 return row
             }
+        } else if prefix.size > 1_000 {
+            model["size"] = CountWords.grouped(prefix.size)
+            model["canList"] = PageRoute.admits(request.caller, .operation(.listHoldings))
         } else {
             model["grid"] = try await grid(prefix, request)
         }
@@ -191,7 +217,7 @@ struct BlockPages: Sendable {
         return request.page("block", title: "Block " + prefix.written, model, status: problem?.status ?? .ok)
     }
 
-    /// Builds the grid of a thousands-block, in 20 rows of 50 numbers. The grid shows each number's state, and its
+    /// Builds the grid of a small block, in rows of 50 numbers. The grid shows each number's state, and its
     /// carrier if that is not the block's holder. Both are public.
     private func grid(_ prefix: BlockPrefix, _ request: PageRequest) async throws -> Model {
         let states = await numbers.states(in: prefix)
@@ -199,23 +225,24 @@ struct BlockPages: Sendable {
         let holder = (blocks.show(prefix) ?? blocks.show(prefix.wholeCode))?.record.holder
         let range = numbers.assignable(in: prefix)
         let canTake = range.map { request.allowsAllocating($0.lowerBound) } ?? false
-        let area = String(String(prefix.code).dropFirst())
-        let digit = prefix.thousandsDigit.map { "\($0)" } ?? ""
         let first = prefix.numbers.lowerBound.value
         let assignable = range.map { $0.lowerBound.value...$0.upperBound.value }
         var counts: [NumberState: Int] = [:]
+        // Formatting a thousand numbers with libphonenumber would be too slow.
+        let isAtHome = prefix.isNorthAmerican && request.country.home.code == 1
         var barred = 0
         var foreign = 0
         // In the open pool, a carrier sees other carriers' numbers apart from its own.
         let home = holder ?? own
-        let rows = (0..<20).map { row -> Model in
-            let cells = (0..<50).map { column -> Model in
+        let rows = (0..<(prefix.size + 49) / 50).map { row -> Model in
+            let cells = (0..<min(50, prefix.size - row * 50)).map { column -> Model in
                 let offset = row * 50 + column
                 let number = "+\(first + UInt64(offset))"
                 let standing = states[offset]
                 let state = standing?.state ?? .available
-                let tail = digit + Self.threeDigits(offset)
-                let name = "(\(area.prefix(3))) \(area.suffix(3))-\(tail)"
+                let name =
+                    isAtHome
+                    ? "(\(number.dropFirst(2).prefix(3))) \(number.dropFirst(5).prefix(3))-\(number.suffix(4))" : number
                 // The numbering plan prohibits allocating this number.
                 if standing == nil, !(assignable?.contains(first + UInt64(offset)) ?? false) {
                     barred += 1
@@ -229,7 +256,7 @@ struct BlockPages: Sendable {
                     "isForeign": other != nil, "title": title, "isBarred": false,
                 ]
             }
-            return ["label": digit + Self.threeDigits(row * 50), "cells": cells]
+            return ["label": String(String(first + UInt64(row * 50)).suffix(4)), "cells": cells]
         }
         return [
             "rows": rows, "canTake": canTake && counts[.available] != nil, "barred": barred == 0 ? "" : "\(barred)",
@@ -238,10 +265,6 @@ struct BlockPages: Sendable {
                 ["state": request.site.stateModel(state), "count": "\(counts[state] ?? 0)"]
             },
         ]
-    }
-
-    private static func threeDigits(_ value: Int) -> String {
-        (value < 10 ? "00" : value < 100 ? "0" : "") + "\(value)"
     }
 
     /// Allocates the selected numbers.

@@ -242,7 +242,7 @@ enum CustomerPINPage {
         let without = issued.results.filter { !$0.isDone }
         return request.page(
             "customer-pin",
-            title: "Porting PIN",
+            title: "Porting \(PageCountry.pin)",
             [
                 "pin": issued.pin?.text ?? "", "isShown": issued.pin != nil, "back": back,
                 "count": "\(issued.results.count - without.count)", "hasNone": issued.results.count == without.count,

@@ -100,6 +100,7 @@ struct ErasurePages: Sendable {
         let answer: Answer<ErasureReport>
         switch kind {
         case .number:
+            request.country.reading = NationalReading([text], request)
             guard let number = try? request.site.configuration.api.number(text) else {
                 throw Explanation.field("record", "must be a telephone number")
             }

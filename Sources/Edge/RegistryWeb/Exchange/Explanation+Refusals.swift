@@ -58,13 +58,13 @@ extension Explanation {
             advice = "Request a new code."
         case .wrongPIN(let left):
             say(
-                "Incorrect PIN for this number.",
-                "The PIN may be mistyped, already used or expired. The subscriber can generate a new PIN."
+                "Incorrect \(PageCountry.pin) for this number.",
+                "The \(PageCountry.pin) may be mistyped, already used or expired. The subscriber can generate a new \(PageCountry.pin)."
             )
             advice =
                 left > 0
-                ? "Not ported. \(left) more wrong \(left == 1 ? "PIN" : "PINs") will block PIN ports for one hour."
-                : "Not ported. Five wrong PINs block PIN ports of this number for one hour."
+                ? "Not ported. \(left) more wrong \(left == 1 ? PageCountry.pin : "\(PageCountry.pin)s") will block \(PageCountry.pin) ports for one hour."
+                : "Not ported. Five wrong \(PageCountry.pin)s block \(PageCountry.pin) ports of this number for one hour."
         case .portPending(let since):
             say(
                 "This number has a pending port, requested \(TimeWords.ago(since, now: now)).",
@@ -97,7 +97,7 @@ extension Explanation {
         } else if error.field == "cause" {
             say("That reason is not permitted for this port.", "Select another reason from the list.")
         } else if error.field == "mode" {
-            say("You can't choose your own PIN.", "Generate a PIN instead.")
+            say("You can't choose your own \(PageCountry.pin).", "Generate a \(PageCountry.pin) instead.")
         } else if error.field == "ocn", error.rule.hasPrefix("is required") {
             say("Choose a carrier.")
         } else {

@@ -119,9 +119,9 @@ extension String {
 
 extension NumberChanges {
     /// Validates a form's values.
-    static func reading(_ values: [String: String]) throws(Explanation) -> NumberChanges {
+    static func reading(_ values: [String: String], isAbroad: Bool = false) throws(Explanation) -> NumberChanges {
         do throws(FieldError) {
-            return try NumberChanges(values)
+            return try NumberChanges(values, isAbroad: isAbroad)
         } catch {
             throw Explanation(Problem(error))
         }

@@ -1,4 +1,5 @@
 import HTTPTypes
+import Numbering
 import NumberingLists
 
 extension PageRequest {
@@ -16,6 +17,7 @@ extension PageRequest {
             throw Self.explanation(of: error)
         }
         guard !isDoubtful else { throw Self.whichColumn }
+        country.reading = NationalReading(texts, self)
         return texts
     }
 
@@ -29,6 +31,7 @@ extension PageRequest {
             throw Self.explanation(of: error)
         }
         guard list.doubt == nil else { throw Self.whichColumn }
+        country.reading = NationalReading(list.texts, self)
         return list
     }
 

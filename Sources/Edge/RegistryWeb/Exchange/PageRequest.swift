@@ -13,6 +13,7 @@ package struct PageRequest: Sendable {
     let http: Request
     let context: APIRequestContext
     let site: Site
+    let country: PageCountry
     /// The logged-in user, or `nil` for an anonymous visitor.
     let caller: Caller?
     let session: Identifier?
@@ -40,6 +41,7 @@ package struct PageRequest: Sendable {
         self.http = http
         self.context = context
         self.site = site
+        country = PageCountry(site.records.tables.policy.numbering)
         let cookies = Cookies(http, isSecure: site.isSecure(http, context))
         self.cookies = cookies
         query = FormValues(http.uri.query ?? "", isQuery: true) ?? FormValues()
@@ -56,6 +58,7 @@ package struct PageRequest: Sendable {
         let made = site.records.identifiers.gusi().uuid
         newVisitor = authentication == nil && visitor == nil ? made : nil
         formToken = FormToken.make(sessionToken ?? visitor ?? made)
+        country.follow(caller?.number?.callingCode)
         keptForm = await formToRestore()
     }
 
@@ -91,7 +94,9 @@ package struct PageRequest: Sendable {
     /// The telephone number in the path.
     func number() throws -> TelephoneNumber {
         do {
-            return try site.configuration.api.number(try parameter("number"))
+            let number = try site.configuration.api.number(try parameter("number"))
+            country.follow(number.callingCode)
+            return number
         } catch let problem as Problem {
             throw Explanation(problem)
         }

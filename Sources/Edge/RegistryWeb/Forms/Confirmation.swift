@@ -41,9 +41,11 @@ enum Confirmation {
         guard request.form.raw(names.text) != nil else { return nil }
         let losses = await losses(of: request, dryRun)
         if request.http.headers[.accept] == "application/json" {
+            // Only the script asks this, because a page with the question would have to contain a list's PINs.
+            let doubts = dryRun.path == "/ports/request" ? PortRequestPages.doubts(request) : []
             return request.json { writer in
                 writer.beginObject()
-                writer.member("losses", losses)
+                writer.member("losses", losses + doubts)
                 writer.endObject()
             }
         }

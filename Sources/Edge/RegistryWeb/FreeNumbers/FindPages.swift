@@ -13,6 +13,7 @@ struct FindPages: Sendable {
     static let pageSize = 30
     private static let filters = [
         "areaCode", "place", "zip", "rateCentre", "contains", "startsWith", "endsWith", "near", "like", "consecutive",
+        "country", "block", "holder",
     ]
 
     var routes: [PageRoute] {
@@ -35,11 +36,14 @@ struct FindPages: Sendable {
             "isAdministrator": request.caller?.role == .systemAdministrator,
             "filters": Self.filters.compactMap { name in query[name].map { ["name": name, "value": $0] as Model } },
         ]
+        model["formOCN"] = request.form["ocn"] ?? query["holder"] ?? ""
         for name in Self.filters { model[name] = query[name] ?? "" }
         if let refusal { model["refusal"] = AlertModel.make(refusal) }
         do {
             let spelling = try Self.spelling(query)
             var search = AvailableQuery(place: try place(request), pattern: spelling.pattern, limit: Self.pageSize)
+            // Without an open pool, an administrator's search needs a carrier whose blocks it covers.
+            if let text = query["holder"] { search.ocn = try request.carrier(named: text, field: "holder") }
             search.cursor = query["cursor"].flatMap { AvailableCursor($0) }
             if let count = try Self.runLength(query) { (search.limit, search.isConsecutive) = (count, true) }
             let page = try await freeNumbers.find(search, caller: request.caller).value(request.site)
@@ -58,7 +62,7 @@ struct FindPages: Sendable {
             model["numbers"] = page.items.map { result($0, spelling, request) }
             model["towns"] = towns(search.place)
             model["focus"] =
-                search.place == .everywhere ? "" : page.items.first?.digits.dropFirst().prefix(3).description ?? ""
+                search.place == .everywhere ? "" : page.items.first?.areaCode?.digits ?? ""
             model["isEmpty"] = page.items.isEmpty
             model["asOf"] = request.site.timeModel(page.asOf)
             if let next = page.next {
@@ -75,7 +79,10 @@ struct FindPages: Sendable {
     private func result(_ number: TelephoneNumber, _ spelling: NumberSpelling, _ request: PageRequest) -> Model {
         let origin = freeNumbers.origin(of: number)
         var model = request.site.numberModel(number)
-        model["parts"] = Self.parts(number, marking: spelling.matchedPositions(in: number))
+        model["parts"] =
+            number.nanp != nil && request.country.home.code == 1
+            ? Self.parts(number, marking: spelling.matchedPositions(in: number))
+            : [["text": request.site.configuration.national(number), "mark": false] as Model]
         model["word"] = spelling.text(of: number) ?? ""
         model["town"] = origin.place ?? ""
         model["center"] = origin.rateCenter?.text ?? ""
@@ -107,12 +114,21 @@ struct FindPages: Sendable {
 
     private func place(_ request: PageRequest) throws -> AvailableQuery.Place {
         let query = request.query
+        var plan = try request.chooseCountry(query)
+        var block = try query.read("block", BlockPages.rule) { BlockPrefix(written: $0) }
         if let text = query["like"], let number = try? request.site.configuration.api.number(text) {
             // If another request allocated the visitor's chosen number first, suggest similar numbers.
-            return BlockPrefix.thousandsBlock(of: number).map { .block($0) } ?? .everywhere
+            (plan, block) = (request.country.policy.plan(of: number), request.records.tables.block(of: number))
         }
+        let areaCode = try request.areaCode(query)
+        // The menu always has a value, so an area code or a block takes precedence.
+        let named = areaCode?.countryCode ?? block?.numbers.lowerBound.callingCode
+        let isLocal = ["near", "zip", "place", "rateCentre"].contains { query[$0] != nil }
+        request.country.follow(named ?? plan?.code ?? (isLocal ? 1 : nil))
         return try SearchPlace(
-            areaCode: try query.read("areaCode", "must be three digits, such as 212") { AreaCode($0) },
+            country: named == nil ? plan?.country : nil,
+            areaCode: areaCode,
+            block: block,
             near: try query.read("near", "must be coordinates such as 40.71,-74.01", GeographicPosition.parse),
             zip: query["zip"],
             place: query["place"],
@@ -197,7 +213,7 @@ struct FindPages: Sendable {
             for entry in areas {
                 guard let position = entry.record.position, entry.record.status == .open else { continue }
                 writer.beginArray()
-                writer.string(entry.record.areaCode.digits)
+                writer.string(entry.record.areaCode.written)
                 writer.string(entry.record.place ?? "")
                 writer.value(.number("\(Double(position.latitudeMicrodegrees) / 1e6)"))
                 writer.value(.number("\(Double(position.longitudeMicrodegrees) / 1e6)"))

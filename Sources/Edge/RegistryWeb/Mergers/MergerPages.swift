@@ -78,7 +78,11 @@ struct MergerPages: Sendable {
     private static func scope(_ request: PageRequest) throws -> MergerScope {
         guard let source = try request.ocn("from") else { throw Explanation.field("from", "is required") }
         guard let target = try request.ocn("to") else { throw Explanation.field("to", "is required") }
-        let texts = (request.form["blocks"] ?? "").split { $0.isWhitespace || $0 == "," || $0 == ";" }
+        // A block outside +1 can have spaces.
+        let entries = (request.form["blocks"] ?? "").split { $0.isNewline || $0 == "," || $0 == ";" }
+        let texts = entries.flatMap {
+            BlockPrefix(written: $0)?.isNorthAmerican == false ? [$0] : $0.split(whereSeparator: \.isWhitespace)
+        }
         let blocks = try texts.map { text in
             guard let block = BlockPrefix(written: text) else {
                 throw Explanation.field("blocks", "must be written like 212-736 or 212-736-1, not “\(text.prefix(20))”")
@@ -110,7 +114,9 @@ struct MergerPages: Sendable {
         let remaining = kinds.filter { merger.remaining[$0] > 0 }.map {
             "\($0.words.lowercased()): \(CountWords.grouped(merger.remaining[$0]))"
         }
-        let blocks = scope.blocks.map(\.written).joined(separator: " ")
+        let blocks = scope.blocks.map(\.written).joined(
+            separator: scope.blocks.allSatisfy(\.isNorthAmerican) ? " " : ", "
+        )
         return [
             "path": "/mergers/\(merger.id.uuid)", "from": site.carrierModel(scope.source) ?? [:],
             "to": site.carrierModel(scope.target) ?? [:], "blocks": blocks,

@@ -18,7 +18,7 @@ enum FieldWords {
 
     /// A field's label, or its name if it has no label.
     static func label(_ name: String) -> String {
-        if let entry = byName[name] { return entry.label }
+        if let entry = byName[name] { return PageCountry.current.reworded(entry.label) }
         if let edit = TagEdit(rawValue: name) { return edit == .add ? "Tags to add" : "Tags to remove" }
         if let setting = PolicySetting.all.first(where: { $0.name == name }) { return setting.label }
         // The rows of a carrier's contacts have fields such as `contactMail0`.
@@ -29,5 +29,11 @@ enum FieldWords {
         return byName[last]?.label ?? last.capitalizedFirst
     }
 
-    static func help(_ name: String) -> String { byName[name]?.help ?? "" }
+    static func help(_ name: String) -> String {
+        let country = PageCountry.current
+        if name == NumberField.locationZIP.name, country.plan.code != 1 {
+            return "The \(country.plan.postalCodeWord) where the number is used."
+        }
+        return country.reworded(byName[name]?.help ?? "")
+    }
 }

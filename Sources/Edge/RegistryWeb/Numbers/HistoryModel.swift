@@ -139,10 +139,10 @@ extension Numbering.Operation {
         case .verifyContact: "Contact verified"
         case .removeContact: "Contact removed"
         case .setPassword: "Password set"
-        case .setPIN: "PIN set"
-        case .clearPIN: "PIN cleared"
+        case .setPIN: "\(PageCountry.pin) set"
+        case .clearPIN: "\(PageCountry.pin) cleared"
         case .requestPort: "Port requested"
-        case .refusePIN: "Wrong PIN entered"
+        case .refusePIN: "Wrong \(PageCountry.pin) entered"
         case .handOverNumber: "Ported out"
         case .approvePort: "Port approved"
         case .rejectPort: "Port rejected"
@@ -172,8 +172,9 @@ extension Numbering.Operation {
 
 extension String {
     fileprivate var replacingOCN: String {
-        split(separator: " ").map { ["api": "API", "ocns": "OCNs", "pin": "PIN"][String($0)] ?? String($0) }.joined(
-            separator: " "
-        )
+        split(separator: " ").map { ["api": "API", "ocns": "OCNs", "pin": PageCountry.pin][String($0)] ?? String($0) }
+            .joined(
+                separator: " "
+            )
     }
 }

@@ -65,7 +65,10 @@ struct HoldingsActionPages: Sendable {
         var order = Order(operation: operation, selection: selection)
         order.isDryRun = form["run"] != "real"
         if operation == .update {
-            order.changes = try await request.numberChanges([form["field"] ?? "": form["value"] ?? ""])
+            order.changes = try await request.numberChanges(
+                [form["field"] ?? "": form["value"] ?? ""],
+                isAbroad: selection.isAbroad
+            )
         }
         return order
     }

@@ -22,12 +22,13 @@ struct LookUpPages: Sendable {
         if let ocn = OCN(compact.uppercased()), request.records.tables.ocn(ocn) != nil {
             return request.redirect("/ocns/\(ocn)")
         }
-        if compact.utf8.count == 3, let area = AreaCode(compact), request.records.tables.areaCode(area) != nil {
+        if let area = AreaCode(compact.dropping(prefix: "+")), request.records.tables.areaCode(area) != nil {
             return request.redirect("/area-codes/\(area)")
         }
         do {
             let number = try request.site.configuration.api.number(toLookUp: text)
-            return request.redirect("/numbers/\(number)")
+            let isDoubtful = NationalReading([text], request)?.isDoubtful ?? false
+            return request.redirect("/numbers/\(number)" + (isDoubtful ? "?typed=" + text.percentEncoded : ""))
         } catch {
             if let results = await search.results(for: text, request) {
                 return request.page("search", title: "Search results", results)
@@ -47,7 +48,10 @@ struct LookUpPages: Sendable {
             } else {
                 (explanation.title, explanation.detail) = ("Nothing matches your search.", "")
             }
-            explanation.advice = "Try a number such as (212) 555-0123, a carrier, a city, a ZIP code or an area code."
+            explanation.advice =
+                request.country.home.code != 1
+                ? "Try a number, a block or a carrier."
+                : "Try a number such as (212) 555-0123, a carrier, a city, a ZIP code or an area code."
             return request.errorPage(explanation)
         }
     }
@@ -60,9 +64,10 @@ struct LookUpPages: Sendable {
         return digits >= 10 || digits >= 7 && text.contains(where: \.isLetter)
     }
 
-    /// Parses a thousands-block, such as `1212555-1` or `212-555-1`. Seven digits without that last hyphen are more
-    /// likely a local number.
+    /// Parses a block outside +1, or a thousands-block such as `212-555-1`. Seven digits without that last hyphen are
+    /// more likely a local number.
     private func block(_ text: String) -> BlockPrefix? {
+        if let block = BlockPrefix(written: text), !block.isNorthAmerican { return block }
         guard text.dropLast().last == "-" || text.lowercased().hasSuffix("xxx") else { return nil }
         return BlockPrefix(written: text).flatMap { $0.thousandsDigit == nil ? nil : $0 }
     }

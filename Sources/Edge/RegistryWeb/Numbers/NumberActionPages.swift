@@ -86,7 +86,7 @@ struct NumberActionPages: Sendable {
     > {
         var values: [String: String] = [:]
         for name in ["cnam", "type", "location_zip"] { values[name] = request.form[name] }
-        let changes = try NumberChanges.reading(values)
+        let changes = try NumberChanges.reading(values, isAbroad: !number.hasCountryCodeOne)
         return await numbers.allocate(number, to: try request.ocn("ocn"), changes: changes, try request.command())
     }
 

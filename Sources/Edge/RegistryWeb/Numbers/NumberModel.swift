@@ -28,12 +28,15 @@ struct NumberModel {
         let route = site.routes.route(of: record)
         if route.ocn != nil, let carrier = route.carrier {
             model["route"] =
-                ["to": site.carrier(carrier), "lrn": route.lrn.map(site.configuration.national) ?? ""] as Model
+                [
+                    "to": site.carrier(carrier),
+                    "lrn": route.routingPrefix?.text ?? route.lrn.map(site.configuration.national) ?? "",
+                ] as Model
         }
         let zone = site.ports.calendar(of: record.number).zone
         if let heldSince { model["since"] = ["date": zone.day(heldSince, showsYear: true)] as Model }
         if let from = site.carrierModel(record.portedFrom) { model["portedFrom"] = from }
-        if let block = BlockPrefix.thousandsBlock(of: record.number), request.may(.listHoldings, record.resource) {
+        if let block = site.records.tables.block(of: record.number), request.may(.listHoldings, record.resource) {
             model["block"] = BlockPages.link(block)
         }
         let actions = actions
@@ -125,7 +128,8 @@ struct NumberModel {
     private var actions: [Model] {
         Self.all.filter { request.allows($0.offer, on: entry) }.map { action -> Model in
             [
-                "verb": action.verb, "text": action.text, "icon": action.icon, "question": action.question,
+                "verb": action.verb, "text": action.text, "icon": action.icon,
+                "question": request.country.reworded(action.question),
                 "isDangerous": action.offer == .release || action.offer == .quarantine,
                 "path": "/numbers/\(record.number)/\(action.verb)", "version": "\(entry.version)",
                 "token": request.formToken, "request": request.records.identifiers.requestID().text,

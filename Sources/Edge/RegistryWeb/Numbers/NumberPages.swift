@@ -3,6 +3,7 @@ import Hummingbird
 import Numbering
 import Paxos
 import Registry
+import RegistryHTTP
 import Replication
 
 /// `/numbers/{number}`: a number's page. Its content depends on the visitor's role.
@@ -21,6 +22,12 @@ struct NumberPages: Sendable {
     func show(_ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let number = try request.number()
         var model: Model = ["number": request.site.numberModel(number)]
+        request.country.reading = NationalReading(
+            [request.query["typed"], try request.parameter("number")].compactMap(\.self).filter {
+                (try? request.site.configuration.api.number($0)) == number
+            },
+            request
+        )
         model["issued"] = request.site.configuration.placeName(number) ?? ""
         if let problem { model["problem"] = AlertModel.make(problem) }
         let status = problem?.status ?? .ok
@@ -98,7 +105,7 @@ struct NumberPages: Sendable {
             guard !values.isEmpty || certificate != nil else {
                 return request.redirect("/numbers/\(number)", notice: "No changes to save.")
             }
-            let changes = try await request.numberChanges(values)
+            let changes = try await request.numberChanges(values, isAbroad: !number.hasCountryCodeOne)
             let entry = try await numbers.update(
                 number,
                 changes: changes,

@@ -41,6 +41,7 @@ struct OCNPages: Sendable {
         let found = request.records.tables.ocns.filter { entry in
             text.isEmpty || entry.record.company.lowercased().contains(text)
                 || entry.record.ocn.description.lowercased().hasPrefix(text)
+                || entry.record.listedAs.contains { $0.lowercased().contains(text) }
         }
         if Self.table.isDownload(request) { return Self.table.download(found, request) }
         let (shown, list) = Self.table.page(of: found, request)
@@ -65,8 +66,8 @@ struct OCNPages: Sendable {
     private func put(_ request: PageRequest) async throws -> Response {
         do {
             let code = try request.form.read("ocn", "must be four digits or letters") { OCN(written: $0) }
-            guard let ocn = code else { throw Explanation.field("ocn", "is required") }
             var draft = try draft(request)
+            let ocn = try code ?? generatedOCN(for: draft, request)
             draft.isActive = true
             let start = ContinuousClock.now
             var command = try request.command()
@@ -82,6 +83,19 @@ struct OCNPages: Sendable {
         }
     }
 
+    /// Returns the OCN that an import would give a carrier that has none, or the one that it already has.
+    private func generatedOCN(for draft: OCNDraft, _ request: PageRequest) throws -> OCN {
+        let (tables, home) = (request.records.tables, request.country.home)
+        let implied = home.code == 1 ? nil : draft.company.map { "\(home.country):\($0)" }
+        guard let listing = draft.listedAs?.first ?? implied else { throw Explanation.field("ocn", "is required") }
+        let known = tables.ocns.first { $0.record.listedAs.contains { $0.listKey == listing.listKey } }
+        let candidate = CarrierNames.candidates(for: listing).first {
+            tables.ocn($0) == nil || tables.company(of: $0) == draft.company
+        }
+        guard let ocn = known?.record.ocn ?? candidate else { throw Explanation.field("ocn", "is required") }
+        return ocn
+    }
+
     private func draft(_ request: PageRequest) throws -> OCNDraft {
         var draft = OCNDraft()
         if request.form.isEdited("company") { draft.company = request.form["company"] ?? "" }
@@ -91,6 +105,11 @@ struct OCNPages: Sendable {
                 throw Explanation.field("companyType", "must be selected from the list")
             }
             draft.companyType = type
+        }
+        if request.form.isEdited("listedAs") {
+            draft.listedAs = (request.form["listedAs"] ?? "").split(whereSeparator: \.isNewline).map {
+                FormValues.trimmed(String($0))
+            }.filter { !$0.isEmpty }
         }
         return draft
     }
@@ -107,7 +126,10 @@ struct OCNPages: Sendable {
         let blocks = await blocks.list(BlockQuery(ocn: ocn, limit: 12))
         let edit = EditForm(
             request,
-            [("company", record.company), ("state", record.state ?? ""), ("companyType", record.companyType.rawValue)]
+            [
+                ("company", record.company), ("state", record.state ?? ""),
+                ("companyType", record.companyType.rawValue), ("listedAs", record.listedAs.joined(separator: "\n")),
+            ]
         )
         let routing = EditForm(
             request,
@@ -124,6 +146,7 @@ struct OCNPages: Sendable {
             "canManage": request.may(.manageOCNs, .common), "canList": request.may(.listHoldings, .init(ocn: ocn)),
             "types": Choices.model(CompanyType.self, chosen: edit["companyType"]),
             "formCompany": edit["company"], "formState": edit["state"], "edit": edit.model,
+            "formListedAs": edit["listedAs"], "listedAs": record.listedAs.joined(separator: ", "),
             "blocks": blocks.items.map { block -> Model in
                 BlockPages.link(block.record.prefix)
             },

@@ -35,7 +35,7 @@ struct ImportPages: Sendable {
             let parser = NumberImportParser(
                 table.indexed,
                 keepsBlank: request.form.flag("keepBlank"),
-                configuration: request.site.configuration.api
+                configuration: request.site.configuration.api.reading(in: request.country.plan)
             )
             let isDryRun = TableForm.isDryRun(request)
             let report = try await (isDryRun ? dryRun : orders)
@@ -68,6 +68,7 @@ struct ImportPages: Sendable {
             results["warnings"] = (table.list.survey?.warnings ?? []).map { warning -> Model in
                 ["text": warning.text, "isUniform": warning.problemOfPart != nil]
             }
+            results["reading"] = upload.reading(of: table) { $0.number }
             results["button"] = "Import numbers"
             return form(upload, results: results)
         } catch let explanation as Explanation where !explanation.isUnknown {

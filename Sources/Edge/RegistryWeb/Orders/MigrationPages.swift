@@ -31,7 +31,7 @@ struct MigrationPages: Sendable {
             let parser = InventoryParser(
                 table.indexed,
                 ocn: try request.ocn("ocn"),
-                configuration: request.site.configuration.api
+                configuration: request.site.configuration.api.reading(in: request.country.plan)
             )
             let report = try await orders.migrate(
                 parser.rows,
@@ -59,6 +59,7 @@ struct MigrationPages: Sendable {
             results["balance"] = balance
             results["hasBalance"] = !balance.isEmpty
             results["lacksStatus"] = table.list.lacksStatus
+            results["reading"] = upload.reading(of: table) { $0.entry.npac == nil ? $0.number : nil }
             results["button"] = "Migrate inventory"
             return form(upload, results: results)
         } catch let explanation as Explanation where !explanation.isUnknown {

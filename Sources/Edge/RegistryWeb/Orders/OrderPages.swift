@@ -102,10 +102,11 @@ struct OrderPages: Sendable {
             } catch {
                 throw Explanation(error)
             }
+            request.country.reading = NationalReading([form["first"] ?? ""], request)
             return .range(first: first, count: try count(request))
         default:
             var place = SearchPlace()
-            place.areaCode = try form.read("areaCode", "must be three digits, such as 212") { AreaCode($0) }
+            place.areaCode = try request.areaCode(form)
             do {
                 let pattern = try NumberPattern(contains: form["contains"] ?? "")
                 var query = AvailableQuery(
@@ -158,7 +159,10 @@ struct OrderPages: Sendable {
     func submit(_ order: Order, _ request: PageRequest) async throws -> Response {
         do {
             let job = try await orders.submit(order, request.command())
-            return request.redirect("/orders/" + job.requestID.text.percentEncoded)
+            return request.redirect(
+                "/orders/" + job.requestID.text.percentEncoded,
+                notice: request.country.reading?.sentence
+            )
         } catch let error as OrderError {
             throw Self.explanation(error, request.site)
         }

@@ -23,7 +23,9 @@ enum TableForm {
         let pairs = { (name: String) in request.form.all(name).filter { !$0.isEmpty } }
         do {
             let columns = guesses + pairs("column")
-            return try ColumnMapping(columns: columns, states: pairs("status"), lineTypes: pairs("lineType"))
+            var mapping = try ColumnMapping(columns: columns, states: pairs("status"), lineTypes: pairs("lineType"))
+            if request.country.plan.code != 1 { mapping.plan = request.country.plan }
+            return mapping
         } catch {
             let advice = "Nothing was changed. Choose from the menus."
             throw Explanation(.unprocessableContent, "field", "A choice is not valid.", advice: advice)

@@ -14,6 +14,8 @@ struct TableUpload<List: MappableList> {
 
     init(_ request: PageRequest) {
         self.request = request
+        // `table()` reports an unknown country.
+        _ = try? request.chooseCountry(request.form)
         bytes = Array((request.form.raw("csv") ?? "").utf8)
         firstLine = request.form["firstLine"].flatMap { Int32($0) }.map { max(Int($0), 1) } ?? 1
         // Later batches, and the import itself, get the guesses that the first batch of the preview made.
@@ -28,6 +30,7 @@ struct TableUpload<List: MappableList> {
     var remainingRows: Int { request.form["remaining"].flatMap { Int32($0) }.map { max(Int($0), 0) } ?? 0 }
 
     func table() throws(Explanation) -> ListTable<List> {
+        try request.chooseCountry(request.form)
         let mapping = try TableForm.mapping(request, guesses: guesses)
         do throws(ListProblem) {
             let limit = request.records.limits.importRows
@@ -35,6 +38,15 @@ struct TableUpload<List: MappableList> {
         } catch {
             throw explanation(of: error)
         }
+    }
+
+    /// Says how the table's numbers without a country code are read. The text is empty if there are none.
+    func reading(of table: ListTable<List>, number: @escaping (List.Entry) -> String?) -> String {
+        let texts = table.records.lazy.map { record -> String in
+            guard case .entry(let entry) = table.list.read(record) else { return "" }
+            return number(entry) ?? ""
+        }
+        return NationalReading(texts, in: request.country.plan, request)?.sentence ?? ""
     }
 
     /// The values that the import and migration pages share.

@@ -41,7 +41,7 @@ extension PageRequest {
     }
 
     /// Validates the number fields of a form, in which the customer and the alternative provider may be names.
-    func numberChanges(_ values: [String: String]) async throws(Explanation) -> NumberChanges {
+    func numberChanges(_ values: [String: String], isAbroad: Bool = false) async throws(Explanation) -> NumberChanges {
         var values = values
         let (customerField, providerField) = (NumberField.customer.name, NumberField.altSPID.name)
         if let text = values[customerField].map(FormValues.trimmed), !text.isEmpty {
@@ -50,7 +50,7 @@ extension PageRequest {
         if let text = values[providerField].map(FormValues.trimmed), !text.isEmpty, OCN(written: text) == nil {
             values[providerField] = try carrier(named: text, field: providerField).description
         }
-        return try NumberChanges.reading(values)
+        return try NumberChanges.reading(values, isAbroad: isAbroad)
     }
 }
 
@@ -59,7 +59,10 @@ extension Site {
     func carriers(containing text: String) -> [OCNRecord] {
         let wanted = PickerText.words(text).joined()
         return records.tables.ocns.map(\.record)
-            .filter { wanted.isEmpty || PickerText.words("\($0.company) \($0.ocn)").joined().contains(wanted) }
+            .filter {
+                wanted.isEmpty
+                    || PickerText.words("\($0.company) \($0.ocn) \($0.listedAs.joined())").joined().contains(wanted)
+            }
             .sorted { ($0.company, $0.ocn) < ($1.company, $1.ocn) }
     }
 

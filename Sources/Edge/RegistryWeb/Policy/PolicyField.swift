@@ -23,7 +23,7 @@ struct PolicyField {
             switch setting.kind {
             case .flag: text = "false"
             case .set: text = PolicySetting.unset
-            case .number, .limit, .choice, .dates: return nil
+            case .number, .limit, .choice, .dates, .country: return nil
             }
         }
         let value = (try? setting.normalized(text)) ?? text
@@ -65,7 +65,7 @@ struct PolicyField {
         switch setting.kind {
         case .limit: offerNone("No limit")
         case .set, .dates: offerNone("None")
-        case .flag, .number, .choice: break
+        case .flag, .number, .choice, .country: break
         }
         switch setting.kind {
         // A switch can't show that no value is chosen yet.
@@ -76,6 +76,7 @@ struct PolicyField {
         case .choice(let all): model["asMenu"] = options(all)
         case .set(let all): model["asCheckboxes"] = options(all)
         case .dates: model["asDates"] = true
+        case .country: model["asMenu"] = options(PageCountry.current.policy.plans.map { ($0.country, $0.title) })
         }
         return model
     }
@@ -92,6 +93,7 @@ extension PolicySetting {
             let labels = options.filter { value.items.contains($0.value) }.map(\.label)
             return labels.isEmpty ? "None" : labels.joined(separator: ", ").capitalizedFirst
         case .dates: return value.capitalizedFirst
+        case .country: return PageCountry.current.policy.plans.named(value)?.title ?? value
         }
     }
 }

@@ -50,7 +50,7 @@ struct NumberPortPages: Sendable {
             let issued = try await ports.setPIN(of: number, chosen: chosen, request.command()).value(request.site)
             return request.page(
                 "pin",
-                title: "Porting PIN",
+                title: "Porting \(PageCountry.pin)",
                 [
                     "number": request.site.numberModel(number), "pin": issued.pin?.text ?? "",
                     "isShown": issued.pin != nil, "isChosen": issued.kind == .chosen,
@@ -64,7 +64,7 @@ struct NumberPortPages: Sendable {
     }
 
     private func clearPIN(_ request: PageRequest) async throws -> Response {
-        try await change(request, done: "The PIN no longer works.") { number in
+        try await change(request, done: "The \(PageCountry.pin) no longer works.") { number in
             await ports.clearPIN(of: number, try request.command())
         }
     }

@@ -7,7 +7,8 @@ enum PortDetailsModel {
     static func facts(_ details: PortDetails) -> Model {
         let facts = [
             ("Name on the account", details.name), ("Account number", details.accountNumber),
-            ("Billing ZIP code", details.postalCode), ("LOA date", details.authorizedOn),
+            ("Billing \(PageCountry.current.plan.postalCodeWord)", details.postalCode),
+            ("LOA date", details.authorizedOn),
         ]
         // Another carrier chose the link, so show where it leads.
         let authority = details.documentsURL?.dropFirst("https://".count).prefix { !"/\\?#".contains($0) }

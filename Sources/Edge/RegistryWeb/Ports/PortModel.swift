@@ -65,7 +65,8 @@ struct PortModel {
         let losing = port.losing.map { site.carrier($0) } ?? "the current carrier"
         return switch port.state {
         case .idle: ""
-        case .cooling: "PIN verified. The number ports to \(gaining) unless stopped during the hold period."
+        case .cooling:
+            "\(PageCountry.pin) verified. The number ports to \(gaining) unless stopped during the hold period."
         case .requested where port.changedBy == .subscriber:
             "The subscriber asked to port this number to \(gaining). \(losing) must respond; "
                 + PortWords.silence(port.silence) + "."
@@ -113,7 +114,11 @@ struct PortModel {
     /// The past and upcoming steps, in order.
     private var steps: [Model] {
         var steps = [
-            step("done", "Requested" + (port.hasPIN ? " with a valid PIN" : " without a PIN"), port.requestedAt)
+            step(
+                "done",
+                "Requested" + (port.hasPIN ? " with a valid \(PageCountry.pin)" : " without a \(PageCountry.pin)"),
+                port.requestedAt
+            )
         ]
         if let approvedAt = port.approvedAt {
             let byTime = port.respondBy.map { approvedAt == $0 } ?? false

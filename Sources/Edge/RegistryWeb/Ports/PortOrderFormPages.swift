@@ -139,7 +139,7 @@ struct PortOrderFormPages: Sendable {
         let pin = try await PortOrderPINField(request: request).pin()
         guard !numbers.isEmpty || unread.isEmpty && pin != nil else {
             throw unread.first?.problem
-                ?? Explanation.field("csv", "must contain a telephone number unless you enter a PIN")
+                ?? Explanation.field("csv", "must contain a telephone number unless you enter a \(PageCountry.pin)")
         }
         var draft = PortOrderDraft(
             ocn: try request.ocn("ocn"),

@@ -49,6 +49,8 @@ struct PortOrderModel {
 
     /// Builds the page. `first` is the index of its first row among all numbers.
     func page(from first: Int) async throws -> Model {
+        request.country.follow((order.numbers.first ?? order.removals.first?.numbers.first)?.callingCode)
+        let porting = site.ports.policy.following(BusinessCalendar(zone: zone, plan: request.country.plan))
         var model = model
         model["ahead"] = ahead
         // Reload the page automatically when the due date is near, because porting teams watch the page at that time.
@@ -84,7 +86,7 @@ struct PortOrderModel {
             }
         }
         model["isLosing"] = isForVisitor
-        model["latestDays"] = CountWords.counted(site.ports.policy.otherDays, "business day")
+        model["latestDays"] = CountWords.counted(porting.otherDays, "business day")
         model["zone"] = zone.longName
         model["dueValue"] = request.form.raw("due") ?? String(zone.reading(order.dueAt).description.prefix(16))
         model["typedRemarks"] = request.form["remarks"] ?? ""

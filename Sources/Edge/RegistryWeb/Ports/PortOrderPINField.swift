@@ -18,7 +18,7 @@ struct PortOrderPINField {
     func pin() async throws -> PINText? {
         guard isWanted else { return nil }
         guard let text = await text() else {
-            throw Explanation.field("pin", "must be entered again, or turn off “Use a porting PIN”")
+            throw Explanation.field("pin", "must be entered again, or turn off “Use a porting \(PageCountry.pin)”")
         }
         do throws(Problem) {
             return try PINText(asked: text)

@@ -23,6 +23,7 @@ struct PortRequestPages: Sendable {
         let form = request.form
         // The first result is that of the number field. A number whose port was filed is not offered again.
         let isFiled = form["number"] != nil && results?.first?.port != nil
+        request.country.follow(request.query["number"].flatMap { TelephoneNumber(e164: $0) }?.callingCode)
         // Never echo a PIN, even to the user who entered it.
         var model: Model = [
             "numberText": isFiled ? "" : form["number"] ?? request.query["number"] ?? "", "ocn": form["ocn"] ?? "",
@@ -44,6 +45,7 @@ struct PortRequestPages: Sendable {
         do {
             let routing = try await PortRoutingForm(request: request).changes()
             let items = try Self.items(request).map { PortBatch.Item(number: $0.number, pin: $0.pin, routing: routing) }
+            request.country.reading = NationalReading(items.map(\.number), request)
             let ocn = try request.ocn("ocn")
             let order = PortBatch(ports: request.site.ports, configuration: request.site.configuration.api)
             let results = await order.run(
@@ -58,16 +60,26 @@ struct PortRequestPages: Sendable {
             guard let port = results[0].port, let number = TelephoneNumber(e164: results[0].number) else {
                 return form(request, problem: results[0].explanation(request))
             }
-            return request.redirect("/numbers/\(number)", notice: PortWords.result(of: port, number, request.site))
+            let notice = [PortWords.result(of: port, number, request.site)] + Self.doubts(request)
+            return request.redirect("/numbers/\(number)", notice: notice.joined(separator: " "))
         } catch let explanation as Explanation {
             return form(request, problem: explanation)
         }
     }
 
+    /// The question before numbers are ported that may have been meant for another country.
+    static func doubts(_ request: PageRequest) -> [String] {
+        let reading = NationalReading(((try? items(request)) ?? []).map(\.number), request)
+        return reading.flatMap { $0.isDoubtful ? [$0.sentence] : nil } ?? []
+    }
+
     private static func items(_ request: PageRequest) throws -> [PortBatch.Item] {
         var items: [PortBatch.Item] = []
         guard request.form["number"] != nil || request.form["pin"] == nil else {
-            throw Explanation.field("number", "is required with this PIN. In a list, put each PIN after its number")
+            throw Explanation.field(
+                "number",
+                "is required with this \(PageCountry.pin). In a list, put each \(PageCountry.pin) after its number"
+            )
         }
         if let number = request.form["number"] {
             try request.form.checkSecret("pin")

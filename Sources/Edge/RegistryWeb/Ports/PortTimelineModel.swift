@@ -22,7 +22,7 @@ struct PortTimelineModel {
     private func what(_ event: PortEvent) -> String {
         let text =
             switch event.kind {
-            case .requested(let hasPIN): hasPIN ? "requested with a valid PIN" : "requested"
+            case .requested(let hasPIN): hasPIN ? "requested with a valid \(PageCountry.pin)" : "requested"
             case .approved: event.party == nil ? "auto-approved" : "approved"
             case .rejected: "rejected"
             case .disputed: "disputed"

@@ -56,7 +56,7 @@ package enum PortWords {
 
     /// Why a port was rejected or is in conflict.
     static func cause(_ cause: PortCause) -> String {
-        causes[cause.rawValue] ?? cause.rawValue
+        causes[cause.rawValue].map(PageCountry.current.reworded) ?? cause.rawValue
     }
 
     /// The display text for each cause, keyed by the cause's name in the API. A test checks that every cause has text.
@@ -113,10 +113,11 @@ package enum PortWords {
         let now = request.now
         if let end = attempts.lockedUntil, now < end {
             return
-                "Your company entered too many wrong PINs, and can port by PIN again \(TimeWords.ahead(end, now: now))."
+                "Your company entered too many wrong \(PageCountry.pin)s, and can port by \(PageCountry.pin) again \(TimeWords.ahead(end, now: now))."
         }
         guard attempts.since.adding(milliseconds: PortAttempts.period) > now, attempts.failures > 0 else { return "" }
-        let pins = attempts.failures == 1 ? "1 wrong PIN" : "\(attempts.failures) wrong PINs"
+        let pins =
+            attempts.failures == 1 ? "1 wrong \(PageCountry.pin)" : "\(attempts.failures) wrong \(PageCountry.pin)s"
         return "Your company entered \(pins) within the hour (limit: \(PortAttempts.limit))."
     }
 

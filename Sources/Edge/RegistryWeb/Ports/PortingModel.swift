@@ -55,7 +55,8 @@ struct PortingModel {
         if status.failedAttempts > 0 {
             model["failures"] =
                 status.failedAttempts == 1
-                ? "One wrong PIN was tried." : "\(status.failedAttempts) wrong PINs were tried."
+                ? "One wrong \(PageCountry.pin) was tried."
+                : "\(status.failedAttempts) wrong \(PageCountry.pin)s were tried."
         }
         if let end = status.expiresAt { model["expires"] = site.timeModel(end) }
         if let end = status.lockedUntil { model["lockedUntil"] = site.timeModel(end) }
@@ -67,7 +68,9 @@ struct PortingModel {
         let isOn = record.locks.contains(own)
         guard request.allows(isOn ? .unlock : .lock, on: entry) else { return nil }
         var consequences: [String] = []
-        if record.pin?.isUsable(at: request.now) ?? false { consequences.append("The current PIN will stop working.") }
+        if record.pin?.isUsable(at: request.now) ?? false {
+            consequences.append("The current \(PageCountry.pin) will stop working.")
+        }
         if record.port?.isOpen ?? false, caller.role != .carrier, caller.role != .ocnManager {
             consequences.append("The pending port will be canceled.")
         }

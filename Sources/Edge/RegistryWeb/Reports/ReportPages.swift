@@ -12,7 +12,7 @@ struct ReportPages: Sendable {
     private struct Scope: Hashable {
         let grouping: ReportGrouping
         let ocn: OCN?
-        let areaCode: UInt16?
+        let areaCode: AreaCode?
         let after: String?
     }
 
@@ -29,10 +29,12 @@ struct ReportPages: Sendable {
         let query = request.query
         let grouping =
             query["by"].flatMap { ReportGrouping(rawValue: $0) }
-            ?? (request.caller?.role.isForAllCarriers ?? false ? .ocn : .areaCode)
+            ?? (request.caller?.role.isForAllCarriers ?? false
+                ? .ocn : request.country.home.code == 1 ? .areaCode : .block)
         var report = ReportQuery(grouping: grouping, limit: 60)
         report.ocn = try request.ocn("ocn")
-        report.areaCode = try query.read("areaCode", "must be three digits, such as 212") { AreaCode($0)?.nanp }
+        report.areaCode = try request.areaCode(query)
+        request.country.follow(report.areaCode?.countryCode)
         if query["format"] != nil { return try await file(report, request) }
         report.after = query["after"]
         let page = try await utilization(report, request)
@@ -162,7 +164,7 @@ struct ReportPages: Sendable {
         let link =
             switch grouping {
             case .ocn: "/ocns/\(row.key)"
-            case .areaCode: "/numbers?areaCode=\(row.key)"
+            case .areaCode: "/numbers?areaCode=\(AreaCode(row.key)?.linked ?? row.key)"
             case .block: "/blocks/\(row.key)"
             }
         return [

@@ -4,7 +4,7 @@ import Registry
 /// A carrier's routing as lines in a form, such as `917 +19175550000`.
 enum RoutingForm {
     static func text(_ routing: CarrierRouting) -> String {
-        routing.areas.map { "\($0.areaCode.nanp == nil ? "\($0.areaCode)" : $0.areaCode.digits) \($0.routingNumber)" }
+        routing.areas.map { "\($0.areaCode.written) \($0.routingNumber)" }
             .joined(separator: "\n")
     }
 

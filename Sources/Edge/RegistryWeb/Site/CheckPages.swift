@@ -32,8 +32,10 @@ struct CheckPages: Sendable {
         case "number":
             do {
                 let number = try request.site.configuration.api.number(value)
+                let isDoubtful = NationalReading([value], request)?.isDoubtful ?? false
+                let country = isDoubtful ? ", read as " + request.country.home.title : ""
                 let place = request.site.configuration.placeName(number).map { ", " + $0 } ?? ""
-                return (nil, request.site.configuration.international(number) + place)
+                return (nil, request.site.configuration.international(number) + place + country)
             } catch {
                 return (error.detail, nil)
             }
@@ -47,12 +49,16 @@ struct CheckPages: Sendable {
                 return (error.rule.capitalizedFirst + ".", nil)
             }
         default:
+            let isAbroad = request.query["country"] ?? "1" != "1"
             do throws(FieldError) {
-                if let problem = try NumberChanges([name: value]).problemForSwitches(replacing: nil) { throw problem }
+                if let problem = try NumberChanges([name: value], isAbroad: isAbroad).problemForSwitches(replacing: nil)
+                {
+                    throw problem
+                }
             } catch {
                 return (error.rule.capitalizedFirst + ".", nil)
             }
-            guard name == "location_zip" else { return (nil, nil) }
+            guard name == "location_zip", !isAbroad else { return (nil, nil) }
             return (nil, places.place(postalCode: value)?.text ?? "No location found for this postal code.")
         }
     }

@@ -105,7 +105,7 @@ struct DashboardPages: Sendable {
                 alerts.append((text, "/ocns/\(ocn)", "View contacts"))
             }
             let attempts = PortWords.attempts(of: ocn, request)
-            if !attempts.isEmpty { alerts.append((attempts, "/help#pin", "About PINs")) }
+            if !attempts.isEmpty { alerts.append((attempts, "/help#pin", "About \(PageCountry.pin)s")) }
             if case .done(let all, _) = hooks.list(visibleTo: caller), all.contains(where: { $0.record.state == .gone })
             {
                 alerts.append(("A webhook was turned off because its URL is gone.", "/hooks", "View webhooks"))

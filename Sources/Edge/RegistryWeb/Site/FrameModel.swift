@@ -29,6 +29,7 @@ enum FrameModel {
             "request": site.records.identifiers.requestID().text,
             "next": PageRequest.isOwnPath(request.ownAddress) ? request.ownAddress : "/",
             "theme": theme(request),
+            "local": request.country.model(porting: site.ports.policy, chosen: request.query["country"]),
             "missing": site.assets.missing.map { ["name": $0.name, "package": $0.package] as Model },
             "hasMissing": !site.assets.missing.isEmpty,
             "search": request.query["q"] ?? "",

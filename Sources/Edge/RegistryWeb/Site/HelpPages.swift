@@ -12,7 +12,10 @@ struct HelpPages: Sendable {
                     title: "Help and glossary",
                     [
                         "fields": shown.map { entry -> Model in
-                            ["name": entry.name, "label": entry.label, "help": entry.help]
+                            [
+                                "name": entry.name, "label": FieldWords.label(entry.name),
+                                "help": FieldWords.help(entry.name),
+                            ]
                         },
                         "states": Self.states.map { state -> Model in
                             ["state": request.site.stateModel(state.0), "help": state.1]

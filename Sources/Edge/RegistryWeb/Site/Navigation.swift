@@ -106,6 +106,11 @@ enum Navigation {
                     badge: { $0.pendingBlockRequests }
                 ),
                 Page(text: "Area codes", address: "/area-codes", isShown: may(.manageAreaCodes)),
+                Page(
+                    text: "Countries",
+                    address: "/countries",
+                    isShown: { $0.country.hasSeveral && may(.listHoldings)($0) }
+                ),
             ]
         ),
         Entry(

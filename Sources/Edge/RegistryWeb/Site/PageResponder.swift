@@ -30,6 +30,10 @@ struct PageResponder: HTTPResponder {
     }
 
     private func respond(to request: PageRequest) async throws -> Response {
+        try await PageCountry.$current.withValue(request.country) { try await handle(request) }
+    }
+
+    private func handle(_ request: PageRequest) async throws -> Response {
         var request = request
         do {
             guard PageRoute.admits(request.caller, route.access) else { return try await refused(request) }

@@ -47,6 +47,7 @@ public enum RegistryWeb {
             LookUpPages(list: LookUpListPages(numbers: registry.numbers), search: search).routes,
             FindPages(freeNumbers: registry.freeNumbers, orderPages: orders).routes,
             HelpPages().routes,
+            CountryPages().routes,
             PickerPages().routes,
             DraftPages().routes,
             CheckPages(places: registry.places).routes,

@@ -129,7 +129,7 @@ const prepareChecks = root => {
       clearTimeout(timer);
       timer = setTimeout(async () => {
         const value = input.value;
-        const query = new URLSearchParams({ field: input.dataset.check, value: value.slice(0, 2000).trim() });
+        const query = new URLSearchParams({ field: input.dataset.check, country: document.body.dataset.country, value: value.slice(0, 2000).trim() });
         const response = await fetch("/check?" + query);
         if (!response.ok || input.value !== value) return;
         const answer = await response.json();
@@ -181,10 +181,13 @@ const prepareKeypads = root => {
 
 // Format North American numbers as the user types. Input that starts with + or has letters is left alone.
 const prepareMasks = root => {
+  if (!("mask" in document.body.dataset)) return;
   for (const input of root.querySelectorAll("input[type=tel]")) {
     input.addEventListener("input", () => {
       const digits = input.value.replace(/\D/g, "");
       if (/[^\d\s().-]/.test(input.value) || /^[01]/.test(digits) || digits.length > 10) return;
+      // Regrouping 55 1234 5678 would hide that it is from another country.
+      if (/^\(?\d{1,2}\D/.test(input.value)) return;
       // Don't reformat while the user edits the middle of the value.
       if (input.selectionStart !== input.value.length) return;
       const [area, exchange, line] = [digits.slice(0, 3), digits.slice(3, 6), digits.slice(6)];

@@ -20,8 +20,10 @@ const addResults = (sum, part) => {
   });
   const totals = root => root.querySelectorAll("[data-count]:not(td)");
   add(totals(sum), totals(part));
-  const warnings = sum.querySelector("#import-warnings");
-  if (!warnings.children.length) warnings.append(...part.querySelector("#import-warnings").children);
+  for (const id of ["#import-reading", "#import-warnings"]) {
+    const notes = sum.querySelector(id);
+    if (!notes.children.length) notes.append(...part.querySelector(id).children);
+  }
   for (const table of part.querySelectorAll("table")) {
     const known = sum.querySelector("#" + table.id)?.tBodies[0];
     if (!known) { sum.querySelector("#import-tables").append(table.closest(".card")); continue; }

@@ -1,0 +1,53 @@
+import Hummingbird
+import Numbering
+import Registry
+
+/// `/countries`: the numbering plans and their rules.
+struct CountryPages: Sendable {
+    var routes: [PageRoute] {
+        [
+            PageRoute(.get, "/countries", .anybody) { request in
+                let rows = request.country.policy.plans.map { Self.summary($0, request) }
+                return request.page("countries", title: "Countries", ["rows": rows])
+            },
+            PageRoute(.get, "/countries/{code}", .anybody) { request in try Self.show(request) },
+        ]
+    }
+
+    private static func summary(_ plan: NumberingPlan, _ request: PageRequest) -> Model {
+        [
+            "name": plan.title, "letters": plan.country, "isHomeCountry": plan.code == request.country.home.code,
+            "sizes": plan.blockSizes.map { CountWords.grouped($0) }.joined(separator: " · "),
+            "pool": plan.hasOpenPool ? "Yes" : "No", "zone": text(plan.document["timeZone"]),
+        ]
+    }
+
+    private static func show(_ request: PageRequest) throws -> Response {
+        guard let plan = request.country.policy.plans.named(try request.parameter("code")) else {
+            throw Explanation.notFound
+        }
+        request.country.follow(plan.code)
+        var model = summary(plan, request)
+        for key in ["trunkPrefix", "holidays", "routing", "fictional"] { model[key] = text(plan.document[key]) }
+        model["aging"] = plan.aging.map { "\($0.residentialDays) days, business \($0.businessDays) days" }
+        for key in ["numbers", "withheld"] {
+            model[key] = items(plan.document[key]).map { entry -> Model in
+                [
+                    "prefix": text(entry["prefix"]), "digits": text(entry["digits"]),
+                    "kind": text(entry["kind"] ?? "other").replacing("tollFree", with: "toll-free"),
+                    "reason": text(entry["reason"]).replacing(/\{[\d-]+\}/, with: "…").capitalizedFirst,
+                ]
+            }
+        }
+        model["hasWithheld"] = !items(plan.document["withheld"]).isEmpty
+        model["hasSources"] = !items(plan.document["sources"]).isEmpty
+        model["sources"] = items(plan.document["sources"]).map { ["text": $0.description] as Model }
+        return request.page("country", title: plan.title, model)
+    }
+
+    private static func items(_ value: PlanValue?) -> [PlanValue] {
+        if case .list(let items) = value { items } else { value.map { [$0] } ?? [] }
+    }
+
+    private static func text(_ value: PlanValue?) -> String { items(value).map(\.description).joined(separator: ", ") }
+}

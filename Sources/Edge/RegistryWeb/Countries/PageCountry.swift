@@ -1,0 +1,86 @@
+import Numbering
+import Registry
+import Synchronization
+
+/// The country whose words and features a page has: the home country, until the page turns out to be about another.
+final class PageCountry: Sendable {
+    /// The country of the request that is being handled, for texts that are built without the request at hand.
+    @TaskLocal static var current = PageCountry(NumberingPolicy())
+
+    let policy: NumberingPolicy
+    private let state: Mutex<(subject: NumberingPlan?, reading: NationalReading?)> = Mutex((nil, nil))
+
+    init(_ policy: NumberingPolicy) { self.policy = policy }
+
+    static var pin: String { current.plan.pinWord }
+
+    var home: NumberingPlan { policy.homePlan ?? .northAmerica }
+    var plan: NumberingPlan { state.withLock { $0.subject } ?? home }
+    var hasSeveral: Bool { policy.plans.count > 1 }
+
+    /// How the form's numbers without a country code were read, if it had any.
+    var reading: NationalReading? {
+        get { state.withLock { $0.reading } }
+        set { state.withLock { $0.reading = newValue } }
+    }
+
+    /// Makes the page one about a country. One without a plan has the defaults of +1, as it does in the registry.
+    func follow(_ code: UInt16?) {
+        guard let code else { return }
+        state.withLock { $0.subject = policy.plan(code: code) ?? .northAmerica }
+    }
+
+    /// Rewords one of the console's own texts. It must not contain anything that a user entered.
+    func reworded(_ text: String) -> String {
+        let plan = plan
+        guard plan.code != 1 else { return text }
+        return text.replacing("PIN", with: plan.pinWord).replacing("ZIP code", with: plan.postalCodeWord)
+            .capitalizedFirst
+    }
+
+    /// The values that templates have under `local`.
+    func model(porting: PortingPolicy, chosen: String?) -> Model {
+        let plan = plan
+        let porting = porting.following(BusinessCalendar(zone: .utc, plan: plan))
+        let days = { (count: Int) in (1...5).contains(count) ? Self.counts[count - 1] : "\(count)" }
+        let period = { (count: Int) in days(count) + (count == 1 ? " business day" : " business days") }
+        let countries = policy.plans.map { ($0.country, $0.title) }
+        return [
+            "pin": plan.pinWord, "postalCode": plan.postalCodeWord, "code": "\(plan.code)",
+            "postalLabel": plan.code == 1 ? "ZIP" : plan.postalCodeWord.capitalizedFirst,
+            "isNANP": plan.code == 1, "hasPool": plan.hasOpenPool, "hasSeveral": hasSeveral,
+            "isHomeNANP": home.code == 1, "reading": reading?.sentence ?? "",
+            "countries": Choices.model(countries, chosen: plan.country),
+            "filter": Choices.model([("", "All countries")] + countries, chosen: chosen),
+            "responsePeriod": period(porting.responseDays), "otherPeriod": period(porting.otherDays),
+            "simpleDays": days(porting.simpleDays), "simplePeriod": period(porting.simpleDays),
+        ]
+    }
+
+    private static let counts = ["one", "two", "three", "four", "five"]
+}
+
+extension PageRequest {
+    /// Reads the `country` field, and makes the page one about that country.
+    @discardableResult
+    func chooseCountry(_ values: FormValues) throws(Explanation) -> NumberingPlan? {
+        let plan = try values.read("country", "must be selected from the list", country.policy.plans.named)
+        country.follow(plan?.code)
+        return plan
+    }
+
+    /// Reads an area code. Where +1 is not the page's country, three digits alone would be a misread.
+    func areaCode(_ values: FormValues, _ name: String = "areaCode") throws(Explanation) -> AreaCode? {
+        let rule =
+            country.hasSeveral
+            ? "must have a country code and a hyphen, such as 44-20 or 1-212" : "must be three digits, such as 212"
+        return try values.read(name, rule) {
+            country.plan.code == 1 || $0.contains("-") ? AreaCode($0.dropping(prefix: "+")) : nil
+        }
+    }
+}
+
+extension AreaCode {
+    /// The area code for a link, which must not depend on the country of the page that it leads to.
+    var linked: String { PageCountry.current.hasSeveral ? description : written }
+}

@@ -1,0 +1,74 @@
+import HTTPTypes
+import Numbering
+import Registry
+import RegistryTestSupport
+import Testing
+
+@Suite("Pages about other countries") struct CountryPageTests {
+    private let web: WebFixture
+    private let block = "/blocks/442079460000-442079460119"
+    private let number = "/numbers/+442079460012"
+
+    init() async throws {
+        web = try await WebFixture()
+        let plan: PlanValue = [
+            "country": "GB", "name": "Britain", "code": "44", "trunkPrefix": "0", "timeZone": "Europe/London",
+            "numbers": [["prefix": "2", "digits": "10", "kind": "geographic"]], "porting": ["otherDays": "7"],
+            "words": ["pin": "PAC", "postalCode": "postcode"],
+        ]
+        let request = RegistryFixture.request("plan", web.core.administrator)
+        _ = try WebFixture.value(await web.core.registry.countries.put(plan, request))
+        for block in ["+44 20 7946 0000 to 0119", "+44 20 7947 xxxx"] {
+            let reply = try await web.post("/blocks", as: .systemAdministrator, ["block": block, "ocn": "9104"])
+            try #require(reply.status == 303)
+        }
+    }
+
+    private func page(_ path: String) async throws -> String { try await web.ask(.get, path, as: .carrier).text }
+
+    @Test("A small block has a grid, a large one has links, and a reclaimed one is free")
+    func blocks() async throws {
+        #expect(try await page(block).ranges(of: "name=\"number\"").count == 120)
+        #expect(try await page("/blocks/442079470000-442079479999").contains("/find?block="))
+        _ = try await web.post(block + "/change", as: .systemAdministrator, ["change": "reclaim"])
+        #expect(try await !web.ask(.get, block, as: .systemAdministrator).text.contains(" pool"))
+        let list = try await page("/blocks?all=1&country=GB")
+        #expect(list.contains(">free<") && !list.contains("open pool"))
+    }
+
+    @Test("A search abroad has no map", arguments: ["country=GB", "areaCode=44-20", "like=%2B442079460001"])
+    func find(query: String) async throws {
+        let text = try await page("/find?" + query)
+        #expect(text.contains(number) && !text.contains("id=\"map\"") && !text.contains("Rate center"))
+    }
+
+    @Test("A number's page has its country's words and postal codes")
+    func words() async throws {
+        #expect(try await web.post(number + "/allocate", as: .carrier, ["location_zip": "SW1A 1AA"]).status == 303)
+        let text = try await page(number)
+        #expect(text.contains("PAC") && text.contains("Postcode") && text.contains(block))
+        #expect(!text.contains(" PIN") && !text.contains("ZIP code"))
+        #expect(try await page("/numbers/\(WebFixture.number)").contains(" PIN"))
+        #expect(try await page("/countries/GB").contains("7 business days"))
+    }
+
+    @Test("Previews say which country a national number was read in")
+    func readings() async throws {
+        let order = try await web.post("/orders", as: .carrier, ["how": "list", "csv": "55 1234 5678"])
+        #expect(order.text.contains("read as North America (+1): 55 1234 5678 is +15512345678"))
+        for path in ["/import", "/take-over"] {
+            let form = ["csv": "number,ocn\n020 7946 0012,9104", "country": "GB"]
+            #expect(try await web.post(path, as: .systemAdministrator, form).text.contains("is +442079460012"))
+        }
+    }
+
+    @Test("A carrier needs no OCN and is added once, and a merger's blocks can have spaces")
+    func carriers() async throws {
+        let form = ["company": "Sample", "listedAs": "GB:Sample Ltd"]
+        let path = try #require(try await web.post("/ocns", as: .systemAdministrator, form).location)
+        #expect(try await page(path).contains("Listed as GB:Sample Ltd"))
+        #expect(try await web.post("/ocns", as: .systemAdministrator, form).text.contains("already in the registry"))
+        let merger = ["from": "9104", "to": "073H", "blocks": "+44 20 7947 xxxx"]
+        #expect(try await web.post("/mergers/review", as: .systemAdministrator, merger).status == 200)
+    }
+}
