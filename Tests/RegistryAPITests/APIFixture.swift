@@ -52,7 +52,7 @@ struct APIFixture: Sendable {
         return APIFixture(core, registry: peer.registry, streams: StreamSettings())
     }
 
-    private init(
+    init(
         _ core: RegistryFixture,
         registry: Registry,
         streams: StreamSettings,
@@ -64,7 +64,7 @@ struct APIFixture: Sendable {
             additionalMetrics: { "e164_test 1\n" }
         )
         configuration.streams = streams
-        let router = RegistryAPI.router(registry: registry, configuration: configuration)
+        let router = RegistryAPI.router(registry: registry, configuration: configuration.following(registry))
         let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
         app = Application(router: router, logger: logger)
     }

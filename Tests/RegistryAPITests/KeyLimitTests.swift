@@ -131,7 +131,10 @@ struct KeyLimitTests {
             let words = name.split(separator: " ").map(String.init)
             let method = try #require(HTTPRequest.Method(words[0]))
             let path = words[1].replacing("{number}", with: "+12122200123").replacing("{ocn}", with: "9104")
-                .replacing("{areaCode}", with: "212").replacing("{block}", with: "1212220-0")
+                .replacing("{areaCode}", with: "212").replacing("{block}", with: "1212220-0").replacing(
+                    "{country}",
+                    with: "US"
+                )
                 .replacing("{mail}", with: "jane@a.example").replacing("{kind}", with: "mail")
                 .replacing("{id}", with: "abcd").replacing("{delivery}", with: "abcd")
             let body = method == .get ? nil : "{}"

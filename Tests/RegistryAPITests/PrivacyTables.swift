@@ -23,7 +23,7 @@ enum PrivacyTables {
         Record("Carrier", OCNRecord.self), Record("Carrier certificate", CarrierCertificate.self),
         Record("Block", BlockRecord.self), Record("Area code", AreaCodeRecord.self),
         Record("Policy", PolicyRecord.self), Record("Port reversal", PortReversalRecord.self),
-        Record("Merger", MergerRecord.self),
+        Record("Merger", MergerRecord.self), Record("Numbering plan", CountryRecord.self),
     ]
 
     static var all: [(name: String, table: String)] {

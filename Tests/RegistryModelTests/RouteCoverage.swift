@@ -7,6 +7,8 @@ struct RouteCoverage {
         case rotated = "An API key outlived the key that it revoked"
         case keptKeys = "A revocation kept the keys that a key had made"
         case mirrored = "A mirror's copy of a number in a port order was compared with GET"
+        case allocatedAbroad = "A British number was allocated again after the setup"
+        case portedAbroad = "A British number was ported"
     }
 
     /// Routes that are called and checked like all others but cannot succeed in this test, with the reason.

@@ -66,6 +66,21 @@ struct FeatureLevelTests {
         }
     }
 
+    @Test("A numbering plan is refused until the member can read it, and then counts as a feature in use")
+    func plans() async {
+        let plan: PlanValue = [
+            "country": "GB", "code": "44", "timeZone": "Europe/London", "numbers": ["prefix": "2", "digits": "10"],
+        ]
+        peers.connect(.third)
+        #expect(refusal(await registry.countries.put(plan, request("early"))) == refused)
+        #expect(registry.countries.all.count == 1)
+        #expect(await registry.nodes.featuresInUse().names.isEmpty)
+        peers.connect(.fourth)
+        #expect(refusal(await registry.countries.put(plan, request("late"))) == nil)
+        let features = await registry.nodes.featuresInUse()
+        #expect(features.level == .fourth && features.names == ["numbering plans"])
+    }
+
     @Test("Each feature is refused until the member reaches its level, and ordinary work goes on")
     func levels() async throws {
         peers.connect(.first)

@@ -14,7 +14,7 @@ extension World {
         let number = number()
         let source = oracle.carrier(of: number) ?? pick(carriers)
         var body: Fields = ["from": source, "to": pick(carriers.filter { $0 != source })]
-        if chance(70) { body["blocks"] = [pick(["1212736", "1212736-0"])] }
+        if chance(70) { body["blocks"] = [isBritish(number) ? britishBlock : pick(["1212736", "1212736-0"])] }
         guard let id = try await send(Request("POST /v1/mergers", body: body), as: administrator)["id"] else { return }
         let requests = [
             Request("GET /v1/mergers/{id}", id), Request("GET /v1/mergers"), Request("POST /v1/mergers/{id}/stop", id),

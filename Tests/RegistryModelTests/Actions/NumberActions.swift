@@ -113,7 +113,7 @@ extension World {
             body["range"] = ["first": chosen[0], "count": 2] as Fields
             body["job"] = true
         } else {
-            body["where"] = ["areaCode": "212"]
+            body["where"] = ["areaCode": isBritish(chosen[0]) ? "44-20" : "212"]
         }
         let client = operation.hasSuffix("lock") ? ownerOrHolder(of: chosen[0]) : staff(of: carrier)
         try await send(Request("POST /v1/orders", body: body), as: client)

@@ -9,7 +9,7 @@ extension World {
     /// Sets some fields and clears others.
     func routing(at carrier: String?) -> Fields {
         var fields: Fields = [:]
-        if chance(70) { fields["routingNumber"] = pick(["+12127380000", "+12127390000"]) }
+        if chance(70) { fields["routingNumber"] = pick(["+12127380000", "+12127390000", "+44512345"]) }
         // Once the port has happened, a SIP address is as visible as a caller name.
         if chance(50) { fields["reachability"] = "sip:\(mark(.callerName))@sbc.example.net" }
         if chance(50) { fields["cnam"] = mark(.callerName) }

@@ -8,8 +8,8 @@ extension World {
         ]
     }
 
-    /// Usually a block without numbers; sometimes the one that the world's numbers are in.
-    func block() -> String { chance(25) ? "1212736-0" : "1415220-\(pick([1, 2]))" }
+    /// Usually a block without numbers; sometimes one that the world's numbers are in.
+    func block() -> String { chance(25) ? pick(["1212736-0", britishBlock]) : "1415220-\(pick([1, 2]))" }
 
     private func changeBlock() async throws {
         let (block, carrier) = (block(), pick(carriers))

@@ -115,6 +115,8 @@ extension Oracle {
         } else if route == "PATCH /v1/ocns/{ocn}", let contacts = exchange.request.body?["contacts"]?.elements {
             checkAuthority(over: exchange.subject, exchange)
             carrierContacts[exchange.subject] = contacts.compactMap { $0["mail"]?.string }
+        } else if route == "POST /v1/countries" || route == "POST /v1/blocks/import" {
+            checkAuthority(over: nil, exchange)
         } else if route.contains(" /v1/hooks") || route == "PATCH /v1/customers/{id}" {
             checkAuthority(over: reply["ocn"], exchange)
         }

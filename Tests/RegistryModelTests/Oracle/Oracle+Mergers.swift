@@ -21,9 +21,16 @@ extension Oracle {
         merger = (from, to)
         let blocks = exchange.reply.json?["blocks"]?.elements?.compactMap(\.string) ?? []
         for (number, model) in numbers where model.losers.contains(from) {
-            let isIncluded = blocks.isEmpty || blocks.contains { number.hasPrefix("+" + $0.filter(\.isNumber)) }
+            let isIncluded = blocks.isEmpty || blocks.contains { Self.isNumber(number, in: $0) }
             if isIncluded { numbers[number]?.losers.insert(to) }
         }
+    }
+
+    /// A block is a prefix under +1, and its first and last number elsewhere.
+    private static func isNumber(_ number: String, in block: String) -> Bool {
+        guard !block.hasPrefix("1") else { return number.hasPrefix("+" + block.filter(\.isNumber)) }
+        let ends = block.split(separator: "-").map { "+\($0)" }
+        return ends[0] <= number && number <= ends[1]
     }
 
     /// The receiving carrier may see the customers and users that it got. A removed customer leaves no data behind.

@@ -39,7 +39,7 @@ struct TestServer: Sendable {
     init(_ registry: Registry) {
         self.registry = registry
         let router = Router(context: APIRequestContext.self)
-        RegistryAPI.addEndpoints(to: router, registry: registry, configuration: Self.configuration)
+        RegistryAPI.addEndpoints(to: router, registry: registry, configuration: Self.configuration.following(registry))
         responder = router.buildResponder()
     }
 

@@ -28,8 +28,11 @@ extension World {
                 try await enroll(["role": "customer", "customer": try #require(customer["id"])], by: manager)
             }
         }
+        let blockHolder = pick(carriers)
+        try await prepare(britishPlan(agingDays: 30), as: root)
+        try await prepare(Request("POST /v1/blocks", body: ["block": britishBlock, "ocn": blockHolder]), as: root)
         for number in numbers {
-            let carrier = pick(carriers)
+            let carrier = isBritish(number) ? blockHolder : pick(carriers)
             let request = Request("POST /v1/numbers/{number}/allocate", number, body: numberFields(at: carrier))
             try await prepare(request, as: staff(of: carrier))
         }

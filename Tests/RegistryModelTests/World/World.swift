@@ -37,7 +37,9 @@ final class World {
 
     let carriers = ["9104", "073H", "6529"]
     /// Few numbers, so that features meet on the same one.
-    let numbers = (1...6).map { "+1212736000\($0)" }
+    let numbers = (1...4).map { "+1212736000\($0)" } + ["+442079460199", "+442079460200"]
+    /// The block of the British numbers. It is no prefix.
+    let britishBlock = "442079460150-442079460249"
     let node: TestNode
     let oracle: Oracle
     var clients: [Client] = []
@@ -69,7 +71,7 @@ final class World {
         let actions = [
             Self.numberActions, Self.portActions, Self.portOrderActions, Self.peopleActions, Self.carrierActions,
             Self.registryActions, Self.erasureActions, Self.readActions, Self.retryActions, Self.clockActions,
-            Self.mirrorActions, Self.mergerActions, Self.portRoutingActions,
+            Self.mirrorActions, Self.mergerActions, Self.portRoutingActions, Self.countryActions,
         ].joined().flatMap { Array(repeating: $0, count: $0.weight) }
         for _ in 0..<steps {
             if chance(5) { focus = pick(Array(numbers.indices)) }
@@ -127,6 +129,7 @@ final class World {
             if facts.operation == .mergeCarriers { coverage.milestones.insert(.merged) }
             if facts.operation == .reversePort { coverage.milestones.insert(.reversed) }
         }
+        if !isSettingUp { noteForeignMilestones(effects) }
         let exchange = oracle.judge(request, from: client, reply, effects)
         collectViolations()
         follow(effects.merged)
@@ -161,11 +164,12 @@ final class World {
     /// Usually the number that everybody is busy with at the moment.
     func number() -> String { chance(70) ? numbers[focus] : pick(numbers) }
 
-    /// One to four different numbers, usually of the same carrier.
+    /// One to four different numbers, usually of the same carrier and country.
     func someNumbers() -> [String] {
         let first = number()
         let others = numbers.filter {
-            $0 != first && chance(oracle.carrier(of: $0) == oracle.carrier(of: first) ? 60 : 5)
+            let isAlike = oracle.carrier(of: $0) == oracle.carrier(of: first) && isBritish($0) == isBritish(first)
+            return $0 != first && chance(isAlike ? 75 : 5)
         }
         return [first] + others.prefix(3)
     }
