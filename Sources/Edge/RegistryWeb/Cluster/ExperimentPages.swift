@@ -107,7 +107,7 @@ struct ExperimentPages: Sendable {
         var milliseconds = 0.0
     }
 
-    /// The carriers that the demo has logins for, which race by default.
+    /// The carriers that race by default if there is no demo checklist to name two.
     private static let favorites = ["9104", "073H"].compactMap { OCN($0) }
 
     /// `before` is how the nodes looked when a race started.
@@ -162,7 +162,9 @@ struct ExperimentPages: Sendable {
     /// The form's menus. By default, the first two carriers ask the first two nodes that are running.
     private func formModel(_ request: PageRequest, nodes: [NodeView]) -> Model {
         let active = request.records.tables.ocns.map(\.record).filter(\.isActive).map(\.ocn)
-        let ocns = Self.favorites.filter { active.contains($0) } + active.filter { !Self.favorites.contains($0) }
+        let cast = request.site.configuration.demo?.cast
+        let favorites = cast.map { [$0.losing, $0.gaining].compactMap(\.ocn) } ?? Self.favorites
+        let ocns = favorites.filter { active.contains($0) } + active.filter { !favorites.contains($0) }
         let carriers = ocns.prefix(60).map { (value: "\($0)", text: request.site.carrier($0)) }
         let all = nodes.map { (value: "\($0.id)", text: "n\($0.id)") }
         let running = nodes.filter(\.answers).map { "\($0.id)" }
@@ -241,8 +243,10 @@ struct ExperimentPages: Sendable {
                 throw Explanation(error)
             }
         }
-        for pattern in [try NumberPattern(startsWith: "55501"), .any] {
-            let query = AvailableQuery(place: .everywhere, pattern: pattern, limit: 100)
+        let home = try SearchPlace().resolved(freeNumbers)
+        let fictional = home == .everywhere ? [try NumberPattern(startsWith: "55501")] : []
+        for pattern in fictional + [.any] {
+            let query = AvailableQuery(place: home, pattern: pattern, limit: 100)
             let page = try await freeNumbers.find(query, caller: request.caller).value(request.site)
             if let number = page.items.randomElement() { return number }
         }

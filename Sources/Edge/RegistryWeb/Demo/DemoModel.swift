@@ -13,6 +13,7 @@ struct DemoModel {
     private var losing: String { story.demo.cast?.losing.label ?? "one carrier" }
     private var gaining: String { story.demo.cast?.gaining.label ?? "another carrier" }
     private var number: String { story.record.map { request.site.configuration.national($0.number) } ?? "the number" }
+    private var pin: String { story.plan?.pinWord ?? "PIN" }
     private var path: String { request.http.uri.path.percentDecoded ?? "" }
     private var isOnExperiment: Bool { path.hasPrefix("/experiment") }
 
@@ -55,7 +56,8 @@ struct DemoModel {
                 "action": isOpen || step == .route && isDone ? action(of: step) : "",
             ]
         }
-        return ["steps": steps, "canStartOver": story.record != nil]
+        let changedPlan = story.plan.flatMap { $0.code != 1 && $0.hasOpenPool ? $0.title : nil }
+        return ["steps": steps, "canStartOver": story.record != nil, "changedPlan": changedPlan ?? ""]
     }
 
     private func position(of step: DemoStory.Step) -> String {
@@ -65,7 +67,7 @@ struct DemoModel {
     private func title(of step: DemoStory.Step) -> String {
         switch step {
         case .number: "Get a number"
-        case .pin: "Get a PIN"
+        case .pin: "Get a \(pin)"
         case .port: "Port it to \(gaining)"
         case .route: "See the route change"
         case .node: "Stop a node"
@@ -76,8 +78,8 @@ struct DemoModel {
     private func summary(of step: DemoStory.Step) -> String {
         switch step {
         case .number: story.record == nil ? "Sign up as a subscriber of \(losing)." : "Your number is \(number)."
-        case .pin: "The PIN proves that the number is yours."
-        case .port: "Hand over the PIN. \(losing) doesn't have to approve."
+        case .pin: "The \(pin) proves that the number is yours."
+        case .port: "Hand over the \(pin). \(losing) doesn't have to approve."
         case .route: "Calls follow the number at once."
         case .node: "There is no central server, so the others carry on."
         case .race: "Both ask for the same number, and exactly one gets it."
@@ -132,7 +134,7 @@ struct DemoModel {
     private func invitation(to step: DemoStory.Step) -> String {
         switch step {
         case .port where story.pendingPort != nil: instruction(for: step)
-        case .port: "Copy the PIN, then hand it to \(gaining)."
+        case .port: "Copy the \(pin), then hand it to \(gaining)."
         case .route: "\(number) has a new carrier. Where do its calls go now?"
         case .number, .pin, .node, .race: summary(of: step)
         }
@@ -142,12 +144,12 @@ struct DemoModel {
     private func instruction(for step: DemoStory.Step) -> String {
         switch step {
         case .number: "Pick any of the numbers below."
-        case .pin: "You are the subscriber of \(number). Select Generate PIN, under Porting."
+        case .pin: "You are the subscriber of \(number). Select Generate \(pin), under Porting."
         case .port where story.pendingPort?.state == .requested:
-            "This port has no PIN, so it waits for \(losing) to approve it."
+            "This port has no \(pin), so it waits for \(losing) to approve it."
         case .port where story.pendingPort != nil:
             "This port has to wait for its due date. To see one complete at once, start over."
-        case .port: "You now work for \(gaining). Paste the PIN and submit the request. Lost the PIN? Start over."
+        case .port: "You now work for \(gaining). Paste the \(pin) and submit the request. Lost the \(pin)? Start over."
         case .route: summary(of: step)
         case .node: "Disconnect node n\(story.nodes.last { $0 != request.records.node } ?? 0) from the others."
         case .race:

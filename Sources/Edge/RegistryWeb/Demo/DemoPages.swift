@@ -86,7 +86,8 @@ struct DemoPages: Sendable {
         -> Response
     {
         guard let cast = story.demo.cast else { return request.redirect("/") }
-        let query = AvailableQuery(place: .block(cast.block), limit: Self.choices)
+        let place = try SearchPlace(block: cast.block).resolved(freeNumbers)
+        let query = AvailableQuery(place: place, limit: Self.choices)
         // Only its holder finds a block's numbers.
         let holder = Caller(role: .carrier, ocn: cast.registrar, actor: "demo checklist")
         let free = try await freeNumbers.find(query, caller: holder).value(request.site).items
@@ -125,13 +126,18 @@ struct DemoPages: Sendable {
     private func showRoute(_ request: PageRequest, _ story: DemoStory) async throws -> Response {
         guard let cast = story.demo.cast, let record = story.record else { return request.redirect("/") }
         let number = record.number
+        let forms = story.plan?.routingForms ?? []
         func side(_ ocn: OCN?, _ lrn: TelephoneNumber?) -> Model {
-            ["carrier": ocn.map(request.site.carrier) ?? "No carrier", "lrn": lrn?.description ?? ""]
+            let text = lrn.map { lrn in
+                RoutingPrefix(lrn, forms: forms).map { "Routing prefix \($0.text)" } ?? "LRN \(lrn)"
+            }
+            let missing = forms.isEmpty ? "No LRN" : "No routing prefix"
+            return ["carrier": ocn.map(request.site.carrier) ?? "No carrier", "routing": text ?? missing]
         }
         let route = request.site.routes.route(of: record)
         let name = number.description.dropFirst().reversed().map { "\($0)." }.joined() + "e164.arpa"
         let model: Model = [
-            "number": request.site.numberModel(number), "isPorted": story.isPorted,
+            "number": request.site.numberModel(number), "isPorted": story.isPorted, "usesPrefix": !forms.isEmpty,
             "before": side(cast.registrar, story.progress.firstLRN), "after": side(route.carrier, route.lrn),
             "dig": story.demo.dnsPort.map { "dig @127.0.0.1 -p \($0) +short NAPTR \(name)" } ?? "",
             "curl": "curl " + request.seen("/v1/numbers/\(number)/route"),

@@ -15,6 +15,8 @@ struct DemoStory: Sendable {
     var progress: DemoProgress
     /// The visitor's number, if it is still in service.
     let record: NumberRecord?
+    /// The plan of the numbers that visitors pick from.
+    let plan: NumberingPlan?
     let nodes: [UInt16]
     /// The nodes that this node can't reach.
     let stopped: [UInt16]
@@ -31,6 +33,7 @@ struct DemoStory: Sendable {
         let pulse = await request.site.changes.pulse(limit: 1)
         self.demo = demo
         self.progress = progress
+        plan = demo.cast.flatMap { request.records.tables.policy.plan(of: $0.block.numbers.lowerBound) }
         nodes = pulse.nodes.map(\.id).sorted()
         stopped = pulse.nodes.filter { !$0.isReachable }.map(\.id).sorted()
         now = request.now

@@ -83,7 +83,7 @@ package struct PersonaFile: Codable, Sendable {
         }
         return DemoConfiguration(
             personas: personas,
-            block: file.block.flatMap { BlockPrefix($0) },
+            block: file.block.flatMap { BlockPrefix(written: $0) },
             dnsPort: file.dnsPort
         )
     }

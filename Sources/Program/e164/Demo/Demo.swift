@@ -20,6 +20,7 @@ struct Demo: AsyncParsableCommand {
 
             Examples:
               e164 demo
+              e164 demo --country GB --data /tmp/british
               e164 demo --nodes 5 --data /tmp/five --base-port 9000
               e164 demo logins
               e164 demo start-node 2

@@ -7,9 +7,6 @@ import Server
 
 /// Loading the demo's data.
 extension DemoCluster {
-    /// The personas that `demo.json` lists after the system administrator. Programs rely on these entries.
-    private static let listedPersonas = ["verizon-manager", "verizon", "subscriber"]
-
     /// Loads whatever the demo doesn't have yet, and writes `demo.json`.
     func load(_ personas: [PersonaFile.Persona], withData: Bool, withSamples: Bool) async throws {
         let nodes = try configurations().map { configuration in
@@ -20,6 +17,7 @@ extension DemoCluster {
                 data: "\(directory)/cluster/node-\(configuration.node)/data"
             )
         }
+        let country = try country()
         var file: DemoFile
         if let earlier = try DemoFile.load(from: directory) {
             file = earlier
@@ -35,11 +33,15 @@ extension DemoCluster {
         if withData, file.carriers.isEmpty {
             let loader = try DemoLoader(nodes: nodes.map(\.api), key: file.apiKeys.systemAdministrator)
             do {
-                Terminal.say("Loading area codes and carriers ...")
-                try await loader.loadTables { _, _ in }
-                let listed = Self.listedPersonas.flatMap { name in personas.filter { $0.name == name } }
+                let plan = try country.plan()
+                Terminal.say("Loading \(plan == nil ? "area codes" : "the numbering plan") and carriers ...")
+                if let plan { try await loader.loadHomePlan(plan) }
+                try await loader.loadTables(of: country) { _, _ in }
+                // Programs rely on these entries of `demo.json`, which follow the system administrator.
+                let names = [country.losing.name + "-manager", country.losing.name, "subscriber"]
+                let listed = names.flatMap { name in personas.filter { $0.name == name } }
                 for persona in listed { try await loader.makeAccount(persona) }
-                file.carriers = try await loader.makeCarriers()
+                file.carriers = try await loader.makeCarriers(of: country)
                 file.accounts = (file.accounts ?? []) + listed.map(DemoFile.Account.init)
             } catch {
                 await loader.client.shutdown()
@@ -69,7 +71,7 @@ extension DemoCluster {
         }
         Terminal.say(takesSamples ? "Loading sample data ..." : "Adding logins ...")
         do {
-            let samples = DemoSamples(administrator: loader.client, carriers: carriers)
+            let samples = DemoSamples(country: try country(), administrator: loader.client, carriers: carriers)
             let customer: String? = try await takesSamples ? samples.load() : nil
             let listed = (file.accounts ?? []).map(\.login)
             for persona in personas where !listed.contains(persona.login) {

@@ -10,16 +10,20 @@ extension DemoCluster {
     var personasPath: String { directory + "/personas.json" }
 
     /// Every persona, in the order of the console's buttons.
-    private static let cast: [(name: String, label: String, role: Role, ocn: String?, login: String)] = [
-        ("subscriber", "Subscriber", .subscriber, DemoLoader.verizon, DemoLoader.subscribersNumber),
-        ("verizon", "Verizon", .carrier, DemoLoader.verizon, "carrier@demo.example"),
-        ("telnyx", "Telnyx", .carrier, DemoLoader.telnyx, "carrier@telnyx.demo.example"),
-        ("administrator", "Administrator", .systemAdministrator, nil, "admin@demo.example"),
-        ("customer", "Customer", .customer, DemoLoader.verizon, "customer@business.demo.example"),
-        ("verizon-manager", "Verizon manager", .ocnManager, DemoLoader.verizon, "manager@demo.example"),
-        ("telnyx-manager", "Telnyx manager", .ocnManager, DemoLoader.telnyx, "manager@telnyx.demo.example"),
-        ("auditor", "Auditor", .auditor, nil, "auditor@registry.demo.example"),
-    ]
+    private func cast() throws -> [(name: String, label: String, role: Role, ocn: String?, login: String)] {
+        let country = try country()
+        let (one, two) = (country.losing, country.gaining)
+        return [
+            ("subscriber", "Subscriber", .subscriber, one.ocn, country.subscribersNumber),
+            (one.name, one.label, .carrier, one.ocn, "carrier@demo.example"),
+            (two.name, two.label, .carrier, two.ocn, "carrier@\(two.name).demo.example"),
+            ("administrator", "Administrator", .systemAdministrator, nil, "admin@demo.example"),
+            ("customer", "Customer", .customer, one.ocn, "customer@business.demo.example"),
+            ("\(one.name)-manager", "\(one.label) manager", .ocnManager, one.ocn, "manager@demo.example"),
+            ("\(two.name)-manager", "\(two.label) manager", .ocnManager, two.ocn, "manager@\(two.name).demo.example"),
+            ("auditor", "Auditor", .auditor, nil, "auditor@registry.demo.example"),
+        ]
+    }
 
     /// Returns every persona with its password, which is new unless an earlier run chose one. Nodes read the passwords
     /// when they start, so the passwords are chosen before the accounts exist.
@@ -27,7 +31,7 @@ extension DemoCluster {
         let listed = try listedAccounts()
         let earlier = PersonaFile.load(personasPath)?.personas ?? []
         // The customer's login belongs to one of the sample customers.
-        let cast = Self.cast.filter { $0.role != .customer || takesSamples || hasSamples }
+        let cast = try cast().filter { $0.role != .customer || takesSamples || hasSamples }
         return cast.map { name, label, role, ocn, login in
             let known = listed.first { $0.login == login }?.password ?? earlier.first { $0.login == login }?.password
             let random = Identifier(high: .random(in: 0 ... .max), low: .random(in: 0 ... .max))
@@ -50,7 +54,7 @@ extension DemoCluster {
         let dnsPort = try DemoRouteServer.ports(of: self).dns
         let file = PersonaFile(
             personas: personas.filter { hasAll || listed.contains($0.login) },
-            block: hasSamples || (withSamples && takesSamples) ? DemoSamples.visitorsBlock : nil,
+            block: hasSamples || (withSamples && takesSamples) ? try country().visitorsBlock : nil,
             dnsPort: [dnsPort, dnsPort + 1].allSatisfy(LocalPort.isFree) ? dnsPort : nil
         )
         let encoder = JSONEncoder()

@@ -1,6 +1,7 @@
 import Commands
 import Foundation
 import Node
+import Numbering
 import Server
 
 /// What the demo prints.
@@ -14,10 +15,14 @@ extension DemoCluster {
 
     /// The short text that is printed once the demo is running. Scripts wait for the words "Ctrl-C stops".
     func welcome() throws -> String {
-        let nodes = try savedFile().nodes
+        let (file, country) = (try savedFile(), try country())
+        let (nodes, plan) = (file.nodes, try country.plan())
         var ideas: [String] = []
         if hasSamples {
-            ideas.append("Port a number with a PIN. Get it from Verizon, hand the PIN to Telnyx, and calls follow.")
+            let (pin, losing, gaining) = (plan?.pinWord ?? "PIN", country.losing.label, country.gaining.label)
+            ideas.append(
+                "Port a number with a \(pin). Get it from \(losing), hand the \(pin) to \(gaining), and calls follow."
+            )
         }
         if nodes.count >= 3 { ideas.append("Stop a node. There is no central server, so the others carry on.") }
         if hasSamples { ideas.append("Race two carriers for the same number. Exactly one of them gets it.") }
@@ -25,6 +30,9 @@ extension DemoCluster {
             "", "A registry of \(nodes.count) node\(nodes.count == 1 ? "" : "s") is running. Open its console:", "",
             "  \(nodes.first?.api ?? "")", "",
         ]
+        if let plan, !file.carriers.isEmpty {
+            lines += ["Its numbering plan is \(plan.title).", DemoCountry.planNotice, ""]
+        }
         if !ideas.isEmpty, FileManager.default.fileExists(atPath: personasPath) {
             lines += ["Its first page leads you through these, with no password to type:", ""]
             lines += ideas.enumerated().map { "  \($0.offset + 1). \($0.element)" } + [""]
@@ -39,7 +47,7 @@ extension DemoCluster {
 
     /// The text of `e164 demo logins`.
     func logins() throws -> String {
-        let file = try savedFile()
+        let (file, country) = (try savedFile(), try country())
         let program = NodeProcess.executable
         var lines = ["The demo in \(directory):", ""]
         for node in file.nodes {
@@ -67,6 +75,7 @@ extension DemoCluster {
         if file.carriers.count >= 2, file.nodes.count >= 2, let pid = runningPid(file.nodes[1].id) {
             let (one, two) = (file.carriers[0], file.carriers[1])
             let (first, second) = (file.nodes[0], file.nodes[1])
+            let (city, areaCode, number, next) = country.examples
             // Always pass `--demo`. Otherwise a saved login or a different working directory would select another
             // cluster.
             let demo = " --demo \(directory)"
@@ -75,15 +84,15 @@ extension DemoCluster {
                 "", "Commands to try:", "",
                 "  export PATH=\"\(URL(fileURLWithPath: program).deletingLastPathComponent().path):$PATH\"",
                 "",
-                "  1. Find available numbers in New York:",
-                "       e164 number find --area-code 212 --limit 5\(demo)",
+                "  1. Find available numbers in \(city):",
+                "       e164 number find --area-code \(areaCode) --limit 5\(demo)",
                 "  2. Race two carriers for one number on two nodes. One gets it, and the other is told who did:",
-                "       e164 number allocate +12125550123 --node \(first.api) --api-key \(one.apiKey) &",
-                "       e164 number allocate +12125550123 --node \(second.api) --api-key \(two.apiKey) ; wait",
+                "       e164 number allocate \(number) --node \(first.api) --api-key \(one.apiKey) &",
+                "       e164 number allocate \(number) --node \(second.api) --api-key \(two.apiKey) ; wait",
                 "  3. Show the number's history and verify its hash chain:",
-                "       e164 number history +12125550123 --verify\(demo)",
+                "       e164 number history \(number) --verify\(demo)",
                 "  4. Kill node \(second.id) and keep allocating:",
-                "       kill -9 \(pid); e164 number allocate +12125550124 --api-key \(one.apiKey)\(demo)",
+                "       kill -9 \(pid); e164 number allocate \(next) --api-key \(one.apiKey)\(demo)",
                 "  5. Restart the node and watch it catch up:",
                 "       scripts/demo start-node \(second.id)\(data); e164 cluster status\(demo)",
             ]
@@ -92,7 +101,7 @@ extension DemoCluster {
             lines += [
                 "",
                 "Ask the route server where to send a call, as a switch does. It answers even if every node is down:",
-                "", "  " + DemoRouteServer.digCommand(DemoLoader.subscribersNumber, dnsPort: ports.dns),
+                "", "  " + DemoRouteServer.digCommand(country.subscribersNumber, dnsPort: ports.dns),
             ]
         }
         return lines.joined(separator: "\n")

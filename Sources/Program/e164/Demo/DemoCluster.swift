@@ -7,6 +7,7 @@ import Synchronization
 /// The demo cluster's files and node processes.
 ///
 ///     DIR/demo.json        node addresses, process IDs and keys
+///     DIR/country          the code of its `DemoCountry`; demos of earlier releases have none
 ///     DIR/first-key        the system administrator's API key, created with the cluster
 ///     DIR/first-account    that account's email address and password, one per line
 ///     DIR/personas.json    see `PersonaFile`
@@ -35,9 +36,14 @@ final class DemoCluster: Sendable {
 
     private func logPath(_ node: Int) -> String { "\(clusterDirectory)/node-\(node)/node.log" }
 
+    func country() throws -> DemoCountry {
+        guard let code = FileManager.default.contents(atPath: directory + "/country") else { return .unitedStates }
+        return try .named(String(decoding: code, as: UTF8.self))
+    }
+
     // MARK: - Creating
 
-    func create(nodes: Int, basePort: Int) throws {
+    func create(nodes: Int, basePort: Int, country: DemoCountry) throws {
         var plan = ClusterPlan(
             nodes: (1...nodes).map { number in
                 ClusterPlan.Node(
@@ -45,7 +51,7 @@ final class DemoCluster: Sendable {
                     host: "127.0.0.1",
                     peerPort: basePort + 1_000 + number - 1,
                     apiPort: basePort + number - 1,
-                    registrar: DemoLoader.carriers[(number - 1) % DemoLoader.carriers.count]
+                    registrar: country.carriers[(number - 1) % country.carriers.count].ocn
                 )
             },
             usesPlainHTTP: true,
@@ -61,6 +67,7 @@ final class DemoCluster: Sendable {
             try? FileManager.default.removeItem(atPath: clusterDirectory)
             let created = try ClusterFiles.create(in: clusterDirectory, plan)
             let files = [
+                ("country", country.code),
                 ("takes-samples", ""),
                 ("first-key", created.firstKey),
                 ("first-account", created.firstAccount.mail + "\n" + created.firstAccount.password),

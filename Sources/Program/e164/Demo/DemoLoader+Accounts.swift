@@ -7,9 +7,6 @@ import Server
 
 /// The demo's users.
 extension DemoLoader {
-    /// A fictional number whose subscriber can log in.
-    static let subscribersNumber = "+12125550199"
-
     /// Creates a persona's account or number, invites its user and sets its password through the normal flow.
     ///
     /// `customer` is the ID of the customer that a persona in that role works for.

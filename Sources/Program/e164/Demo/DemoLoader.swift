@@ -7,17 +7,16 @@ import RegistryContract
 
 /// Loads the demo's area codes, carriers and keys, and checks whether nodes are ready.
 struct DemoLoader {
-    static let (verizon, telnyx, tMobile) = ("9104", "073H", "6529")
-    /// The carriers that get an API key: large carriers of different types.
-    static let carriers = [verizon, telnyx, tMobile]
-
     /// The maximum number of concurrent requests.
     private static let width = 32
 
     let client: RegistryClient
+    private let nodes: [String]
+    private let key: String
 
     /// Creates a loader that connects to these nodes with the system administrator's key.
     init(nodes: [String], key: String) throws {
+        (self.nodes, self.key) = (nodes, key)
         var configuration = ClientConfiguration(nodes: nodes, apiKey: APIKey(key))
         // All nodes start at once, possibly on a machine that is busy compiling.
         configuration.timeout = .seconds(60)
@@ -34,10 +33,21 @@ struct DemoLoader {
         return isReady
     }
 
+    /// Adds a plan and makes its country the home country. This is idempotent.
+    func loadHomePlan(_ plan: NumberingPlan) async throws {
+        _ = try await client.v1.countries.create { $0.plan = plan.document }
+        // A node that is asked for a plan by its calling code fetches it, so none refuses the requests that follow.
+        for node in nodes {
+            let client = try DemoLoader(nodes: [node], key: key).client
+            _ = try? await client.v1.countries.show("\(plan.code)")
+            await client.shutdown()
+        }
+        _ = try await client.v1.policy.update { $0.settings = [(PolicySetting.homeCountry.name, plan.country)] }
+    }
+
     /// Loads area codes and carriers. This is idempotent.
-    func loadTables(progress: (_ done: Int, _ all: Int) -> Void) async throws {
-        let codes = PublishedTables.rows(PublishedTables.areaCodesCSV)
-        let companies = PublishedTables.rows(PublishedTables.ocnsCSV)
+    func loadTables(of country: DemoCountry, progress: (_ done: Int, _ all: Int) -> Void) async throws {
+        let (codes, companies) = (country.areaCodes, country.companies)
         let all = codes.count + companies.count
         var done = 0
         let client = client
@@ -58,11 +68,10 @@ struct DemoLoader {
     }
 
     /// Creates the carriers' API keys.
-    func makeCarriers() async throws -> [DemoFile.Carrier] {
-        let companies = PublishedTables.rows(PublishedTables.ocnsCSV)
+    func makeCarriers(of country: DemoCountry) async throws -> [DemoFile.Carrier] {
         var made: [DemoFile.Carrier] = []
-        for ocn in DemoLoader.carriers {
-            let name = companies.first { $0["ocn"] == ocn }?["company"] ?? ocn
+        for ocn in country.carriers.map(\.ocn) {
+            let name = country.companies.first { $0["ocn"] == ocn }?["company"] ?? ocn
             let key = try await client.v1.apiKeys.create {
                 $0.name = "Demo key of \(name)"
                 $0[text: \.ocn] = ocn

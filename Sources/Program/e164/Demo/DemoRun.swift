@@ -16,6 +16,9 @@ struct DemoRun: AsyncParsableCommand {
     @Option(help: "The number of nodes in a new demo, from 1 to 7. An odd number of nodes is recommended.")
     var nodes = 3
 
+    @Option(help: "The country of a new demo: US, or GB for fictional British numbers and carriers. (default: US)")
+    var country: String?
+
     @Option(help: ArgumentHelp("The demo's data directory.", valueName: "dir"))
     var data = DemoFile.defaultDirectory
 
@@ -45,8 +48,16 @@ struct DemoRun: AsyncParsableCommand {
     func run() async throws {
         do {
             let demo = DemoCluster(directory: data)
+            let country = try country.map(DemoCountry.named)
             if fresh { try demo.remove() }
-            if !demo.exists { try demo.create(nodes: nodes, basePort: basePort) }
+            if !demo.exists { try demo.create(nodes: nodes, basePort: basePort, country: country ?? .unitedStates) }
+            let kept = try demo.country()
+            if let country, country.code != kept.code {
+                throw DemoError(
+                    "the demo in \(demo.directory) is for \(kept.code). To run one for \(country.code), choose "
+                        + "another directory with --data, or delete this demo with --fresh."
+                )
+            }
             let stop = StopSignal()
             try demo.checkStopped()
             let personas = try demo.choosePersonas()

@@ -7,84 +7,72 @@ import RegistryContract
 
 /// Sample work for the demo's carriers, so that no page is empty: blocks, customers, inventory and pending ports.
 ///
-/// The samples stay in area code 716, which leaves the numbers of the manual's examples available. Loading them again
-/// adds only what is missing.
+/// Loading them again adds only what is missing.
 struct DemoSamples {
-    /// The block that visitors pick their numbers from.
-    static let visitorsBlock = "1716240-2"
-
+    let country: DemoCountry
     /// A client with the system administrator's key.
     let administrator: RegistryClient
     /// A client with each carrier's key, by OCN.
     let carriers: [String: RegistryClient]
 
-    private static let (verizon, telnyx, tMobile) = (DemoLoader.verizon, DemoLoader.telnyx, DemoLoader.tMobile)
-
-    private static let supplies = [
-        (ocn: verizon, blocks: ["1716240-1", visitorsBlock], lrn: "+17162401000"),
-        (ocn: telnyx, blocks: ["1716330-4"], lrn: "+17163304000"),
-        (ocn: tMobile, blocks: ["1716420-7"], lrn: "+17164207000"),
-    ]
-
     /// A customer and its run of consecutive numbers.
     private struct Customer {
-        let ocn: String
+        let carrier: any KeyPath<DemoCountry, DemoCountry.Carrier> & Sendable
         let name: String
-        let reference: String
+        let account: Int
+        /// The offset of the first number from the carrier's `base`.
         let first: Int
         let count: Int
         let callerName: String
         let type: String
         let tags: [String]
-
-        func numbers(_ count: Int) -> [String] { (first..<first + count).map { "+1\($0)" } }
     }
 
     private static let freight = Customer(
-        ocn: verizon,
+        carrier: \.losing,
         name: "Placeholder Freight",
-        reference: "BUF-2001",
-        first: 716_240_1200,
+        account: 2001,
+        first: 200,
         count: 120,
         callerName: "PLACEHOLDER FRT",
         type: "voip",
         tags: ["sip-trunk", "dispatch"]
     )
     private static let bakery = Customer(
-        ocn: verizon,
+        carrier: \.losing,
         name: "Sample Street Bakery",
-        reference: "BUF-2002",
-        first: 716_240_1010,
+        account: 2002,
+        first: 10,
         count: 3,
         callerName: "SAMPLE BAKERY",
         type: "landline",
         tags: ["retail"]
     )
     private static let hotel = Customer(
-        ocn: telnyx,
+        carrier: \.gaining,
         name: "Fictional Falls Hotel",
-        reference: "BUF-3001",
-        first: 716_330_4200,
+        account: 3001,
+        first: 200,
         count: 60,
         callerName: "FICTIONAL HOTEL",
         type: "voip",
         tags: ["sip-trunk", "rooms"]
     )
     private static let taxi = Customer(
-        ocn: telnyx,
+        carrier: \.gaining,
         name: "Imaginary Taxi",
-        reference: "BUF-3002",
-        first: 716_330_4010,
+        account: 3002,
+        first: 10,
         count: 4,
         callerName: "IMAGINARY TAXI",
         type: "voip",
         tags: ["dispatch"]
     )
     private static let couriers = Customer(
-        ocn: tMobile,
+        carrier: \.wireless,
         name: "Make-Believe Couriers",
-        reference: "BUF-4001",
-        first: 716_420_7100,
+        account: 4001,
+        first: 100,
         count: 25,
         callerName: "WIRELESS CALLER",
         type: "mobile",
@@ -93,30 +81,30 @@ struct DemoSamples {
     private static let customers = [
         freight, bakery, hotel, taxi, couriers,
         Customer(
-            ocn: verizon,
+            carrier: \.losing,
             name: "Example Dental Group",
-            reference: "BUF-2003",
-            first: 716_240_1020,
+            account: 2003,
+            first: 20,
             count: 12,
             callerName: "EXAMPLE DENTAL",
             type: "landline",
             tags: ["front-desk"]
         ),
         Customer(
-            ocn: verizon,
+            carrier: \.losing,
             name: "Specimen County Library",
-            reference: "BUF-2004",
-            first: 716_240_1500,
+            account: 2004,
+            first: 500,
             count: 40,
             callerName: "COUNTY LIBRARY",
             type: "landline",
             tags: ["centrex", "government"]
         ),
         Customer(
-            ocn: telnyx,
+            carrier: \.gaining,
             name: "Mockup Software",
-            reference: "BUF-3003",
-            first: 716_330_4020,
+            account: 3003,
+            first: 20,
             count: 30,
             callerName: "MOCKUP SOFTWARE",
             type: "voip",
@@ -128,12 +116,18 @@ struct DemoSamples {
     ///
     /// - Returns: The ID of the customer that has a login.
     func load() async throws -> String? {
-        for supply in Self.supplies { try await grant(supply.blocks, lrn: supply.lrn, to: supply.ocn) }
-        var ids: [String: String] = [:]
-        for customer in Self.customers { ids[customer.reference] = try await add(customer) }
+        for carrier in country.carriers { try await supply(carrier) }
+        var ids: [Int: String] = [:]
+        for customer in Self.customers { ids[customer.account] = try await add(customer) }
         try await addPorts()
         try await addUpkeep()
-        return ids[Self.freight.reference]
+        return ids[Self.freight.account]
+    }
+
+    private func reference(of customer: Customer) -> String { "\(country.customers.prefix)-\(customer.account)" }
+
+    private func numbers(_ count: Int, of customer: Customer) -> [String] {
+        (customer.first..<customer.first + count).map(country[keyPath: customer.carrier].number)
     }
 
     /// Sends requests as a carrier.
@@ -142,8 +136,9 @@ struct DemoSamples {
         try await DemoLoader.unlessDone { try await send(client) }
     }
 
-    private func grant(_ blocks: [String], lrn: String, to ocn: String) async throws {
-        for block in blocks {
+    private func supply(_ carrier: DemoCountry.Carrier) async throws {
+        let (ocn, lrn) = (carrier.ocn, carrier.lrn)
+        for block in carrier.blocks {
             // Granting a block to its holder again succeeds.
             _ = try await administrator.v1.blocks.grant {
                 $0[text: \.block] = block
@@ -152,29 +147,30 @@ struct DemoSamples {
         }
         // An LRN for one area code leaves the routes of all other numbers as they are.
         try await act(as: ocn) { client in
-            _ = try await client.v1.carriers.update(ocn) { $0[json: \.areaLRNs] = ["716": .string(lrn)] }
-            _ = try await client.v1.numbers.administrative(lrn)
+            _ = try await client.v1.carriers.update(ocn) { $0[json: \.areaLRNs] = [country.areaCode: .string(lrn)] }
+            // A routing prefix is not a number that could be allocated.
+            if lrn == carrier.number(0) { _ = try await client.v1.numbers.administrative(lrn) }
         }
     }
 
     private func add(_ customer: Customer) async throws -> String? {
         var id: String?
-        try await act(as: customer.ocn) { client in
-            id = try await client.v1.customers.list { $0[text: \.text] = customer.reference }.items.first?.id
+        try await act(as: country[keyPath: customer.carrier].ocn) { client in
+            id = try await client.v1.customers.list { $0[text: \.text] = reference(of: customer) }.items.first?.id
             if id == nil {
                 id = try await client.v1.customers.create {
                     $0.name = customer.name
-                    $0.details[text: \.reference] = customer.reference
+                    $0.details[text: \.reference] = reference(of: customer)
                 }.id
             }
             _ = try await client.v1.orders.place {
                 $0[text: \.operation] = "allocate"
-                $0[json: \.numbers] = .array(customer.numbers(customer.count).map { .string($0) })
+                $0[json: \.numbers] = .array(numbers(customer.count, of: customer).map { .string($0) })
                 $0.fields = Model<API.NumberFields> {
-                    $0[text: \.customer] = customer.reference
+                    $0[text: \.customer] = reference(of: customer)
                     $0[text: \.cnam] = customer.callerName
                     $0[text: \.type] = customer.type
-                    $0[text: \.locationZIP] = "14202"
+                    $0[text: \.locationZIP] = country.customers.postalCode
                     $0[json: \.tags] = .array(customer.tags.map { .string($0) })
                 }
             }
@@ -182,58 +178,58 @@ struct DemoSamples {
         return id
     }
 
-    /// Verizon and Telnyx each get a port and a port order to answer. One more port is scheduled, and one is complete.
+    /// Two carriers each get a port and a port order to answer. One more port is scheduled, and one is complete.
     private func addPorts() async throws {
         for (gaining, single, many) in [
-            (Self.telnyx, Self.bakery, Self.freight), (Self.verizon, Self.taxi, Self.hotel),
+            (country.gaining.ocn, Self.bakery, Self.freight), (country.losing.ocn, Self.taxi, Self.hotel),
         ] {
             try await requestPort(from: single, to: gaining)
             try await act(as: gaining) { client in
                 let inTenDays = Date().addingTimeInterval(10 * 86_400).timeIntervalSince1970
                 _ = try await client.v1.portOrders.place {
-                    $0.numbers = many.numbers(10)
+                    $0.numbers = numbers(10, of: many)
                     $0.dueAt = Timestamp(millisecondsSinceEpoch: UInt64(inTenDays / 3_600) * 3_600_000)
-                    $0.reference = "PON-\(many.reference.suffix(4))"
-                    $0.details = Self.serviceRecord(of: many)
+                    $0.reference = "PON-\(many.account)"
+                    $0.details = serviceRecord(of: many)
                 }
             }
         }
-        let mobiles = Self.couriers.numbers(2)
-        try await requestPort(from: Self.couriers, to: Self.verizon)
-        try await act(as: Self.tMobile) { _ = try await $0.v1.ports.approve(mobiles[0]) }
-        try await act(as: Self.tMobile) { client in
-            _ = try await client.v1.ports.handOver(mobiles[1]) { $0[text: \.ocn] = Self.telnyx }
+        let mobiles = numbers(2, of: Self.couriers)
+        try await requestPort(from: Self.couriers, to: country.losing.ocn)
+        try await act(as: country.wireless.ocn) { _ = try await $0.v1.ports.approve(mobiles[0]) }
+        try await act(as: country.wireless.ocn) { client in
+            _ = try await client.v1.ports.handOver(mobiles[1]) { $0[text: \.ocn] = country.gaining.ocn }
         }
     }
 
     private func requestPort(from customer: Customer, to ocn: String) async throws {
         try await act(as: ocn) { client in
-            _ = try await client.v1.ports.create(customer.numbers(1)[0]) {
-                $0.details = Self.serviceRecord(of: customer)
+            _ = try await client.v1.ports.create(numbers(1, of: customer)[0]) {
+                $0.details = serviceRecord(of: customer)
             }
         }
     }
 
-    private static func serviceRecord(of customer: Customer) -> Model<API.ServiceRecordDraft> {
+    private func serviceRecord(of customer: Customer) -> Model<API.ServiceRecordDraft> {
         Model {
             $0.name = customer.name
-            $0.accountNumber = customer.reference
-            $0.postalCode = "14202"
+            $0.accountNumber = reference(of: customer)
+            $0.postalCode = country.customers.postalCode
         }
     }
 
     /// Numbers in other states, and a block request for the administrator to answer.
     private func addUpkeep() async throws {
-        try await act(as: Self.verizon) { _ = try await $0.v1.numbers.reserve("+17162401013") }
-        try await act(as: Self.verizon) { _ = try await $0.v1.numbers.release("+17162401031") }
-        try await act(as: Self.telnyx) { _ = try await $0.v1.numbers.suspend("+17163304013") }
-        try await act(as: Self.verizon) { client in
-            let purpose = "A new office park needs 600 lines."
+        try await act(as: country.losing.ocn) { _ = try await $0.v1.numbers.reserve(country.losing.number(13)) }
+        try await act(as: country.losing.ocn) { _ = try await $0.v1.numbers.release(country.losing.number(31)) }
+        try await act(as: country.gaining.ocn) { _ = try await $0.v1.numbers.suspend(country.gaining.number(13)) }
+        try await act(as: country.losing.ocn) { client in
+            let purpose = country.blockPurpose
             guard try await !client.v1.blockRequests.list().items.contains(where: { $0.purpose == purpose }) else {
                 return
             }
             _ = try await client.v1.blockRequests.create {
-                $0[text: \.areaCode] = "716"
+                $0[text: \.areaCode] = country.areaCode
                 $0.purpose = purpose
             }
         }
