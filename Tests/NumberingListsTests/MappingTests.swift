@@ -190,11 +190,11 @@ struct MappingTests {
         #expect(Self.states(try Self.table(row)) == ["has 17 fields instead of 18"])
     }
 
-    @Test("A list of blocks from another country says that blocks exist only under +1")
+    @Test("A list of blocks from another country asks for its country")
     func foreignBlocks() {
         let problem = #expect(throws: ListProblem.self) {
             try ListTable<BlockList>(Array("SABC,D/DE,Status,Provider\n2079,4,Allocated,Example\n".utf8))
         }
-        #expect(problem?.description.contains("Blocks exist only under +1") == true)
+        #expect(problem?.description.contains("name its country") == true)
     }
 }
