@@ -19,7 +19,7 @@
            replace="{outbound_redirect_fatal=true,progress_timeout=10}sofia/external/$1"/>
     <!-- The gateway that routes calls by LRN. dialplan.xml names it too. -->
     <route service="E2U+pstn:tel"
-           regex="^tel:(\+\d+;npdi(?:;rn=\+\d+)?)$"
+           regex="^tel:(\+\d+;npdi(?:;rn=\+\d+|;rn=[0-9A-F]+;rn-context=\+\d+)?)$"
            replace="sofia/external/sip:$1@192.0.2.20;user=phone"/>
   </routes>
 </configuration>
