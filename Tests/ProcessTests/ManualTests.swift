@@ -33,6 +33,8 @@ struct ManualTests {
         Page(file: "Tests/Manual/LOGINS.md", hasDemo: true),
         Page(file: "docs/guides/ERASURE.md", hasDemo: true, hasWildcards: true),
         Page(file: "docs/guides/MERGERS.md", hasDemo: true),
+        Page(file: "docs/guides/COUNTRIES.md"),
+        Page(file: "Tests/Manual/PLAN-FILES.md"),
         Page(file: "docs/start/CONSOLE.md"),
         Page(file: "docs/guides/SWITCHES.md", hasDemo: true),
         Page(file: "docs/operating/PERFORMANCE.md", hasWildcards: true),

@@ -54,6 +54,16 @@ final class RouteFileTests {
         }
     }
 
+    @Test("After a page from an earlier release, which skips other countries, the table is kept and fetched again")
+    func earlierRelease() throws {
+        _ = try write()
+        // An empty page with the cursor "7" that ends after its numbers, with its length and checksum.
+        let frame: [UInt8] = [13, 0, 0, 0, 24, 217, 233, 85, 1, 0, 1, 55, 0, 1, 0, 0, 0, 0, 0, 0, 0]
+        try (Data(contentsOf: url) + frame).write(to: url)
+        let table = try #require(try RouteFile(directory: directory).load())
+        #expect(table.cursor.isEmpty && table.numberCount == 3 && table.isComplete)
+    }
+
     @Test("The file is rewritten daily, and only its owner can read it")
     func rewriting() throws {
         _ = try write()

@@ -13,6 +13,8 @@ public protocol NumberingList: Sendable {
     static var columnNames: Set<String> { get }
     /// Whether each row is about a telephone number or a range.
     static var isAboutNumbers: Bool { get }
+    /// Whether a quotation mark in an unquoted field is ordinary text.
+    static var allowsBareQuotes: Bool { get }
     /// The columns to assume if there is no header row, or `nil` if a header is required.
     static var columnsWithoutHeading: [String]? { get }
     /// How many trailing columns of `columnsWithoutHeading` may be omitted.
@@ -62,6 +64,7 @@ public enum ListRow<Entry: Sendable>: Sendable {
 extension NumberingList {
     public static var columnsWithoutHeading: [String]? { nil }
     public static var isAboutNumbers: Bool { false }
+    public static var allowsBareQuotes: Bool { false }
     public static var optionalColumnCount: Int { 0 }
     public static func isRowWithoutHeading(_ fields: [String]) -> Bool { true }
     public var unusedColumns: [String] { places.unused }
@@ -107,7 +110,9 @@ extension NumberingList {
     // This method runs for every row of every list, so it is inlinable to let other modules specialize it.
     @inlinable
     public func read(_ record: CSVRecord) -> ListRow<Entry> {
-        if let problem = record.problem { return .malformed(problem.description) }
+        if let problem = record.problem, problem != .quoteInsideField || !Self.allowsBareQuotes {
+            return .malformed(problem.description)
+        }
         guard places.fits(record) else {
             return .malformed("has \(record.fields.count) fields instead of \(places.expectedCount(for: record))")
         }

@@ -21,7 +21,10 @@ extension Numbers {
             if let ocn { grounds.formUnion(records.grounds(against: ocn)) }
             let facts = self.facts(about: number, knowing: &facts)
             let isRefused = policy.refusal(of: number, facts: facts) != nil
-            if isRefused { grounds.formUnion(number.planKeys) }
+            // A node that lacks the plan lacks its blocks too.
+            if isRefused, !number.hasCountryCodeOne {
+                grounds.formUnion(number.planKeys.union(records.tables.blockKeys(of: number)))
+            }
             if isRefused, facts.areaCode?.status != .open { grounds.formUnion(number.areaCodeKeys) }
             let isAnothers = facts.blockHolder.map { $0 != ocn } ?? false
             if isAnothers || facts.isBlockChanging || policy.refusalByBlock(of: number, facts: facts) != nil {

@@ -106,7 +106,8 @@ extension OrderJob {
         var values: [String: String] = [:]
         for field in lines.all("field") where field.count == 2 { values[field[0]] = field[1] }
         // The values were checked for their country when the job was placed.
-        return values.isEmpty ? NumberChanges.none : try? NumberChanges(values, isAbroad: true)
+        return values.isEmpty
+            ? NumberChanges.none : (try? NumberChanges(values)) ?? (try? NumberChanges(values, isAbroad: true))
     }
 
     // MARK: - Selections

@@ -40,7 +40,13 @@ public final class PortOrders: Sendable {
             guard case .done(let order, _) = answer else { return answer.withoutValue() ?? .unreadable }
             earlier = order
         }
-        let prepared = await ports.prepared(draft.routing, to: gaining, isRetry: false, request.caller)
+        let prepared = await ports.prepared(
+            draft.routing,
+            like: listed?.first,
+            to: gaining,
+            isRetry: false,
+            request.caller
+        )
         guard case .done(let routing, _) = prepared else { return prepared.withoutValue() ?? .unreadable }
         func routed(_ numbers: [TelephoneNumber]) -> Answer<Plan> {
             var place = self.place(draft, numbers, to: gaining, from: gaining, request)

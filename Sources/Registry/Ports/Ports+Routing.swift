@@ -40,7 +40,13 @@ extension Ports {
     ) async -> Answer<Versioned<PortOrderRecord>> {
         await PortOrderRecord.latest(id, in: records).flatMap { entry in
             let isRetry = entry.record.requests.entry(for: request.id, of: Requester(request.caller)) != nil
-            return await prepared(changes, to: entry.record.gaining, isRetry: isRetry, request.caller)
+            return await prepared(
+                changes,
+                like: entry.record.numbers.first,
+                to: entry.record.gaining,
+                isRetry: isRetry,
+                request.caller
+            )
         }.flatMap { (changes: PortOrderRouting.Changes) in
             let set = SetPortRouting.OfOrder(context: records.context(request), changes: changes)
             let command = Command<PortOrderRecord>(key: RegisterKeys.key(portOrder: id)) { current, version in
@@ -61,13 +67,16 @@ extension Ports {
     ) async -> Answer<PortRouting.Changes> {
         guard let gaining, !changes.isEmpty else { return .done(changes, isReplay: false) }
         let isRetry = numbers.customers.isRetry(request, on: number)
-        return await prepared(.init(common: changes), to: gaining, isRetry: isRetry, request.caller).map(\.common)
+        return await prepared(.init(common: changes), like: number, to: gaining, isRetry: isRetry, request.caller).map(
+            \.common
+        )
     }
 
     /// Returns changes that are ready for a command. A retry gets its first response even if its customer is gone, so
-    /// its changes are passed on as they are.
+    /// its changes are passed on as they are. `number` is any of the ported numbers, if they are known.
     func prepared(
         _ changes: PortOrderRouting.Changes,
+        like number: TelephoneNumber?,
         to gaining: OCN,
         isRetry: Bool,
         _ caller: Caller
@@ -78,7 +87,9 @@ extension Ports {
         // The command refuses any other caller.
         guard caller.mayRoutePort(to: gaining) else { return .done(changes, isReplay: false) }
         do throws(FieldError) {
-            for lrn in changes.routingNumbers { try check(lrn, of: gaining) }
+            let policy = records.tables.policy.numbering
+            let plan = number.map(policy.plan) ?? policy.homePlan
+            for lrn in changes.routingNumbers { try check(lrn, of: gaining, in: plan) }
             return .done(try await numbers.customers.naming(changes, at: gaining, for: caller), isReplay: false)
         } catch {
             return .rejected(.field(error))
@@ -87,12 +98,18 @@ extension Ports {
 
     /// Refuses another carrier's LRN, such as the one in the losing carrier's export, which would keep the calls on the
     /// old switch. A carrier that uses a partner's switch has that LRN among its defaults.
-    private func check(_ lrn: TelephoneNumber, of gaining: OCN) throws(FieldError) {
+    private func check(_ lrn: TelephoneNumber, of gaining: OCN, in plan: NumberingPlan?) throws(FieldError) {
         let route = routes.route(of: lrn)
-        guard let holder = route.ocn ?? route.blockHolder, holder != gaining else { return }
+        let holder = route.ocn ?? route.blockHolder
+        // Ten digits without a country code were read as +1, but may be a national number.
+        let national = plan.flatMap {
+            $0.code == 1 || lrn.nanp == nil ? nil : TelephoneNumber(digits: "\($0.code)" + lrn.digits.dropFirst())
+        }
+        guard holder != gaining, holder != nil || national.flatMap({ plan?.kind(of: $0) }) != nil else { return }
         let own = records.tables.ocn(gaining)?.record.routing ?? .none
         guard own.standard != lrn, !own.areas.contains(where: { $0.routingNumber == lrn }) else { return }
-        let rule = "must be an LRN of the gaining carrier, but \(lrn) belongs to \(holder)"
+        let cause = holder.map { "belongs to \($0)" } ?? "is not; an LRN outside +1 needs its country code"
+        let rule = "must be an LRN of the gaining carrier, but \(lrn) \(cause)"
         throw FieldError(field: NumberField.routingNumber.name, value: lrn.description, rule: rule)
     }
 }

@@ -54,9 +54,7 @@ public final class Reports: Sendable {
     private func utilizationByAreaCode(_ query: ReportQuery) async -> Page<UtilizationRow, String> {
         let all =
             query.areaCode.map { [$0] }
-            ?? records.tables.areaCodes.map(\.record.areaCode).filter {
-                records.tables.policy.plan(code: $0.countryCode) != nil
-            }
+            ?? reportedAreas
         let rest = all.sorted { $0.written < $1.written }.filter { code in query.after.map { $0 < code.written } ?? true
         }
         var census = Census(records: records, blockHolders: blockHolders)
@@ -72,6 +70,17 @@ public final class Reports: Sendable {
             rows.append(row(code.written, query.ocn, count))
         }
         return page(rows, isLast: rest.count <= query.limit, census)
+    }
+
+    /// The recorded area codes of the countries with a plan. A country that has none is divided by first digit.
+    private var reportedAreas: [AreaCode] {
+        let recorded = Dictionary(grouping: records.tables.areaCodes.map(\.record.areaCode), by: \.countryCode)
+        return records.tables.policy.numbering.plans.flatMap { plan in
+            recorded[plan.code]
+                ?? (0...9).compactMap { AreaCode(countryCode: plan.code, digits: "\($0)") }.filter {
+                    !records.tables.foreignBlocks.occupying(startingWith: $0.prefix).isEmpty
+                }
+        }
     }
 
     /// Reports on each held block, counting all of its numbers regardless of their current carrier.

@@ -66,6 +66,15 @@ public struct AnswerBlockRequest: Sendable {
                 )
             )
         }
+        if case .grant(let block) = answer, block.numbers.lowerBound.callingCode != current.area.countryCode {
+            return .field(
+                FieldError(
+                    field: "block",
+                    value: block.written,
+                    rule: "must be under +\(current.area.countryCode), as requested"
+                )
+            )
+        }
         if case .refuse(let reason) = answer,
             let problem = FieldText.problem(in: reason, length: 1...1_000, allowsLines: true)
         {

@@ -20,7 +20,7 @@ package struct ListShape<Status: RawRepresentable<String> & CaseIterable & Senda
             for item in list[meaning.rawValue]?.items ?? [] {
                 let text = item.value == "" ? "" : try item.text()
                 guard !statuses.contains(where: { $0.text.listKey == text.listKey }) else {
-                    throw item.error("is given more than once")
+                    throw item.error("has a status that is already listed")
                 }
                 statuses.append((text, meaning))
             }
@@ -30,6 +30,13 @@ package struct ListShape<Status: RawRepresentable<String> & CaseIterable & Senda
         }
         status = statuses.isEmpty ? nil : try list.required("status").text()
         self.statuses = statuses
+    }
+
+    /// Checks that a file without a header row has the columns that the layout uses.
+    fileprivate func check(_ headings: [String], in list: PlanReader) throws(PlanError) {
+        guard let names = columns?.map(\.listKey), let missing = headings.first(where: { !names.contains($0.listKey) })
+        else { return }
+        throw try list.required("columns").error("must include \(missing)")
     }
 }
 
@@ -69,6 +76,7 @@ package struct BlockListLayout: Sendable {
         for (name, code) in territory == nil ? [] : try list.required("codes").members() {
             codes[name.listKey] = try code.countryCode()
         }
+        try shape.check(headings, in: list)
     }
 }
 
@@ -88,5 +96,6 @@ package struct AreaCodeListLayout: Sendable {
         shape = try ListShape(list, keys: ["areaCode", "place"])
         areaCode = try list.required("areaCode").text()
         place = try list["place"]?.text()
+        try shape.check(headings, in: list)
     }
 }

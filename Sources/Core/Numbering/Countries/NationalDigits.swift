@@ -19,7 +19,7 @@ struct NationalDigits {
 }
 
 extension [DigitPlace] {
-    /// Parses a numbering plan's pattern, such as `20 7946 0`, `X11` or `88[0-79]`.
+    /// Parses a numbering plan's pattern, such as `20 7946 0`, `XXX555` or `88[0-79]`.
     init?(pattern: some StringProtocol) {
         self = []
         var rest = [UInt8](pattern.utf8).filter { $0 != UInt8(ascii: " ") }[...]

@@ -52,10 +52,10 @@ extension NumberingPlan {
             rule(.form, "XXX[01]", "central office code {4-6} starts with {4}, but must start with 2 to 9"),
             rule(
                 .expansionCode,
-                "X9",
+                "X9X",
                 "area code {1-3} has 9 as its second digit; such codes are reserved for future expansion"
             ),
-            rule(.unassignableAreaCode, "X11", "area code {1-3} is a service code"),
+            rule(.unassignableAreaCode, "X 11", "area code {1-3} is a service code"),
             rule(
                 .unassignableAreaCode,
                 ["37", "96"],

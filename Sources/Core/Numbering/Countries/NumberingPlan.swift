@@ -64,7 +64,7 @@ public final class NumberingPlan: Sendable {
         }
         mainTimeZone = try plan.required("timeZone").one(Self.zoneRule) { isTimeZone($0) ? $0 : nil }
         otherTimeZones = try Self.timeZones(plan["otherTimeZones"], isTimeZone)
-        forms = try Self.forms(plan.required("numbers"), code: code)
+        forms = try Self.forms(plan.required("numbers"), code: code, trunkPrefix: trunkPrefix)
         withheld = try Withholding.table(of: plan)
         let blocks = try plan["blocks"]?.limited(to: ["sizes", "openPool"])
         blockSizes = try blocks?["sizes"]?.integers(in: 1...BlockPrefix.maximumSize) ?? []
@@ -123,7 +123,9 @@ public final class NumberingPlan: Sendable {
         return PrefixTable(longestFirst: entries)
     }
 
-    private static func forms(_ numbers: PlanReader, code: UInt16) throws(PlanError) -> PrefixTable<NumberForm> {
+    private static func forms(_ numbers: PlanReader, code: UInt16, trunkPrefix: String?) throws(PlanError)
+        -> PrefixTable<NumberForm>
+    {
         var entries: [(prefix: [DigitPlace], value: NumberForm)] = []
         for item in numbers.items {
             try item.limited(to: ["prefix", "digits", "kind"])
@@ -137,6 +139,9 @@ public final class NumberingPlan: Sendable {
             for (entry, place) in zip(try prefixes.prefixes(for: form), prefixes.items) {
                 guard !entries.contains(where: { $0.prefix == entry.prefix }) else {
                     throw place.error("is given more than once; list all of a prefix's lengths in one entry")
+                }
+                if trunkPrefix == "0", entry.prefix[0] == DigitPlace(0) {
+                    throw place.error("must not start with the trunk prefix")
                 }
                 entries.append(entry)
             }

@@ -36,11 +36,11 @@ extension NumberingPlan {
         // Spreadsheets drop the trunk prefix 0, and switches drop the plus sign.
         let bare = valid(digits)
         let whole = TelephoneNumber(digits: digits).flatMap {
-            $0.nanp != nil || $0.callingCode == code && kind(of: $0) != nil ? $0 : nil
+            $0.callingCode == code && kind(of: $0) != nil ? $0 : nil
         }
         if let bare {
             // Where almost any length is valid, the digits could also be a local number without its area code.
-            guard whole == nil || whole?.nanp != nil && trunkPrefix == nil,
+            guard whole == nil,
                 trunkPrefix == nil || lengths(like: bare).count <= 2
             else { throw .ambiguous(country: title) }
             return bare

@@ -27,6 +27,8 @@ struct FieldParser {
         case .notes: .notes(try notes())
         case .tags: .tags(try tags())
         case .reference: .reference(try plainText(upTo: 64))
+        case .routingNumber where isAbroad && TelephoneNumber.assumesNorthAmerica(routing: text):
+            throw FieldError(field: field.name, value: text, rule: TelephoneNumber.routingRuleAbroad)
         case .routingNumber:
             .routingNumber(try optional(TelephoneNumber.routingRule) { TelephoneNumber(routing: $0) })
         case .customer: .customer(try plainText(upTo: 64).map { CustomerName($0) })

@@ -30,6 +30,14 @@ public struct CarrierRouting: Hashable, Sendable {
         }
     }
 
+    /// Parses an area code, or a country code such as `+44`, which stands for each first digit of its numbers.
+    package static func areas(written text: String) -> [AreaCode]? {
+        guard text.hasPrefix("+"), let code = UInt16(text), code != 1,
+            TelephoneNumber(digits: "\(code)000")?.callingCode == code
+        else { return AreaCode(text).map { [$0] } }
+        return (0...9).compactMap { AreaCode(countryCode: code, digits: "\($0)") }
+    }
+
     /// Sets the LRN for an area code. `nil` removes the override.
     mutating func set(_ areaCode: AreaCode, _ routingNumber: TelephoneNumber?) {
         // Area codes usually arrive in order, so check the end of the list first.
@@ -42,6 +50,8 @@ public struct CarrierRouting: Hashable, Sendable {
 
     /// Returns the carrier's LRN for a number, or `nil` if the carrier has not set an LRN that applies.
     public func routingNumber(for number: TelephoneNumber) -> TelephoneNumber? {
+        // A routing prefix means nothing outside its own country, unlike a whole number.
+        let standard = standard.flatMap { $0.value < 1_000_000_000 && $0.callingCode != number.callingCode ? nil : $0 }
         guard !areas.isEmpty else {
             return standard
         }

@@ -23,6 +23,14 @@ extension TelephoneNumber {
         self = number
     }
 
+    /// Whether the text is an LRN only because digits without a country code are taken to be under +1.
+    package static func assumesNorthAmerica(routing text: String) -> Bool {
+        TelephoneNumber(routing: text) != nil && (try? NumberText(text))?.digits.utf8.count == 10 && !text.contains("+")
+    }
+
+    /// The requirement for an LRN where +1 can't be assumed.
+    package static let routingRuleAbroad = "must begin with + and its country code, or it would be read as a +1 number"
+
     /// The format requirement, for error messages.
     public static let routingRule =
         "must be an LRN (the telephone number that identifies a switch), such as +12125550000, or a country code and "

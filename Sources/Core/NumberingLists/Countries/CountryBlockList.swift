@@ -7,6 +7,9 @@ package struct CountryBlockList: NumberingList {
     package static let ownColumns = ["block", "ocn", "holder", "availability", "routingNumber"]
     package static let columnNames = Set(ownColumns.map(\.listKey))
 
+    /// Regulators leave the quotation marks in company names unescaped.
+    package static var allowsBareQuotes: Bool { true }
+
     package let places: ColumnPlaces
     private let plan: NumberingPlan
     private let otherPlans: [NumberingPlan]
@@ -73,6 +76,9 @@ package struct CountryBlockList: NumberingList {
             availability == .open || block.isHeld == (availability == .closed)
         else { throw problem("availability", record, "must be open, closed (with a holder) or withheld (without one)") }
         block.availability = availability
+        if TelephoneNumber.assumesNorthAmerica(routing: cell("routingNumber")) {
+            throw problem("routingNumber", record, TelephoneNumber.routingRuleAbroad)
+        }
         block.routingNumber = try places.routingNumber(columns["routingNumber"], record)
         return block
     }

@@ -69,6 +69,7 @@ struct BlockRequestController: Controller {
         guard areaCode.countryCode != 1 || areaCode.nanp ?? 0 >= 200 else {
             throw .field("areaCode", "must be an area code, such as 212 or 44-20", value: body.areaCode.description)
         }
+        if await records.plan(code: areaCode.countryCode) != nil { _ = try registry.countries.policy.planned(areaCode) }
         var draft = BlockRequestDraft(areaCode: areaCode, purpose: body.purpose)
         draft.place = body.place == "" ? nil : body.place
         draft.isWholeCode = body.wholeCode

@@ -53,6 +53,7 @@ struct BlockController: Controller {
         switch (body.ocn, body.lrn) {
         case (let holder?, nil): return try await change(call, .correct(holder.value), of: block, mustExist: true)
         case (nil, let lrn?):
+            if !block.isNorthAmerican { try Problem.requireCountryCode(inLRN: body[text: \.lrn]) }
             return try Reply(await blocks.setRouting(of: block, to: lrn.value, try call.command()), to: call, model)
         case (.some, .some): throw .field("routingNumber", "cannot be changed in the same request as ocn")
         case (nil, nil):

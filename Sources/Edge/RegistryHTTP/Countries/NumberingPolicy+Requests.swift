@@ -17,6 +17,9 @@ extension NumberingPolicy {
 
     /// Checks that an area code in a request is in a country that has blocks.
     package func planned(_ areaCode: AreaCode?, field: String = "areaCode") throws(Problem) -> AreaCode? {
+        if let areaCode, plan(code: areaCode.countryCode)?.trunkPrefix == "0", areaCode.digits.hasPrefix("0") {
+            throw .field(field, "must be written without the leading 0, as in 44-20", value: areaCode.description)
+        }
         guard let areaCode, areaCode.nanp == nil, areaCode.countryCode == 1 || plan(code: areaCode.countryCode) == nil
         else { return areaCode }
         throw .field(
@@ -32,5 +35,14 @@ extension Countries {
     package func plan(ofImport name: String?) async throws(Problem) -> NumberingPlan? {
         if let name, let entry = await named(name) { return entry.record.plan }
         return try policy.plan(named: name)
+    }
+}
+
+extension Problem {
+    /// Refuses an LRN that would silently be read as a +1 number.
+    package static func requireCountryCode(inLRN text: String?, field: String = "routingNumber") throws(Problem) {
+        if let text, TelephoneNumber.assumesNorthAmerica(routing: text) {
+            throw .field(field, TelephoneNumber.routingRuleAbroad, value: text)
+        }
     }
 }

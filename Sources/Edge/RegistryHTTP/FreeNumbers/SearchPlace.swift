@@ -42,7 +42,11 @@ package struct SearchPlace {
         var filters: [AvailableQuery.Place] = []
         if let areaCode {
             guard let code = areaCode.nanp, code >= 200 else {
-                throw .field(path + "areaCode", "must be a +1 area code from 200 to 999", value: areaCode.description)
+                throw .field(
+                    path + "areaCode",
+                    "must be a +1 area code from 200 to 999, or have a country code, as in 44-20",
+                    value: areaCode.description
+                )
             }
             filters.append(.areaCode(code))
         }

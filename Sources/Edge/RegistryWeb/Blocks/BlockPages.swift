@@ -148,6 +148,7 @@ struct BlockPages: Sendable {
         let prefix = try Self.prefix(try request.parameter("block"))
         do {
             let start = ContinuousClock.now
+            request.country.follow(prefix.numbers.lowerBound.callingCode)
             let number = try RoutingForm.routingNumber(request)
             let entry = try await blocks.setRouting(of: prefix, to: number, request.command()).value(request.site)
             return request.redirect(

@@ -34,6 +34,9 @@ enum RoutingForm {
     /// The LRN entered in the form, or `nil` if the field is empty.
     static func routingNumber(_ request: PageRequest) throws -> TelephoneNumber? {
         guard let text = request.form["routingNumber"] else { return nil }
+        if request.country.plan.code != 1, TelephoneNumber.assumesNorthAmerica(routing: text) {
+            throw Explanation.field("routingNumber", TelephoneNumber.routingRuleAbroad)
+        }
         guard let number = TelephoneNumber(routing: text) else {
             throw Explanation.field("routingNumber", TelephoneNumber.routingRule)
         }
