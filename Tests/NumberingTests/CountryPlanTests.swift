@@ -132,6 +132,11 @@ struct CountryPlanTests {
         #expect(throws: FieldError.self) {
             try NumberChanges([NumberField.routingNumber.name: "5523456789"], isAbroad: true)
         }
+        let eleven = Self.policy(
+            try Self.plan(["trunkPrefix": "8", "numbers": ["prefix": "X", "digits": ["10", "11"]]])
+        )
+        #expect(try eleven.number("+4482012345678")?.description == "+4482012345678")
+        #expect(throws: PhoneNumberError.ambiguous(country: "GB (+44)")) { try eleven.number("15125550123") }
         var lagging = NumberingPolicy()
         lagging.homeCountry = "MX"
         #expect(throws: PhoneNumberError.unavailable) { try lagging.number("55 1234 5678") }

@@ -129,8 +129,8 @@ struct RouteTableTests {
         var sample = Sample.full
         sample.profiles[2] = RouteProfile(nil)
         let bytes = sample.bytes
-        // Without its last two lists, which are empty here, it is a whole page of release 0.3.0.
-        #expect(bytes.indices.filter { (try? Self.decoded(Array(bytes[..<$0]))) != nil } == [bytes.count - 2])
+        // Without its last three parts, of one byte each here, it is a whole page of release 0.3.0.
+        #expect(bytes.indices.filter { (try? Self.decoded(Array(bytes[..<$0]))) != nil } == [bytes.count - 3])
         for _ in 0..<5_000 {
             guard let page = try? Self.decoded(bytes.mutated(using: &random)) else { continue }
             Sample.table(page).writePages { _ = $0.bytes }

@@ -33,7 +33,7 @@ extension Blocks {
             }
             switch await checked.flatMap({ await holders.holder(of: row, adding: addsOCNs) }) {
             case .done(let holder, _):
-                taken.note(row.prefix, row.prefix, version: 1, occupies: true)
+                taken.note(row.prefix, row.prefix, version: 1, occupies: row.isHeld || row.availability == .withheld)
                 planned.append((line, command(for: row, holder: holder, context)))
             case .rejected(let refusal): report.problems.append(.init(line: line, reason: .rejected(refusal)))
             // No block has been written yet, so the client can send the whole list again.
@@ -54,8 +54,10 @@ extension Blocks {
     > {
         var put = blockPut(row.prefix, holder: nil, context: context)
         put.overlapped = put.overlapped ?? taken.values(in: row.prefix.numbers).first
+        let current = show(row.prefix)?.record
         let refusal =
-            put.refusalOfExtent(after: show(row.prefix)?.record) ?? (row.isHeld ? put.refusalToAnyHolder : nil)
+            put.refusalOfExtent(after: current) ?? (row.isHeld && current?.holder == nil ? put.refusalToAnyHolder : nil)
+            ?? records.tables.policy.problem(ofLRN: row.routingNumber).map(Refusal.field)
         return refusal.map { .rejected($0) } ?? .done((), isReplay: false)
     }
 

@@ -135,13 +135,14 @@ extension Blocks {
         // Skip the two-phase deactivation, because an import of a million blocks cannot wait for every node to confirm
         // each block.
         common.isFenced = false
-        return { [common] row, current, version in
+        return { [common, policy = records.tables.policy] row, current, version in
             if let current, current.holder == row.ocn,
                 (row.routingNumber ?? current.routingNumber) == current.routingNumber,
                 (row.rateCenter ?? current.rateCenter) == current.rateCenter
             {
                 return .repeated(current)
             }
+            if let error = policy.problem(ofLRN: row.routingNumber) { return .refuse(.field(error)) }
             var put = common
             put.prefix = row.prefix
             put.routingNumber = row.routingNumber

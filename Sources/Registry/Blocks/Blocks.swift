@@ -124,7 +124,9 @@ public final class Blocks: Sendable {
         _ request: RegistryRequest
     ) async -> Answer<Versioned<BlockRecord>> {
         let set = SetBlockRouting(context: records.context(request), routingNumber: routingNumber)
-        return await records.run(RegisterKeys.key(prefix), set.decide)
+        return await records.run(
+            records.checking(Command(key: RegisterKeys.key(prefix), decide: set.decide), lrns: [routingNumber])
+        )
     }
 
     func blockPut(_ prefix: BlockPrefix, holder: OCN?, context: CommandContext) -> PutBlock {
@@ -150,7 +152,11 @@ public final class Blocks: Sendable {
     ) async -> (numbers: [TelephoneNumber], isTruncated: Bool) {
         let now = records.now
         var numbers: [TelephoneNumber] = []
-        for await page in records.registers.pages(prefix: RegisterKeys.numberPrefix(prefix.numbers.commonDigits)) {
+        for await page in records.registers.pages(
+            prefix: RegisterKeys.numberPrefix(prefix.numbers.commonDigits),
+            after: prefix.keyBeforeNumbers
+        ) {
+            guard !prefix.ends(before: page.first?.key) else { break }
             for entry in page {
                 guard let record = NumberRecord(content: entry.accepted.version.content),
                     prefix.contains(record.number), !record.isAvailable(at: now), record.ocn != holder || holder == nil
@@ -197,7 +203,7 @@ public final class Blocks: Sendable {
     }
 
     /// Returns the blocks outside +1 that start before a query's area code, and so have no key under it.
-    private func reaching(into query: BlockQuery) -> [BlockPrefix] {
+    func reaching(into query: BlockQuery) -> [BlockPrefix] {
         guard query.areaCode != nil else { return [] }
         let digits = query.digits
         return records.tables.foreignBlocks.occupying(startingWith: digits).map(\.block.prefix).filter {

@@ -46,10 +46,13 @@ final class ForeignBlocks: Sendable {
         }
     }
 
-    /// Returns the recorded free blocks whose numbers start with `digits`, in ascending order.
+    /// Returns the recorded free blocks that have numbers that start with `digits`, in ascending order.
     func free(startingWith digits: String) -> [BlockPrefix] {
         map.withLock { $0.entries.values.compactMap { $0.value.isFree ? $0.value.prefix : nil } }
-            .filter { $0.numbers.commonDigits.hasPrefix(digits) }.sorted()
+            .filter {
+                ClosedRange(startingWith: digits, length: $0.numbers.lowerBound.digitCount)?.overlaps($0.numbers)
+                    == true
+            }.sorted()
     }
 }
 

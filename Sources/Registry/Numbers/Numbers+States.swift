@@ -37,5 +37,8 @@ extension Numbers {
 
 extension BlockPrefix {
     /// The key after which a scan reaches the block's first number.
-    fileprivate var keyBeforeNumbers: RegisterKey? { numbers.lowerBound.advanced(by: -1).map { RegisterKeys.key($0) } }
+    var keyBeforeNumbers: RegisterKey? { numbers.lowerBound.advanced(by: -1).map { RegisterKeys.key($0) } }
+
+    /// Whether a scan that has reached this key is past the block.
+    func ends(before key: RegisterKey?) -> Bool { key.map { RegisterKeys.key(numbers.upperBound) < $0 } ?? true }
 }

@@ -240,12 +240,17 @@ public final class Numbers: Sendable {
     /// Returns `nil` if the record must be consulted, for example if this node knows that an earlier attempt of the
     /// request succeeded before there was a reason to refuse it.
     func earlyRefusal(_ allocate: AllocateNumber) -> Refusal? {
-        guard let refusal = allocate.refusalWithoutRecord ?? refusal(of: allocate.changes) else { return nil }
+        // Only outside +1 do the rules differ for a reserved number. The command checks the latest record again.
+        let isNew =
+            allocate.number.nanp != nil
+            || records.local(RegisterKeys.key(allocate.number), as: NumberRecord.self)?.record.state != .reserved
+        guard let refusal = allocate.refusal(isNew: isNew) ?? refusal(of: allocate.changes) else { return nil }
         return earlyRefusal(refusal, of: Self.command(allocate))
     }
 
     /// Validates values that refer to other records. An alternative provider must be in the OCN table.
     func refusal(of changes: NumberChanges) -> Refusal? {
+        if let error = records.tables.policy.problem(ofLRN: changes.routingNumber) { return .field(error) }
         guard let ocn = changes.alternativeProvider, records.tables.ocn(ocn) == nil else { return nil }
         return .ocnUnknown(ocn)
     }

@@ -22,7 +22,9 @@ public struct SearchText: Hashable, Sendable {
         guard text.utf8.count <= 400, text.count <= 100 else { return nil }
         self.text = text
         let isNumber = text.utf8.allSatisfy { (0x30...0x39).contains($0) || "+-(). ".utf8.contains($0) }
-        digits = isNumber ? text.utf8.filter { (0x30...0x39).contains($0) } : []
+        let typed: [UInt8] = isNumber ? text.utf8.filter { (0x30...0x39).contains($0) } : []
+        // The 0 before a whole national number, as in 020 7946 0124, is not part of the stored number.
+        digits = typed.count >= 10 && typed[0] == 0x30 ? Array(typed.dropFirst()) : typed
         run = digits.isEmpty ? nil : DigitRun(digits.map { $0 - 0x30 })
         words = isNumber ? [] : SearchWords.words(in: text)
         guard !digits.isEmpty || !words.isEmpty else { return nil }

@@ -23,8 +23,9 @@ public final class OCNs: Sendable {
         mustExist: Bool = false,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<OCNRecord>> {
+        let command = Self.command(ocn, draft, mustExist: mustExist, context: records.context(request))
         let answer = await records.run(
-            Self.command(ocn, draft, mustExist: mustExist, context: records.context(request))
+            records.checking(command, lrns: [draft.routingNumber ?? nil] + draft.areaRouting.values)
         )
         return await deactivations.closed(answer, RegisterKeys.key(ocn))
     }

@@ -99,6 +99,7 @@ extension Ports {
     /// Refuses another carrier's LRN, such as the one in the losing carrier's export, which would keep the calls on the
     /// old switch. A carrier that uses a partner's switch has that LRN among its defaults.
     private func check(_ lrn: TelephoneNumber, of gaining: OCN, in plan: NumberingPlan?) throws(FieldError) {
+        if let error = records.tables.policy.problem(ofLRN: lrn) { throw error }
         let route = routes.route(of: lrn)
         let holder = route.ocn ?? route.blockHolder
         // Ten digits without a country code were read as +1, but may be a national number.

@@ -145,9 +145,10 @@ extension ReferenceData {
     /// Returns the keys of the blocks that a number may be in. Outside +1, the key of a block that this node has not
     /// heard of can be guessed only if the block is a prefix. Until gossip brings any other, the node refuses its numbers.
     func blockKeys(of number: TelephoneNumber) -> Set<RegisterKey> {
-        let guesses = (2...7).filter { $0 < number.digitCount }.map(number.range).compactMap {
+        let known = blocks(enclosing: number)
+        let guesses = (2...7).filter { known.isEmpty && $0 < number.digitCount }.map(number.range).compactMap {
             BlockPrefix(from: $0.lowerBound, through: $0.upperBound)
         }
-        return Set((blocks(enclosing: number) + guesses).map { RegisterKeys.key($0) })
+        return Set((known + guesses).map { RegisterKeys.key($0) })
     }
 }

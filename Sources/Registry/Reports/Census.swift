@@ -47,9 +47,18 @@ struct Census {
     // MARK: - Numbers
 
     /// Counts the numbers that start with these digits, and that the count `includes`.
-    mutating func numbers(digits: String, includes: (TelephoneNumber) -> Bool = { _ in true }) async -> Count {
+    mutating func numbers(
+        digits: String,
+        in block: BlockPrefix? = nil,
+        includes: (TelephoneNumber) -> Bool = { _ in true }
+    ) async -> Count {
         var count = Count()
-        for await page in records.registers.pages(prefix: RegisterKeys.numberPrefix(digits), size: Self.pageSize) {
+        for await page in records.registers.pages(
+            prefix: RegisterKeys.numberPrefix(digits),
+            after: block?.keyBeforeNumbers,
+            size: Self.pageSize
+        ) {
+            if block?.ends(before: page.first?.key) == true { break }
             for entry in page {
                 guard let record = NumberRecord(content: entry.accepted.version.content) else { continue }
                 if includes(record.number) {

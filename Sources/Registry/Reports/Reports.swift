@@ -72,14 +72,16 @@ public final class Reports: Sendable {
         return page(rows, isLast: rest.count <= query.limit, census)
     }
 
-    /// The recorded area codes of the countries with a plan. A country that has none is divided by first digit.
+    /// The recorded area codes of the countries with a plan. Held blocks outside them are reported by first digit.
     private var reportedAreas: [AreaCode] {
         let recorded = Dictionary(grouping: records.tables.areaCodes.map(\.record.areaCode), by: \.countryCode)
         return records.tables.policy.numbering.plans.flatMap { plan in
-            recorded[plan.code]
-                ?? (0...9).compactMap { AreaCode(countryCode: plan.code, digits: "\($0)") }.filter {
-                    !records.tables.foreignBlocks.occupying(startingWith: $0.prefix).isEmpty
+            let others = (0...9).compactMap { AreaCode(countryCode: plan.code, digits: "\($0)") }.filter { area in
+                records.tables.foreignBlocks.occupying(startingWith: area.prefix).contains {
+                    $0.block.holder != nil && records.tables.areaCode(of: $0.numbers.lowerBound) == nil
                 }
+            }
+            return (recorded[plan.code] ?? []) + others
         }
     }
 
@@ -101,7 +103,7 @@ public final class Reports: Sendable {
             // A thousands-block with its own record does not count as part of its CO code.
             let others =
                 prefix.parts.isEmpty ? [] : prefix.parts.filter(await census.area(prefix.areaCode).hasOwnRecord)
-            var count = await census.numbers(digits: prefix.numbers.commonDigits) { number in
+            var count = await census.numbers(digits: prefix.numbers.commonDigits, in: prefix) { number in
                 prefix.contains(number) && !others.contains { $0.contains(number) }
             }
             count.utilization.close(capacity: prefix.size - others.count * 1_000)

@@ -25,6 +25,7 @@ extension Routes {
         page.cursor = reader.cursor.description
         page.asOf = records.now
         page.routesByBlock = routesByBlock
+        page.isHomeAbroad = records.tables.policy.numbering.homePlan?.code != 1
         page.isCurrent = records.readiness.isCurrent
         return .done(page, isReplay: false)
     }

@@ -50,8 +50,9 @@ public struct AllocateNumber: Sendable {
         if let answer = replay(digest: digest, in: current) {
             return answer
         }
-        if let refusal = refusalWithoutRecord ?? refusal(by: current) ?? claim.refusalByBlock(
-            isNew: current?.isAvailable(at: context.now) ?? true
+        let isNew = current?.isAvailable(at: context.now) ?? true
+        if let refusal = refusal(isNew: isNew) ?? refusal(by: current) ?? claim.refusalByBlock(
+            isNew: isNew
         )
             ?? context.mismatch(with: version, of: current?.provenance)
         {
@@ -115,7 +116,10 @@ public struct AllocateNumber: Sendable {
 
     /// The refusal that can be determined without the number's record, if any. Check this property first to avoid an
     /// unnecessary consensus round.
-    public var refusalWithoutRecord: Refusal? {
+    public var refusalWithoutRecord: Refusal? { refusal(isNew: true) }
+
+    /// A number that is reserved is not `isNew`.
+    package func refusal(isNew: Bool) -> Refusal? {
         let resource = AuthorizationTable.Resource(ocn: ocn, number: number)
         if let denial = context.denial(of: .allocateNumber, resource: resource) {
             return denial
@@ -123,7 +127,8 @@ public struct AllocateNumber: Sendable {
         if let field = changes.firstFieldClosed(to: context.caller.role) {
             return .field(FieldError(field: field.name, value: "", rule: "cannot be set by the number's subscriber"))
         }
-        return claim.refusal ?? changes.refusalOfCustomer(of: ocn) ?? changes.refusalForSwitches(replacing: nil)
+        return claim.refusal(isNew: isNew) ?? changes.refusalOfCustomer(of: ocn)
+            ?? changes.refusalForSwitches(replacing: nil)
     }
 
     private var claim: NumberClaim {

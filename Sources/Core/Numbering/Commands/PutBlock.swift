@@ -86,7 +86,7 @@ public struct PutBlock: Sendable {
         if mustExist, current == nil {
             return .refuse(.notFound)
         }
-        if let refusal = refusal ?? refusalOfExtent(after: current) ?? refusal(by: current)
+        if let refusal = refusalOfHolder(after: current) ?? refusalOfExtent(after: current) ?? refusal(by: current)
             ?? context.mismatch(with: version)
         {
             return .refuse(refusal)
@@ -116,11 +116,12 @@ public struct PutBlock: Sendable {
         return .write(record)
     }
 
-    private var refusal: Refusal? {
+    private func refusalOfHolder(after current: BlockRecord?) -> Refusal? {
         guard let holder else {
             return nil
         }
-        return holderRecord.refusalAsHolder(holder) ?? refusalToAnyHolder
+        return holderRecord.refusalAsHolder(holder)
+            ?? (prefix.isNorthAmerican || current?.holder == nil ? refusalToAnyHolder : nil)
     }
 
     /// The refusal if the numbering plan lets no carrier hold the block.

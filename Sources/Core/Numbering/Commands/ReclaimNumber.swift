@@ -21,7 +21,7 @@ public struct ReclaimNumber: Sendable {
             guard let ocn = claim.ocn, current.ocn == ocn else {
                 throw .aging(until: current.stateUntil ?? .latest)
             }
-            if let refusal = claim.refusal {
+            if let refusal = claim.refusal(isNew: false) {
                 throw refusal
             }
             var record = current

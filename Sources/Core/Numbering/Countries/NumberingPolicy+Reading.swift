@@ -17,7 +17,7 @@ extension NumberingPolicy {
         }
         // As in +44 (0)20 7946 0124.
         let rest = String(digits.dropFirst(start.countryCode.count))
-        return plan.valid(plan.withoutTrunkPrefix(rest)) ?? plan.valid(rest)
+        return plan.valid(rest) ?? plan.valid(plan.withoutTrunkPrefix(rest))
     }
 }
 
@@ -40,8 +40,9 @@ extension NumberingPlan {
         }
         if let bare {
             // Where almost any length is valid, the digits could also be a local number without its area code.
-            guard whole == nil,
-                trunkPrefix == nil || lengths(like: bare).count <= 2
+            // Eleven digits that start with 1 could be a +1 number.
+            let isDoubtful = lengths(like: bare).count > 2 || TelephoneNumber(digits: digits)?.nanp != nil
+            guard whole == nil, trunkPrefix == nil || !isDoubtful
             else { throw .ambiguous(country: title) }
             return bare
         }

@@ -70,6 +70,12 @@ public struct NumberChanges: Hashable, Sendable {
         return nil
     }
 
+    /// The new LRN, or `nil` if the changes do not set one.
+    package var routingNumber: TelephoneNumber? {
+        for case .routingNumber(let lrn) in newValues { return lrn }
+        return nil
+    }
+
     /// The new `business_class`, or `nil` if the changes do not set it.
     var businessClass: BusinessClass? {
         for case .businessClass(let businessClass) in newValues {

@@ -26,9 +26,15 @@ public struct NumberClaim: Sendable {
     }
 
     /// The refusal if the carrier cannot receive numbers or this number cannot be allocated at all.
-    var refusal: Refusal? {
+    var refusal: Refusal? { refusal(isNew: true) }
+
+    /// A plan outside +1 can be newer than a number that the carrier already has, so it judges only new numbers.
+    func refusal(isNew: Bool) -> Refusal? {
         if let ocn, let refusal = ocnRecord.refusalAsHolder(ocn) {
             return refusal
+        }
+        guard isNew || number.hasCountryCodeOne || policy.plan(of: number) == nil else {
+            return facts.areaCode?.status == .closed ? .areaCodeClosed : nil
         }
         return policy.refusal(of: number, facts: facts)
     }

@@ -23,6 +23,9 @@ extension TelephoneNumber {
         self = number
     }
 
+    /// Whether this LRN is too short to be anything but a routing prefix.
+    package var isShortLRN: Bool { value < 1_000_000 }
+
     /// Whether the text is an LRN only because digits without a country code are taken to be under +1.
     package static func assumesNorthAmerica(routing text: String) -> Bool {
         TelephoneNumber(routing: text) != nil && (try? NumberText(text))?.digits.utf8.count == 10 && !text.contains("+")

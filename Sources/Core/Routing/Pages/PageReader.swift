@@ -37,6 +37,7 @@ private struct PageReader {
         for _ in 0..<(try count()) {
             page.blocks.append(try block(present(BlockPrefix(from: present(number()), through: present(number())))))
         }
+        page.isHomeAbroad = try flag()
         return page
     }
 

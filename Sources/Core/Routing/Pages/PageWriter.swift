@@ -42,6 +42,7 @@ extension RoutePage {
 ///    index into this page's profiles. The pages of release 0.3.0 end here.
 /// 7. A list of countries: the country code, the version, and a list of the forms of its routing prefixes as text.
 /// 8. A list of blocks outside +1: the first and last number, and the version, holder and LRN.
+/// 9. A flag for whether the home country is outside +1.
 ///
 /// A destination starts with the number's OCN, and ends there if that is 0, for a number that is not in use. Otherwise
 /// it continues with the number's LRN, its original OCN, the LRN recorded with its last port, its line type (see
@@ -80,6 +81,7 @@ private struct PageWriter {
             for form in country.routingForms { put(form.description) }
         }
         put(page.blocks.filter { !$0.prefix.isNorthAmerican })
+        put(page.isHomeAbroad)
     }
 
     private mutating func put(_ blocks: [RoutePage.Block]) {

@@ -9,6 +9,7 @@ extension RouteTable {
         var blank = RoutePage()
         blank.cluster = cluster
         blank.routesByBlock = routesByBlock
+        blank.isHomeAbroad = isHomeAbroad
         blank.hasMore = true
         try writeBlocks(on: blank, write)
         try writeNumbers(on: blank, write)

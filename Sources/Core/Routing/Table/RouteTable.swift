@@ -41,6 +41,7 @@ public final class RouteTable {
     /// The last time at which the table was known to be up to date, or `nil` if it never was.
     public private(set) var currentAt: Timestamp?
     public private(set) var routesByBlock = true
+    public private(set) var isHomeAbroad = false
     /// The count of numbers that have a record, in use or not.
     public private(set) var numberCount = 0
 
@@ -123,6 +124,7 @@ public final class RouteTable {
         for id in ids { profiles.release(id) }
         cursor = page.cursor
         routesByBlock = page.routesByBlock
+        isHomeAbroad = page.isHomeAbroad
         guard !page.hasMore else { return }
         isComplete = true
         if page.isCurrent { currentAt = page.asOf }

@@ -38,10 +38,12 @@ struct CertificateFileController: Controller {
 
     private func show(_ call: APIRequest) throws(Problem) -> Reply<API.Unparsed> {
         let name = try call.parameter("certificate")
-        let number = try call.number()
+        // A published address has the country code but no plus sign, whatever the home country is.
+        let published = TelephoneNumber(digits: try call.parameter("number"))
+        let typed = published == nil ? try call.number() : try? call.number()
         guard callRoutes.isReady else { throw .notServing(callRoutes) }
-        guard name.hasSuffix(Self.ending),
-            let file = certificates.file(String(name.dropLast(Self.ending.count)), of: number)
+        let find = { certificates.file(String(name.dropLast(Self.ending.count)), of: $0) }
+        guard name.hasSuffix(Self.ending), let file = published.flatMap(find) ?? typed.flatMap(find)
         else { throw Problem(.noSuchResource, "The number does not have this certificate, or no longer has it.") }
         return Reply(raw: Self.response(file))
     }

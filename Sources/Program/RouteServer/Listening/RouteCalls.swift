@@ -55,7 +55,7 @@ struct RouteCalls: Sendable {
         let method = method == .HEAD ? .GET : method
         do throws(Response) {
             if method == .GET, let text = Self.numberText(in: target) {
-                let number = try Self.number(text)
+                let number = try self.number(text)
                 return try answer { table, now in table.entry(of: number, at: now).route.json }
             }
             switch (method, target.prefix { $0 != "?" }) {
@@ -86,7 +86,7 @@ struct RouteCalls: Sendable {
         var numbers: [TelephoneNumber] = []
         for item in items {
             guard let text = item.string else { throw .problem(.field, rule) }
-            numbers.append(try Self.number(text))
+            numbers.append(try self.number(text))
         }
         return try answer { table, now in
             NumberRoute.json(of: numbers.map { table.entry(of: $0, at: now).route }, asOf: now)
@@ -98,7 +98,7 @@ struct RouteCalls: Sendable {
             throw .problem(.field, "tn is required.")
         }
         // In a query, a plus sign is a space, unless it starts the number.
-        let number = try Self.number(String(text.prefix(1)) + text.dropFirst().map { $0 == "+" ? " " : $0 })
+        let number = try self.number(String(text.prefix(1)) + text.dropFirst().map { $0 == "+" ? " " : $0 })
         return try answer { table, now in
             let entry = table.entry(of: number, at: now)
             return entry.route.yetiJSON(type: entry.type, state: table.place(of: number), company: table.company)?.bytes
@@ -129,7 +129,11 @@ struct RouteCalls: Sendable {
     }
 
     /// Parses a number in any common format. A trailing extension is ignored, as on a node.
-    private static func number(_ text: String) throws(Response) -> TelephoneNumber {
+    private func number(_ text: String) throws(Response) -> TelephoneNumber {
+        // Without the home country's plan, the route server would answer for another number than a node does.
+        guard text.utf8.contains(UInt8(ascii: "+")) || table.read({ $0?.isHomeAbroad != true }) else {
+            throw .problem(.number, "Begin with + and the country code, because the home country is not under +1.")
+        }
         do throws(PhoneNumberError) {
             return try PhoneNumberParser.parse(text)
         } catch {
