@@ -59,3 +59,8 @@ final class FileSource: ByteSource {
         return bytes
     }
 }
+
+extension FileProblem {
+    /// Throws the reason that a table file can't be opened, if there is one.
+    package static func check(path: String) throws(FileProblem) { _ = try FileSource(path: path) }
+}

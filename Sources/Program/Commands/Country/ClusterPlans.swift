@@ -68,4 +68,14 @@ struct ImportCountryOptions: ParsableArguments {
         )
     )
     var country: String?
+
+    /// Adds the file's country to a mapping. A file that can't be opened is reported rather than a failed request.
+    func mapping(_ given: ColumnMapping, for path: String, _ client: RegistryClient) async throws -> ColumnMapping {
+        do {
+            return try await ClusterPlans(client).mapping(given, country: country)
+        } catch {
+            try FileProblem.check(path: path)
+            throw error
+        }
+    }
 }

@@ -51,7 +51,7 @@ struct NumberImportCommand: AsyncParsableCommand {
             try await ImportRun(
                 path: path,
                 options: options,
-                mapping: try await ClusterPlans(client).mapping(mapping.mapping(), country: origin.country),
+                mapping: try await origin.mapping(mapping.mapping(), for: path, client),
                 isDryRun: dryRun.isOn,
                 confirmation: confirmation
             )

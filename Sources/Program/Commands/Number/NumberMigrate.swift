@@ -70,7 +70,7 @@ struct NumberMigrate: AsyncParsableCommand {
             try await ImportRun(
                 path: path,
                 options: options,
-                mapping: try await ClusterPlans(client).mapping(mapping.mapping(), country: origin.country),
+                mapping: try await origin.mapping(mapping.mapping(), for: path, client),
                 isDryRun: dryRun.isOn
             )
             .run(format, nodes: client.configuration.nodes.count)
