@@ -254,10 +254,13 @@ def tests(demo, person):
         page = pages["systemAdministrator"].open("/experiment")
         page.all("button[name=cut][value='1']")[2].click()
         page.shows("Node n3 is disconnected")
-        page.open("/experiment").shows("disconnected")
-        page.press("Start race").shows("won because a majority of the nodes (n1 and n2)").shows("555-01")
-        assert page.all("#sequence .message.lost")
-        page.find("button[name=cut][value='0']").click()
+        try:
+            page.open("/experiment").shows("disconnected")
+            # Either node can complete the winner's request, and the verdict begins differently for each.
+            page.press("Start race").shows("a majority of the nodes (n1 and n2) accepted its request").shows("555-01")
+            assert page.all("#sequence .message.lost")
+        finally:
+            page.open("/experiment").find("button[name=cut][value='0']").click()
         page.shows("Node n3 is reconnected")
 
     @test("Sidebar: it fits the first screen, and a rare page is two clicks away without JavaScript")
