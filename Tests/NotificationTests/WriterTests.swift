@@ -31,6 +31,13 @@ struct WriterTests {
         }
     }
 
+    @Test("A notice has its country's word for a PIN", arguments: [("447700900123", "PAC"), ("12125550123", "PIN")])
+    func pinWord(digits: String, word: String) {
+        let writer = MessageWriter(pinWord: { $0.callingCode == 44 ? "PAC" : nil })
+        let event = NotificationEvent.pinChanged(number: Sample.number(digits), isSet: true)
+        #expect("\(writer.content(event, channel: .sms))".contains("a porting \(word) was set"))
+    }
+
     @Test("A port's deadline reads as it does in the console")
     func deadline() {
         let writer = MessageWriter(zone: { _ in CivilZone(name: "America/New_York", offset: -18_000) })

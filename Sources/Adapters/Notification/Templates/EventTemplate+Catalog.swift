@@ -53,7 +53,7 @@ extension EventTemplate {
     private static let notYourPassword = "If this was not you, contact your carrier or administrator immediately."
 
     private static let holdAfterContactChange =
-        "As a precaution, ports requested with a PIN in the next few days have a hold period before they take effect."
+        "As a precaution, ports requested with a {pin} in the next few days have a hold period before they take effect."
 
     private static let invitation = EventTemplate(
         subject: "You are invited to {service}",
@@ -101,7 +101,7 @@ extension EventTemplate {
         subject: "The password for {number} was reset",
         mail: [
             "The subscriber password for {number} was reset with a one-time code, and all its sessions were ended.",
-            "For the next few days, a PIN port of this number has a hold period during which it can be stopped.",
+            "For the next few days, a {pin} port of this number has a hold period during which it can be stopped.",
             "If you did not expect this, lock the number against porting at {service} and contact its carrier.",
         ],
         sms: "{service}: the password for {number} was reset. If you did not expect this, contact your carrier.",
@@ -131,34 +131,34 @@ extension EventTemplate {
     )
 
     private static let pinSet = EventTemplate(
-        subject: "A porting PIN was set for {number}",
+        subject: "A porting {pin} was set for {number}",
         mail: [
-            "A porting PIN was set for {number}. Anyone who has the PIN can port the number to another carrier.",
+            "A porting {pin} was set for {number}. Anyone who has the {pin} can port the number to another carrier.",
             notYou,
         ],
-        sms: "{service}: a porting PIN was set for {number}. " + notYou,
-        voice: ["This is {service}. A porting PIN was set for the number", "{number}", notYou]
+        sms: "{service}: a porting {pin} was set for {number}. " + notYou,
+        voice: ["This is {service}. A porting {pin} was set for the number", "{number}", notYou]
     )
 
     private static let pinCleared = EventTemplate(
-        subject: "The porting PIN for {number} was cleared",
+        subject: "The porting {pin} for {number} was cleared",
         mail: [
-            "The porting PIN for {number} was cleared and can no longer be used to port the number.",
+            "The porting {pin} for {number} was cleared and can no longer be used to port the number.",
             notYou,
         ],
-        sms: "{service}: the porting PIN for {number} was cleared. " + notYou,
-        voice: ["This is {service}. The porting PIN was cleared for the number", "{number}", notYou]
+        sms: "{service}: the porting {pin} for {number} was cleared. " + notYou,
+        voice: ["This is {service}. The porting {pin} was cleared for the number", "{number}", notYou]
     )
 
     private static let customerPINSet = EventTemplate(
-        subject: "A porting PIN was set for {count} of {customer}'s numbers",
+        subject: "A porting {pin} was set for {count} of {customer}'s numbers",
         mail: [
-            "A single porting PIN was set for {count} of {customer}'s numbers.",
-            "Anyone who has the PIN can port those numbers to another carrier.",
+            "A single porting {pin} was set for {count} of {customer}'s numbers.",
+            "Anyone who has the {pin} can port those numbers to another carrier.",
             notYou,
         ],
-        sms: "{service}: a porting PIN was set for {count} of {customer}'s numbers. " + notYou,
-        voice: ["This is {service}. A porting PIN was set for {count} of {customer}'s numbers.", notYou]
+        sms: "{service}: a porting {pin} was set for {count} of {customer}'s numbers. " + notYou,
+        voice: ["This is {service}. A porting {pin} was set for {count} of {customer}'s numbers.", notYou]
     )
 
     private static let blockRequested = EventTemplate(
@@ -224,7 +224,7 @@ extension EventTemplate {
         subject: "{number} was ported to {gaining}",
         mail: [
             "{number} was ported from {losing} to {gaining}.",
-            "Any porting PIN or certificate that the number had is no longer valid.",
+            "Any porting {pin} or certificate that the number had is no longer valid.",
             notYourPort,
         ],
         sms: "{service}: {number} was ported from {losing} to {gaining}. " + notYou,
@@ -242,7 +242,7 @@ extension EventTemplate {
         subject: "Port of {number} to {gaining} was canceled",
         mail: [
             "The port of {number} to {gaining} was canceled. The number stays with its current carrier.",
-            "If the port used a PIN, that PIN is no longer valid.",
+            "If the port used a {pin}, that {pin} is no longer valid.",
             "If this is your number and you did not expect this, contact your carrier immediately.",
         ],
         sms: "{service}: the port of {number} to {gaining} was canceled.",
@@ -250,13 +250,13 @@ extension EventTemplate {
     )
 
     private static let wrongPINs = EventTemplate(
-        subject: "Incorrect porting PINs were entered for {number}",
+        subject: "Incorrect porting {pin}s were entered for {number}",
         mail: [
-            "Too many attempts were made to port {number} with an incorrect PIN. PIN ports are blocked until {until}.",
+            "Too many attempts were made to port {number} with an incorrect {pin}. {pin} ports are blocked until {until}.",
             "No action is needed. To block all ports, set a port lock on the number's page at {service}.",
         ],
-        sms: "{service}: too many incorrect porting PINs for {number}. PIN ports are blocked until {until}.",
-        voice: ["This is {service}. Too many incorrect porting PINs were entered for the number", "{number}"]
+        sms: "{service}: too many incorrect porting {pin}s for {number}. {pin} ports are blocked until {until}.",
+        voice: ["This is {service}. Too many incorrect porting {pin}s were entered for the number", "{number}"]
     )
 
     private static let portLocked = EventTemplate(

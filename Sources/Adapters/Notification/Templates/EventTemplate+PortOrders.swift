@@ -42,7 +42,7 @@ extension EventTemplate {
         subject: "Port of {number}{others} to {gaining} is complete",
         mail: [
             "The port of {number}{others} from {losing} to {gaining} is complete.",
-            "Any porting PIN or certificate that a ported number had is no longer valid.",
+            "Any porting {pin} or certificate that a ported number had is no longer valid.",
             notYourPort,
             orderLine,
         ],

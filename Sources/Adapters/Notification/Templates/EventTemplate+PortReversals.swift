@@ -31,7 +31,7 @@ extension EventTemplate {
         subject: "Port of {number}{others} was reversed",
         mail: [
             "The port of {number}{others} to {gaining} was reversed, and service is back with {losing}. {reason}",
-            "Earlier porting PINs, subscriber passwords and certificates are no longer valid. {losing} can issue new ones.",
+            "Earlier porting {pin}s, subscriber passwords and certificates are no longer valid. {losing} can issue new ones.",
         ],
         sms: "{service}: the port of {number}{others} to {gaining} was reversed. Service is back with {losing}.",
         voice: [

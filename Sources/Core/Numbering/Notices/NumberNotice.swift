@@ -131,7 +131,7 @@ extension PortCause {
         switch self {
         case .numberNotServed: "The losing carrier does not serve the number."
         case .accountNumberMismatch: "The account number does not match."
-        case .postalCodeMismatch: "The ZIP code does not match."
+        case .postalCodeMismatch: "The ZIP or postal code does not match."
         case .passcodeMismatch: "The account passcode does not match."
         case .notAuthorised: "The subscriber did not authorize the port."
         case .requestNotReceived: "The losing carrier did not receive the port request."

@@ -22,6 +22,10 @@ final class MarkStore: MessageStore {
         registry.withLock { $0 }?.ports.calendar(of: number).zone ?? .utc
     }
 
+    func pinWord(of number: TelephoneNumber) -> String? {
+        registry.withLock { $0 }?.countries.policy.plan(of: number)?.pinWord
+    }
+
     func keep(_ writes: [MessageQueue.Write]) async throws {
         for case .put(let entry) in writes where !entry.message.isSecret && !entry.isUntouched {
             guard let registry = registry.withLock({ $0 }), await registry.messages.keep(MessageMark(entry)) else {

@@ -26,7 +26,11 @@ struct MessageDispatcher: Service, MessageDeliveries {
         let providers = try MessageProviders(configuration)
         guard providers.isAny || configuration.development?.outbox == true else { return nil }
         store = MarkStore()
-        writer = MessageWriter(service: configuration.messages?.service ?? "e164.space", zone: store.zone)
+        writer = MessageWriter(
+            service: configuration.messages?.service ?? "e164.space",
+            zone: store.zone,
+            pinWord: store.pinWord
+        )
         let kept =
             providers.isAny ? nil : OutboxProvider(writer: writer, clock: { WallClock.now }, isLandline: isLandline)
         sender = MessageSender(
