@@ -115,9 +115,69 @@ struct CountryListTests {
             "020 7946 0124\n020 7946 0125\n", "02079460124\n02079460125\n", "020 7946 0124, 020 7946 0125",
             "02079460124, 02079460125",
             "Name,Number\nShop,02079460124\nDesk,02079460125\n", "020 7946 0124 to 020 7946 0125",
+            "Site,Line 1,Floor\nShop,02079460124,1\nDesk,020-7946-0125,2\n",
         ]
     )
     func nationalNumbers(text: String) throws {
         #expect(try NumberTexts.read(text, limit: 10).map { $0.filter(\.isNumber) } == ["02079460124", "02079460125"])
+    }
+
+    @Test(
+        "Several columns of national numbers are not read as one list",
+        arguments: [
+            "Site,Ours,Theirs\nShop,02079460124,02079460999\n",
+            "01.99.00.12.00,01.99.00.12.09\n01.99.00.13.00,01.99.00.13.09",
+        ]
+    )
+    func nationalColumns(text: String) {
+        #expect(
+            #expect(throws: NumberTexts.Problem.self) { try NumberTexts.read(text, limit: 10) }?.isAboutColumns == true
+        )
+    }
+
+    @Test("Next to numbers under +1, an account number with a leading zero is no telephone number")
+    func accountNumbers() throws {
+        #expect(try NumberTexts.read("Site,Ours,Ref\nShop,2385550100,0123456789\n", limit: 10) == ["2385550100"])
+    }
+
+    /// Each row's number, or the column at fault, in an inventory from France or else from +1.
+    private func inventory(_ text: String, isFrench: Bool = true) throws -> [String] {
+        var mapping = ColumnMapping()
+        if isFrench { mapping.plan = try Self.plan("33", digits: "9") }
+        let table = try ListTable<InventoryList>(Array(text.utf8), mapping: mapping)
+        return table.records.map { record in
+            switch table.list.read(record) {
+            case .entry(let entry): entry.number
+            case .wrong(let error): error.field
+            default: "-"
+            }
+        }
+    }
+
+    @Test(
+        "Columns that say +1 override the file's country",
+        arguments: ["NPA,NXX,Line\n238,555,0100", "cc,ac,sn\n1,,12385550100", "cc,ac,sn\n1,238,5550100"]
+    )
+    func northAmericanColumns(text: String) throws {
+        #expect(try inventory(text) == ["+12385550100"])
+    }
+
+    @Test("An NPAC file's LRNs are under +1, whatever the home country is")
+    func npacFile() throws {
+        let text = "version_id,number,ocn,created_at,lnp_type,download_reason,routingNumber\n"
+        #expect(try inventory(text + "1,2385550100,555A,2020-01-01,0,0,2385550000") == ["2385550100"])
+    }
+
+    @Test(
+        "A row's postal code follows its number, however that is written",
+        arguments: ["number,zip\n0044 20 7946 0124", "number,zip\ntel:+442079460124", "cc,ac,sn,zip\n44,20,79460124"]
+    )
+    func postalCodes(start: String) throws {
+        #expect(try inventory(start + ",SW1A 1AA", isFrench: false).first?.hasSuffix("0124") == true)
+    }
+
+    @Test("A column of national numbers is told from a column of extensions")
+    func nationalColumn() throws {
+        #expect(try inventory("Number,Direct Dial\n100,01 99 00 12 34") == ["01 99 00 12 34"])
     }
 }

@@ -137,6 +137,13 @@ struct CountryPlanTests {
         )
         #expect(try eleven.number("+4482012345678")?.description == "+4482012345678")
         #expect(throws: PhoneNumberError.ambiguous(country: "GB (+44)")) { try eleven.number("15125550123") }
+        let trunkless = try NumberingPlan([
+            "country": "GB", "code": "44", "timeZone": "UTC", "numbers": ["prefix": "X", "digits": ["9", "10", "11"]],
+        ])
+        #expect(try Self.policy(trunkless).number("2079460124")?.description == "+442079460124")
+        #expect(throws: PhoneNumberError.ambiguous(country: "GB (+44)")) {
+            try Self.policy(trunkless).number("15125550123")
+        }
         var lagging = NumberingPolicy()
         lagging.homeCountry = "MX"
         #expect(throws: PhoneNumberError.unavailable) { try lagging.number("55 1234 5678") }

@@ -45,7 +45,7 @@ struct ColumnGuess {
         if (try? List(header, mapping: mapping)) == nil, !names.contains(where: NumberColumns.numberNames.contains) {
             let places = open.filter { place in
                 !NumberHeading.isUnrelated(names[place]) && !List.columnNames.contains(names[place])
-                    && isMostly(place, Self.isTelephoneNumber)
+                    && isMostly(place, isTelephoneNumber)
             }
             if places.count == 1, !hasNumberColumn { fields[places[0]] = NumberField.number.name }
         }
@@ -78,20 +78,20 @@ struct ColumnGuess {
         }
         guard places != usual || usual.count > 1 else { return nil }
         let found = places.filter { place in
-            rows.contains { place < $0.fields.count && Self.isTelephoneNumber($0.fields[place]) }
+            rows.contains { place < $0.fields.count && isTelephoneNumber($0.fields[place]) }
         }
         guard found.count == 1, found != usual, !NumberColumns.firstNames.contains(names[found[0]]) else { return nil }
         // `Primary Phone` may be a contact's number, next to the numbers under a heading that we don't know.
         let hasRival = open.contains { place in
             place != found[0] && !NumberHeading.isUnrelated(names[place]) && names[place] != NumberHeading.destination
-                && isMostly(place, Self.isTelephoneNumber)
+                && isMostly(place, isTelephoneNumber)
         }
         return hasRival ? nil : found[0]
     }
 
     private func suits(_ field: NumberField, _ place: Int) -> Bool {
         let name = names[place]
-        let isValid = { (cell: String) in (try? NumberChanges([field.name: cell])) != nil }
+        let isValid = { (cell: String) in (try? NumberChanges([field.name: cell], isAbroad: given.plan != nil)) != nil }
         switch field {
         case .state:
             return SuspectColumn(place, ColumnPlaces(header)) != nil && isMostly(place) { InventoryState($0) != nil }
@@ -120,7 +120,8 @@ struct ColumnGuess {
     }
 
     /// Whether a cell has a whole number, as opposed to an extension or an ID of eight digits or more.
-    private static func isTelephoneNumber(_ cell: String) -> Bool {
+    private func isTelephoneNumber(_ cell: String) -> Bool {
+        if given.plan != nil, NumberTexts.hasTrunkPrefix(cell) { return true }
         guard NumberTexts.isNumber(cell), case .plain(let text) = DialPlanText(cell),
             let number = try? NumberText((try? NumberRange(text))?.first ?? text)
         else { return false }

@@ -41,8 +41,8 @@ extension NumberingPlan {
         if let bare {
             // Where almost any length is valid, the digits could also be a local number without its area code.
             // Eleven digits that start with 1 could be a +1 number.
-            let isDoubtful = lengths(like: bare).count > 2 || TelephoneNumber(digits: digits)?.nanp != nil
-            guard whole == nil, trunkPrefix == nil || !isDoubtful
+            let mayBeLocal = trunkPrefix != nil && lengths(like: bare).count > 2
+            guard whole == nil, !mayBeLocal, TelephoneNumber(digits: digits)?.nanp == nil
             else { throw .ambiguous(country: title) }
             return bare
         }

@@ -279,8 +279,15 @@ public struct InventoryList: MappableList {
         for (field, column) in fields {
             texts[field.name] = Self.said(try places.text(of: field, column, record)) ?? ""
         }
-        let number = places.text(numbers.first, record)
-        return try NumberChanges(texts, isAbroad: number.hasPrefix("+") ? !number.hasPrefix("+1") : isFromAbroad)
+        return try NumberChanges(texts, isAbroad: isAbroad(record))
+    }
+
+    private func isAbroad(_ record: CSVRecord) -> Bool {
+        guard !isNPAC, case .plain(let text) = numbers.written(in: record, places) else { return false }
+        guard let number = try? NumberText(text, isNorthAmerican: !isFromAbroad), number.hasCountryCode else {
+            return isFromAbroad
+        }
+        return !number.digits.hasPrefix("1")
     }
 }
 

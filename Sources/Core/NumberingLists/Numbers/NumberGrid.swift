@@ -35,7 +35,8 @@ public struct NumberGrid: Sendable {
             (separator, Self.records(start, separator).reduce(0) { $0 + ($1.problem == nil ? $1.fields.count : 0) })
         }
         let records = Self.records(bytes, sizes.max { $0.1 < $1.1 }?.0 ?? UInt8(ascii: ","))
-        let hasNumber = { (record: CSVRecord) in record.fields.contains(where: NumberTexts.isNumber) }
+        let isNumber = NumberTexts.numberTest(for: records.lazy.flatMap(\.fields))
+        let hasNumber = { (record: CSVRecord) in record.fields.contains(where: isNumber) }
         let wordCount = { (record: CSVRecord) in record.fields.count(where: Self.isWords) }
         let header = records.prefix(20).prefix { !hasNumber($0) }.filter { wordCount($0) > 1 }
             .max { wordCount($0) < wordCount($1) }
@@ -45,7 +46,7 @@ public struct NumberGrid: Sendable {
         var (counts, examples): ([Int: Int], [Int: String]) = ([:], [:])
         var (widths, hasWords, numberRows, mostInRow): (Set<Int>, Bool, Int, Int) = ([], false, 0, 0)
         for row in rows where !isNarrow {
-            let places = row.fields.indices.filter { NumberTexts.isNumber(row.fields[$0]) }
+            let places = row.fields.indices.filter { isNumber(row.fields[$0]) }
             guard !places.isEmpty else { continue }
             for place in places {
                 counts[place, default: 0] += 1

@@ -47,8 +47,9 @@ struct NumberParts: Hashable, Sendable {
         let length = text.count { $0.isNumber || $0.isLetter }
         if code.isEmpty || code == "1" {
             let national = length < 10 ? area + text : text
-            // The home country must not override a column that says +1.
-            return written.isEmpty || national.hasPrefix("1") ? national : "+1" + national
+            // The home country must not override columns that say +1, as one for the NXX does.
+            guard !written.isEmpty || middle.count == 2 else { return national }
+            return (national.hasPrefix("1") ? "+" : "+1") + national
         }
         return area.isEmpty && length > 10 && text.hasPrefix(code) ? "+" + text : "+" + code + area + text
     }

@@ -110,6 +110,7 @@ public enum NumberTexts {
     /// Whether the start of a sheet holds a list of numbers, as opposed to a cover page or instructions.
     public static func isList(_ beginning: [UInt8]) -> Bool {
         let rows = rows(of: String(decoding: beginning, as: UTF8.self))
+        let isNumber = numberTest(for: rows.lazy.flatMap(\.cells))
         let lines = rows.filter { $0.cells.contains(where: isNumber) }
         // A cover page may have the telephone number of a contact, next to its label.
         return lines.count > 2 || lines.contains { $0.cells.first.map(isNumber) ?? false }
@@ -200,6 +201,7 @@ public enum NumberTexts {
     /// Returns the first line of a table that has several columns of numbers, if the table has a header row that is not
     /// understood or if all its rows look like ranges. A single line with commas is an ordinary list.
     private static func unclearLine(_ rows: [Row]) -> Int? {
+        let isNumber = numberTest(for: rows.lazy.flatMap(\.cells))
         guard let start = rows.firstIndex(where: { $0.cells.contains(where: isNumber) }),
             rows[start].cells.count(where: isNumber) > 1
         else { return nil }
@@ -213,6 +215,17 @@ public enum NumberTexts {
     /// Whether a text is grouped like `020 7946 0124`. Without the spaces, it could as well be an account number.
     private static func isNationalAbroad(_ text: String) -> Bool {
         text.contains(" ") && (9...14).contains(NumberText(anywhere: text)?.digits.count ?? 0)
+    }
+
+    /// Returns the test for the numbers among a text's cells. `02079460124` counts only if nothing is clearly a number.
+    static func numberTest(for cells: some Sequence<String>) -> (String) -> Bool {
+        guard cells.contains(where: { isNumber($0) }) else { return { hasTrunkPrefix($0) } }
+        return { isNumber($0) }
+    }
+
+    static func hasTrunkPrefix(_ cell: String) -> Bool {
+        cell.hasPrefix("0") && WrittenDay(cell) == nil
+            && (9...14).contains(NumberText(anywhere: cell)?.digits.count ?? 0)
     }
 
     static func isNumber(_ cell: String) -> Bool {
