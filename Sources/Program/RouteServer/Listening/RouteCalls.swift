@@ -137,17 +137,19 @@ struct RouteCalls: Sendable {
         do throws(PhoneNumberError) {
             return try PhoneNumberParser.parse(text)
         } catch {
-            // A plan can have longer numbers than libphonenumber knows.
-            if error == .tooLong || error == .wrongLength, let number = TelephoneNumber(e164: text),
-                !number.hasCountryCodeOne
-            {
-                return number
-            }
+            // A plan can have lengths that libphonenumber doesn't know.
+            if let number = TelephoneNumber(e164: text), isKnownAbroad(number) { return number }
             let plain = (try? NumberText(text, allowsExtension: true))?.plain
             guard let plain, let number = try? PhoneNumberParser.parse(plain) else {
                 throw .problem(.number, "\(error)")
             }
             return number
         }
+    }
+
+    private func isKnownAbroad(_ number: TelephoneNumber) -> Bool {
+        let now = table.now
+        let route = table.read { $0?.entry(of: number, at: now).route }
+        return !number.hasCountryCodeOne && (route?.ocn ?? route?.blockHolder) != nil
     }
 }
