@@ -67,6 +67,35 @@ struct ForeignBlockTests: CountryFixture {
         #expect(try await list("ocn", "/v1/ocns?limit=10", as: root).count == 3)
     }
 
+    @Test("A carrier that was found by its company name keeps its blocks under a new name")
+    func renamedHolder() async throws {
+        try await upload(importing, regulatorsList)
+        try await api.must(.patch, "/v1/ocns/9104", as: root, #"{"company": "Frontier"}"#)
+        #expect(try await upload(importing, regulatorsList).tally == [0, 6, 0])
+        #expect(try await show("/v1/blocks/" + block(3), "ocn") == "9104")
+    }
+
+    @Test("A company is one carrier in all countries, and a free row doesn't keep out a held one inside it")
+    func twoCountries() async throws {
+        try await add(TestPlans.mexico)
+        let british = "Range,Status,Provider\n20 7947,Free,\n20 7947 1,Allocated,Example Mobile Ltd"
+        #expect(try await upload(importing, british).tally == [2, 0, 0])
+        #expect(try await upload(importing, british).tally == [0, 2, 0])
+        try await upload(
+            "/v1/blocks/import?country=MX",
+            "Desde,Hasta,Operador\n9999483312,9999484983,EXAMPLE MOBILE LTD"
+        )
+        let holder = try await show("/v1/blocks/442079471000-442079471999", "ocn")
+        #expect(try await list("ocn", "/v1/blocks?country=MX") == [holder])
+    }
+
+    @Test("A free row stays unchanged after a part of it was granted")
+    func grantedPart() async throws {
+        try await upload(importing, regulatorsList)
+        try await grant("+44 20 7946 61xx")
+        #expect(try await upload(importing, regulatorsList).tally == [0, 6, 0])
+    }
+
     @Test("A carrier's manager can't claim a name in the regulator's list")
     func claimedName() async throws {
         let manager = try await api.makeKey(#""ocn": "073H", "role": "ocnManager","#, as: root).token
@@ -229,7 +258,9 @@ struct ForeignBlockTests: CountryFixture {
     func holdings() async throws {
         try await take(95, 109, 110, 124)
         api.core.clock.advance(seconds: 60)
-        for filter in ["limit=1", "areaCode=44-20", "state=assigned", "q=7946", "asOf=\(api.core.clock.now)"] {
+        for filter in [
+            "limit=1", "areaCode=44-20", "state=assigned", "q=7946", "q=020%207946", "asOf=\(api.core.clock.now)",
+        ] {
             for (block, lines) in [(firstBlock, [95, 109]), (secondBlock, [110, 124])] {
                 #expect(
                     try await list("number", "/v1/numbers?block=\(block)&\(filter)") == lines.map(london),
@@ -253,5 +284,14 @@ struct ForeignBlockTests: CountryFixture {
                 #expect(try await list(member, "/v1/reports/utilisation?" + query) == values, "\(query)")
             }
         }
+    }
+
+    @Test("A report by area code includes an open pool")
+    func poolReport() async throws {
+        try await add(TestPlans.mexico)
+        _ = try await allocate("+525512345678")
+        let path = "/v1/reports/utilisation?by=areaCode"
+        let rows = zip(try await list("key", path), try await list("assigned", path))
+        #expect(rows.filter { $0.1 != "0" }.map(\.0) == ["52-5"])
     }
 }

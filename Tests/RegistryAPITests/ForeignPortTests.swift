@@ -107,6 +107,17 @@ struct ForeignPortTests: CountryFixture {
         #expect(try await show(path(100), "location_zip") == "SW1A 1AA")
     }
 
+    @Test("A port can't keep the losing carrier's routing prefix, unless the gaining carrier shares it")
+    func losingPrefix() async throws {
+        try await take(100)
+        try await setPrefix("+44 500001", of: "/v1/ocns/9104")
+        let body = #"{"routing": {"routingNumber": "+44 500001"}}"#
+        let refused = try await api.ask(.post, path(100) + "/port", as: telnyx, body)
+        #expect(refused.code == "field" && refused.text.contains("belongs to 9104"), "\(refused.text)")
+        try await setPrefix("+44 500001", of: "/v1/ocns/073H")
+        #expect(try await api.ask(.post, path(100) + "/port", as: telnyx, body).verdict == "ok")
+    }
+
     @Test("A port order has the numbers and the calendar of one country")
     func portOrder() async throws {
         try await take(109, 110)
@@ -161,5 +172,15 @@ struct ForeignPortTests: CountryFixture {
         _ = try await merge("+44 20 7946 0xxx")
         let holder = try await show("/v1/blocks/" + firstBlock, "ocn")
         #expect(try await show(path(100), "ocn") == holder)
+    }
+
+    @Test("A list that still names a carrier that was bought doesn't undo the merger")
+    func listAfterMerger() async throws {
+        let list = "Range,Status,Provider\n20 7946 1,Allocated,Verizon New York Inc\n20 7946 2,Allocated,Buyer Ltd"
+        try await api.must(.patch, "/v1/ocns/073H", as: root, #"{"listedAs": ["GB:Buyer Ltd"]}"#)
+        #expect(try await upload("/v1/blocks/import?country=GB", list).tally == [2, 0, 0])
+        _ = try await merge(nil)
+        #expect(try await upload("/v1/blocks/import?country=GB", list).tally == [0, 2, 0])
+        #expect(try await show("/v1/blocks/442079461000-442079461999", "ocn") == "073H")
     }
 }

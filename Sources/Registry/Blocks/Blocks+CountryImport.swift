@@ -52,9 +52,13 @@ extension Blocks {
     private func check(_ row: ListedBlock, beside taken: BlockMap<BlockPrefix>, _ context: CommandContext) -> Answer<
         Void
     > {
+        let current = show(row.prefix)?.record
+        // A block that stays free may have had a part granted since the last import.
+        if let current, current.holder == nil, !row.isHeld, row.availability == .open, row.routingNumber == nil {
+            return .done((), isReplay: false)
+        }
         var put = blockPut(row.prefix, holder: nil, context: context)
         put.overlapped = put.overlapped ?? taken.values(in: row.prefix.numbers).first
-        let current = show(row.prefix)?.record
         let refusal =
             put.refusalOfExtent(after: current) ?? (row.isHeld && current?.holder == nil ? put.refusalToAnyHolder : nil)
             ?? records.tables.policy.problem(ofLRN: row.routingNumber).map(Refusal.field)

@@ -134,16 +134,17 @@ struct AvailableSearch {
     /// Searches outside +1: first the carrier's blocks, and then the open pool if the country has one.
     private mutating func searchAbroad(startingWith start: TelephoneNumber, in block: BlockPrefix?) async {
         guard let plan = policy.plan(of: start) else { return }
-        let own = records.tables.foreignBlocks.occupying(startingWith: start.digits)
-            .filter { $0.block.holder != nil && $0.block.holder == query.ocn && $0.block.availability == .open }.map(
-                \.numbers
-            )
+        var own: [ClosedRange<TelephoneNumber>] = []
+        if let ocn = query.ocn, query.cursor?.phase != .pool {
+            own = records.tables.foreignBlocks.occupying(startingWith: start.digits, within: block)
+                .filter { $0.block.holder == ocn && $0.block.availability == .open }.map(\.numbers)
+        }
         // Where lengths vary, the shorter numbers are the old ones, so only the longest are offered.
         let length =
             block?.numbers.lowerBound.digitCount ?? start.countryCode.count
             + (plan.lengths(like: start).max() ?? plan.usualLength)
         let pool = plan.hasOpenPool ? ClosedRange(startingWith: start.digits, length: length).map { [$0] } ?? [] : []
-        for (phase, ranges) in [(AvailableCursor.Phase.own, query.cursor?.phase == .pool ? [] : own), (.pool, pool)] {
+        for (phase, ranges) in [(AvailableCursor.Phase.own, own), (.pool, pool)] {
             let resumed = query.cursor?.phase == phase ? query.cursor?.position : nil
             for range in ranges where isOpen {
                 let bounds = block?.numbers ?? range

@@ -71,6 +71,7 @@ final class MergerRun {
         let isResumed = version > 1
         try await save()
         merger.remaining = try await move(survey(recounting: isResumed), recounting: isResumed).counts
+        if scope.isWhole { try await moveListedNames() }
         merger.state = .completed
         try await save()
     }
@@ -94,6 +95,20 @@ final class MergerRun {
         guard !isWaiting else { throw Setback.temporary("a port order must be placed or complete first") }
         try await unpinRoutes()
         return survey
+    }
+
+    /// Regulators go on listing a carrier that was bought, and importing such a list must not undo the merger.
+    private func moveListedNames() async throws {
+        let names = try await records.latest(RegisterKeys.key(scope.source), as: OCNRecord.self).value()?.record
+            .listedAs
+        guard let names, !names.isEmpty else { return }
+        let add = OCNs.relisting(scope.target, context: records.context(records.ownRequest)) {
+            $0.adding(listings: names)
+        }
+        // A carrier that has no room for the names leaves them with the old one.
+        guard try await records.run(add).finalRefusal() == nil else { return }
+        let remove = OCNs.relisting(scope.source, context: records.context(records.ownRequest)) { _ in [] }
+        _ = try await records.run(remove).finalRefusal()
     }
 
     /// An interrupted run loses the count of its last writes, so `recounting` derives it from what is left.

@@ -22,9 +22,7 @@ public struct SearchText: Hashable, Sendable {
         guard text.utf8.count <= 400, text.count <= 100 else { return nil }
         self.text = text
         let isNumber = text.utf8.allSatisfy { (0x30...0x39).contains($0) || "+-(). ".utf8.contains($0) }
-        let typed: [UInt8] = isNumber ? text.utf8.filter { (0x30...0x39).contains($0) } : []
-        // The 0 before a whole national number, as in 020 7946 0124, is not part of the stored number.
-        digits = typed.count >= 10 && typed[0] == 0x30 ? Array(typed.dropFirst()) : typed
+        digits = isNumber ? text.utf8.filter { (0x30...0x39).contains($0) } : []
         run = digits.isEmpty ? nil : DigitRun(digits.map { $0 - 0x30 })
         words = isNumber ? [] : SearchWords.words(in: text)
         guard !digits.isEmpty || !words.isEmpty else { return nil }
@@ -34,6 +32,12 @@ public struct SearchText: Hashable, Sendable {
     func admits(_ number: TelephoneNumber) -> Bool {
         guard !digits.isEmpty else { return true }
         let all = Array(number.digits.utf8)
+        // Outside +1, a 0 can stand for the country code, as in 020 7946.
+        if digits[0] == 0x30, !number.hasCountryCodeOne,
+            all.dropFirst(number.countryCode.utf8.count).starts(with: digits.dropFirst())
+        {
+            return true
+        }
         guard all.count >= digits.count else { return false }
         return (0...(all.count - digits.count)).contains { all[$0..<($0 + digits.count)].elementsEqual(digits) }
     }

@@ -41,24 +41,30 @@ struct ListedHolders {
                 "could be any of the carriers \(known.map(\.description).joined(separator: ", ")); list only one under this name"
             )
         }
-        if let ocn = known.first { return .done(ocn, isReplay: false) }
+        let listing = "\(country):\(name)"
+        if let ocn = known.first {
+            if adding { await remember(listing, for: ocn) }
+            return .done(ocn, isReplay: false)
+        }
         guard adding else { return refused("is not a known carrier; add the carrier, or let the import create it") }
         var draft = OCNDraft()
         draft.company = String(String.UnicodeScalarView(name.unicodeScalars.prefix(100)))
-        let listing = "\(country):\(name)"
         draft.listedAs = [listing]
         for ocn in CarrierNames.candidates(for: listing) {
             let put = OCNs.command(ocn, draft, mustExist: false, context: context)
             let answer = await records.run(
                 Command<OCNRecord>(key: put.key) { $0.map { .repeated($0) } ?? put.decide(nil, $1) }
             )
-            if case .done(let entry, _) = answer,
-                !entry.record.listedAs.contains(where: { $0.listKey == listing.listKey })
-            {
-                continue
-            }
+            if case .done(let entry, _) = answer, !entry.record.listedAs.includes(listing: listing) { continue }
             return answer.map { _ in ocn }
         }
         return refused("could not be given an OCN; add the carrier with an OCN of your choice")
+    }
+
+    /// Stores the listed name of a carrier that was found by its company name, so that it is still found after a
+    /// rename. The import doesn't depend on this write, which a key that can only manage blocks is refused.
+    private func remember(_ listing: String, for ocn: OCN) async {
+        guard records.tables.ocn(ocn)?.record.listedAs.includes(listing: listing) == false else { return }
+        _ = await records.run(OCNs.relisting(ocn, context: context) { $0.adding(listings: [listing]) })
     }
 }

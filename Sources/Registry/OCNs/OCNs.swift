@@ -40,6 +40,18 @@ public final class OCNs: Sendable {
         return Command(key: RegisterKeys.key(ocn)) { put.decide(current: $0, version: $1) }
     }
 
+    /// Returns a command that changes what regulators' lists call a carrier.
+    static func relisting(_ ocn: OCN, context: CommandContext, _ change: @escaping @Sendable ([String]) -> [String])
+        -> Command<OCNRecord>
+    {
+        Command(key: RegisterKeys.key(ocn)) { current, version in
+            var draft = OCNDraft()
+            draft.listedAs = change(current?.listedAs ?? [])
+            if let current, current.listedAs == draft.listedAs { return .repeated(current) }
+            return command(ocn, draft, mustExist: true, context: context).decide(current, version)
+        }
+    }
+
     /// Returns the history of a carrier. Only the carrier itself and system administrators can read the history.
     public func history(
         of ocn: OCN,

@@ -101,17 +101,23 @@ extension Ports {
     private func check(_ lrn: TelephoneNumber, of gaining: OCN, in plan: NumberingPlan?) throws(FieldError) {
         if let error = records.tables.policy.problem(ofLRN: lrn) { throw error }
         let route = routes.route(of: lrn)
-        let holder = route.ocn ?? route.blockHolder
+        let holder = route.ocn ?? route.blockHolder ?? carrier(withPrefix: lrn)
         // Ten digits without a country code were read as +1, but may be a national number.
         let national = plan.flatMap {
             $0.code == 1 || lrn.nanp == nil ? nil : TelephoneNumber(digits: "\($0.code)" + lrn.digits.dropFirst())
         }
         guard holder != gaining, holder != nil || national.flatMap({ plan?.kind(of: $0) }) != nil else { return }
-        let own = records.tables.ocn(gaining)?.record.routing ?? .none
-        guard own.standard != lrn, !own.areas.contains(where: { $0.routingNumber == lrn }) else { return }
+        guard records.tables.ocn(gaining)?.record.routing.uses(lrn) != true else { return }
         let cause = holder.map { "belongs to \($0)" } ?? "is not; an LRN outside +1 needs its country code"
         let rule = "must be an LRN of the gaining carrier, but \(lrn) \(cause)"
         throw FieldError(field: NumberField.routingNumber.name, value: lrn.description, rule: rule)
+    }
+
+    /// A routing prefix is in no block, so only the carriers' defaults say whose it is.
+    private func carrier(withPrefix lrn: TelephoneNumber) -> OCN? {
+        let forms = records.tables.policy.numbering.plan(of: lrn)?.routingForms ?? []
+        guard RoutingPrefix(lrn, forms: forms) != nil else { return nil }
+        return records.tables.ocns.first { $0.record.routing.uses(lrn) }?.record.ocn
     }
 }
 

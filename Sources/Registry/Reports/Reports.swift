@@ -72,16 +72,19 @@ public final class Reports: Sendable {
         return page(rows, isLast: rest.count <= query.limit, census)
     }
 
-    /// The recorded area codes of the countries with a plan. Held blocks outside them are reported by first digit.
+    /// The recorded area codes of the countries with a plan. Elsewhere outside +1, held blocks and an open pool are
+    /// reported by first digit.
     private var reportedAreas: [AreaCode] {
         let recorded = Dictionary(grouping: records.tables.areaCodes.map(\.record.areaCode), by: \.countryCode)
         return records.tables.policy.numbering.plans.flatMap { plan in
-            let others = (0...9).compactMap { AreaCode(countryCode: plan.code, digits: "\($0)") }.filter { area in
-                records.tables.foreignBlocks.occupying(startingWith: area.prefix).contains {
-                    $0.block.holder != nil && records.tables.areaCode(of: $0.numbers.lowerBound) == nil
-                }
+            let digits = plan.code == 1 ? [] : Array((plan.trunkPrefix == "0" ? 1 : 0)...9)
+            let others = digits.compactMap { AreaCode(countryCode: plan.code, digits: "\($0)") }.filter { area in
+                plan.hasOpenPool
+                    || records.tables.foreignBlocks.occupying(startingWith: area.prefix).contains {
+                        $0.block.holder != nil && records.tables.areaCode(of: $0.numbers.lowerBound) == nil
+                    }
             }
-            return (recorded[plan.code] ?? []) + others
+            return Set((recorded[plan.code] ?? []) + others)
         }
     }
 

@@ -49,6 +49,13 @@ package struct CarrierNames: Sendable {
     }
 }
 
+extension [String] {
+    /// Whether a carrier's `listedAs` has a name such as `GB:Example`, however it is spelled.
+    package func includes(listing: String) -> Bool { contains { $0.listKey == listing.listKey } }
+
+    package func adding(listings: [String]) -> [String] { self + listings.filter { !includes(listing: $0) } }
+}
+
 extension String {
     /// The letters and digits in lowercase, by which headings, statuses and names in lists are compared.
     package var listKey: String {

@@ -88,7 +88,7 @@ struct OCNPages: Sendable {
         let (tables, home) = (request.records.tables, request.country.home)
         let implied = home.code == 1 ? nil : draft.company.map { "\(home.country):\($0)" }
         guard let listing = draft.listedAs?.first ?? implied else { throw Explanation.field("ocn", "is required") }
-        let known = tables.ocns.first { $0.record.listedAs.contains { $0.listKey == listing.listKey } }
+        let known = tables.ocns.first { $0.record.listedAs.includes(listing: listing) }
         let candidate = CarrierNames.candidates(for: listing).first {
             tables.ocn($0) == nil || tables.company(of: $0) == draft.company
         }

@@ -79,7 +79,7 @@ struct OCNAdd: AsyncParsableCommand {
         let listing = details.listedAs[0]
         var free = CarrierNames.candidates(for: listing)
         for try await carrier in client.v1.carriers.list.items() {
-            if carrier.listedAs?.contains(where: { $0.listKey == listing.listKey }) == true { return "\(carrier.ocn)" }
+            if carrier.listedAs?.includes(listing: listing) == true { return "\(carrier.ocn)" }
             free.removeAll { $0 == carrier.ocn }
         }
         guard let code = free.first else { throw UsageProblem("No OCN could be generated, so specify one.") }
