@@ -202,6 +202,26 @@ struct CountryTests: CountryFixture {
         #expect(try await upload("/v1/numbers/\(verb)?country=ES", "number,ocn\n5512345682,9104").verdict == "field")
     }
 
+    @Test("An order for all of a carrier's numbers reads its fields as the home country does")
+    func fieldsOfInventory() async throws {
+        try await addBritain()
+        try await take(100)
+        try await set("homeCountry", "GB")
+        for (fields, verdict) in [
+            (#"{"routingNumber": "2079460000"}"#, "field"), (#"{"location_zip": "W1 1AA"}"#, "ok"),
+        ] {
+            let order = #"{"operation": "update", "where": {"state": "assigned"}, "fields": \#(fields)}"#
+            #expect(try await api.ask(.post, "/v1/orders", as: verizon, order).verdict == verdict)
+        }
+    }
+
+    @Test("An area code can't be added with its trunk prefix")
+    func trunkPrefixInAreaCode() async throws {
+        try await addBritain()
+        let reply = try await api.ask(.post, "/v1/area-codes", as: root, #"{"areaCode": "44-020", "status": "open"}"#)
+        #expect(reply.verdict == "field")
+    }
+
     @Test("RDAP and whois name the carrier of a foreign number")
     func directory() async throws {
         try await addBritain()

@@ -14,7 +14,8 @@ import Testing
         let plan: PlanValue = [
             "country": "GB", "name": "Britain", "code": "44", "trunkPrefix": "0", "timeZone": "Europe/London",
             "numbers": [["prefix": "2", "digits": "10", "kind": "geographic"]], "porting": ["otherDays": "7"],
-            "words": ["pin": "PAC", "postalCode": "postcode"],
+            "withheld": [["prefix": "20 7946 005"], ["prefix": "29", "unless": "areaOpen"]],
+            "routing": "7XXX", "words": ["pin": "PAC", "postalCode": "postcode"],
         ]
         let request = RegistryFixture.request("plan", web.core.administrator)
         _ = try WebFixture.value(await web.core.registry.countries.put(plan, request))
@@ -26,9 +27,9 @@ import Testing
 
     private func page(_ path: String) async throws -> String { try await web.ask(.get, path, as: .carrier).text }
 
-    @Test("A small block has a grid, a large one has links, and a reclaimed one is free")
+    @Test("A small block has a grid without its withheld numbers, a large one has links, and a reclaimed one is free")
     func blocks() async throws {
-        #expect(try await page(block).ranges(of: "name=\"number\"").count == 120)
+        #expect(try await page(block).ranges(of: "name=\"number\"").count == 110)
         #expect(try await page("/blocks/442079470000-442079479999").contains("/find?block="))
         _ = try await web.post(block + "/change", as: .systemAdministrator, ["change": "reclaim"])
         #expect(try await !web.ask(.get, block, as: .systemAdministrator).text.contains(" pool"))
@@ -36,7 +37,10 @@ import Testing
         #expect(list.contains(">free<") && !list.contains("open pool"))
     }
 
-    @Test("A search abroad has no map", arguments: ["country=GB", "areaCode=44-20", "like=%2B442079460001"])
+    @Test(
+        "A search abroad has no map",
+        arguments: ["country=GB", "country=GB&areaCode=020", "areaCode=44-20", "like=%2B442079460001"]
+    )
     func find(query: String) async throws {
         let text = try await page("/find?" + query)
         #expect(text.contains(number) && !text.contains("id=\"map\"") && !text.contains("Rate center"))
@@ -49,7 +53,8 @@ import Testing
         #expect(text.contains("PAC") && text.contains("Postcode") && text.contains(block))
         #expect(!text.contains(" PIN") && !text.contains("ZIP code"))
         #expect(try await page("/numbers/\(WebFixture.number)").contains(" PIN"))
-        #expect(try await page("/countries/GB").contains("7 business days"))
+        let rules = try await page("/countries/GB")
+        #expect(rules.contains("7 business days") && rules.contains("Its area code is open"))
     }
 
     @Test("Previews say which country a national number was read in")
@@ -70,5 +75,20 @@ import Testing
         #expect(try await web.post("/ocns", as: .systemAdministrator, form).text.contains("already in the registry"))
         let merger = ["from": "9104", "to": "073H", "blocks": "+44 20 7947 xxxx"]
         #expect(try await web.post("/mergers/review", as: .systemAdministrator, merger).status == 200)
+    }
+
+    @Test("LRNs by area code are read as the API reads them")
+    func areaRouting() async throws {
+        func save(_ line: String) async throws -> Int {
+            try await web.post("/ocns/9104/routing", as: .carrier, ["routing": line]).status
+        }
+        #expect(try await save("44-20 2079460000") == 422)
+        #expect(try await save("+44 +44 7612") == 303)
+        #expect(try await page("/ocns/9104").contains("44-2 +447612"))
+    }
+
+    @Test("An area code with its trunk prefix is refused", arguments: ["/blocks", "/reports", "/numbers"])
+    func trunkPrefix(path: String) async throws {
+        #expect(try await page(path + "?areaCode=44-020").contains("without the leading 0"))
     }
 }

@@ -26,12 +26,16 @@ extension Numbers {
         return states
     }
 
-    /// Returns the range of a block's numbers that can be allocated, or `nil` if none can. The range is based on the
-    /// numbering plan and this node's copy of the area code and the block.
-    public func assignable(in prefix: BlockPrefix) -> ClosedRange<TelephoneNumber>? {
-        let facts = facts(about: prefix.numbers.lowerBound)
-        guard policy.refusalByBlock(of: prefix.numbers.lowerBound, facts: facts) == nil else { return nil }
-        return try? policy.checkBlock(prefix, facts: facts)
+    /// Returns the offsets of the numbers that can be allocated in a small block, according to the numbering plan and
+    /// this node's copy of the area code and the block.
+    public func assignable(in prefix: BlockPrefix) -> Set<Int> {
+        let (first, policy) = (prefix.numbers.lowerBound, policy)
+        let facts = facts(about: first)
+        guard policy.plan(of: first) != nil, policy.refusalByBlock(of: first, facts: facts) == nil else { return [] }
+        let offsets = (0..<prefix.size).filter { offset in
+            first.advanced(by: offset).map { policy.verdict(on: $0, facts: facts).violation == nil } ?? false
+        }
+        return Set(offsets)
     }
 }
 

@@ -125,14 +125,16 @@ public enum OrderError: Error, Hashable, Sendable {
 }
 
 extension Order.Selection {
-    /// Whether all of the selected numbers are certain to be outside +1.
-    public var isAbroad: Bool {
-        switch self {
-        case .numbers(let numbers): !numbers.contains(where: \.hasCountryCodeOne)
+    /// Whether the order's fields are read as outside +1. If the numbers can be on both sides, the home country decides.
+    public func isAbroad(under policy: NumberingPolicy) -> Bool {
+        let isHomeAbroad = policy.homePlan?.code != 1
+        return switch self {
+        case .numbers(let numbers):
+            isHomeAbroad ? !numbers.allSatisfy(\.hasCountryCodeOne) : !numbers.contains(where: \.hasCountryCodeOne)
         case .range(let first, _): !first.hasCountryCodeOne
         case .block(let block): !block.isNorthAmerican
         case .matching(let query, _): query.place.filters.contains { if case .abroad = $0 { true } else { false } }
-        case .holdings(let query): query.digits?.first ?? "1" != "1"
+        case .holdings(let query): query.digits?.first.map { $0 != "1" } ?? isHomeAbroad
         }
     }
 }

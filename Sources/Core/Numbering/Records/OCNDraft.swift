@@ -31,6 +31,22 @@ public struct OCNDraft: Hashable, Sendable {
         return contacts != nil && rest == OCNDraft()
     }
 
+    /// Sets the LRN of an area code, or of a country code such as `+44`, as people write them. An empty LRN clears it.
+    package mutating func route(_ area: String, to text: String) throws(FieldError) {
+        func wrong(_ rule: String, value: String) -> FieldError {
+            FieldError(field: "routingNumbers." + area, value: value, rule: rule)
+        }
+        guard let areaCodes = CarrierRouting.areas(written: area) else {
+            throw wrong("must be an area code, such as 212, or a country code, such as +44", value: "")
+        }
+        if areaCodes[0].countryCode != 1, TelephoneNumber.assumesNorthAmerica(routing: text) {
+            throw wrong(TelephoneNumber.routingRuleAbroad, value: text)
+        }
+        let lrn = TelephoneNumber(routing: text)
+        guard lrn != nil || text.isEmpty else { throw wrong(TelephoneNumber.routingRule, value: text) }
+        for areaCode in areaCodes { areaRouting[areaCode] = .some(lrn) }
+    }
+
     /// Returns the carrier's routing with the draft applied.
     func routing(after current: CarrierRouting) -> CarrierRouting {
         var routing = current

@@ -11,7 +11,7 @@ extension ValueType where Value == OCN {
 
 extension ValueType where Value == AreaCode {
     package static let areaCode = string(
-        "must be an area code, such as 212",
+        "must be an area code, such as 212 or 44-20",
         schema: ["minLength": 1, "maxLength": 20, "examples": ["212"]],
         parse: { AreaCode($0) }
     )

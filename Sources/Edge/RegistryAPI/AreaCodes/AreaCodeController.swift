@@ -12,7 +12,8 @@ struct AreaCodeController: Controller {
         return [
             Route(api.list, list),
             Route(api.create) { (call, body) throws(Problem) in
-                try await put(body.areaCode, body.fields, mustExist: false, call)
+                try registry.countries.policy.requireNoTrunkPrefix(in: body.areaCode)
+                return try await put(body.areaCode, body.fields, mustExist: false, call)
             },
             Route(api.show, show),
             Route(api.update) { (call, body) throws(Problem) in

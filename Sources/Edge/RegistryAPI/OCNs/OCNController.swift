@@ -60,15 +60,10 @@ struct OCNController: Controller {
         draft.contacts = try body.contacts?.map(contact)
         draft.routingNumber = body.lrn.map(\.value)
         if registry.countries.policy.homePlan?.code != 1 { try Problem.requireCountryCode(inLRN: body[text: \.lrn]) }
-        for (area, text) in body.areaLRNs ?? [] {
-            let (name, text) = ("routingNumbers." + area, text ?? "")
-            guard let areaCodes = CarrierRouting.areas(written: area) else {
-                throw .field(name, "must be an area code, such as 212, or a country code, such as +44")
-            }
-            if areaCodes[0].countryCode != 1 { try Problem.requireCountryCode(inLRN: text, field: name) }
-            let lrn = TelephoneNumber(routing: text)
-            guard lrn != nil || text.isEmpty else { throw .field(name, TelephoneNumber.routingRule, value: text) }
-            for areaCode in areaCodes { draft.areaRouting[areaCode] = .some(lrn) }
+        do throws(FieldError) {
+            for (area, text) in body.areaLRNs ?? [] { try draft.route(area, to: text ?? "") }
+        } catch {
+            throw Problem(error)
         }
         return draft
     }

@@ -23,7 +23,7 @@ struct OrderController: Controller {
         order.ocn = body.ocn
         order.changes = try NumberFieldValues.changes(
             body[json: \.fields]?.members ?? [],
-            isAbroad: order.selection.isAbroad
+            isAbroad: order.selection.isAbroad(under: registry.countries.policy)
         )
         order.locks = body.locks
         order.isDryRun = body.dryRun

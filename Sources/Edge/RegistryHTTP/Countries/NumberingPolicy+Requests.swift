@@ -15,11 +15,16 @@ extension NumberingPolicy {
         return plan
     }
 
-    /// Checks that an area code in a request is in a country that has blocks.
-    package func planned(_ areaCode: AreaCode?, field: String = "areaCode") throws(Problem) -> AreaCode? {
+    /// Refuses an area code such as `44-020`, which no number could have.
+    package func requireNoTrunkPrefix(in areaCode: AreaCode?, field: String = "areaCode") throws(Problem) {
         if let areaCode, plan(code: areaCode.countryCode)?.trunkPrefix == "0", areaCode.digits.hasPrefix("0") {
             throw .field(field, "must be written without the leading 0, as in 44-20", value: areaCode.description)
         }
+    }
+
+    /// Checks that an area code in a request is in a country that has blocks.
+    package func planned(_ areaCode: AreaCode?, field: String = "areaCode") throws(Problem) -> AreaCode? {
+        try requireNoTrunkPrefix(in: areaCode, field: field)
         guard let areaCode, areaCode.nanp == nil, areaCode.countryCode == 1 || plan(code: areaCode.countryCode) == nil
         else { return areaCode }
         throw .field(
@@ -40,9 +45,9 @@ extension Countries {
 
 extension Problem {
     /// Refuses an LRN that would silently be read as a +1 number.
-    package static func requireCountryCode(inLRN text: String?, field: String = "routingNumber") throws(Problem) {
+    package static func requireCountryCode(inLRN text: String?) throws(Problem) {
         if let text, TelephoneNumber.assumesNorthAmerica(routing: text) {
-            throw .field(field, TelephoneNumber.routingRuleAbroad, value: text)
+            throw .field("routingNumber", TelephoneNumber.routingRuleAbroad, value: text)
         }
     }
 }

@@ -224,10 +224,10 @@ struct BlockPages: Sendable {
         let states = await numbers.states(in: prefix)
         let own = request.caller?.ocn
         let holder = (blocks.show(prefix) ?? blocks.show(prefix.wholeCode))?.record.holder
-        let range = numbers.assignable(in: prefix)
-        let canTake = range.map { request.allowsAllocating($0.lowerBound) } ?? false
+        let assignable = numbers.assignable(in: prefix)
+        let canTake =
+            assignable.min().flatMap(prefix.numbers.lowerBound.advanced).map(request.allowsAllocating) ?? false
         let first = prefix.numbers.lowerBound.value
-        let assignable = range.map { $0.lowerBound.value...$0.upperBound.value }
         var counts: [NumberState: Int] = [:]
         // Formatting a thousand numbers with libphonenumber would be too slow.
         let isAtHome = prefix.isNorthAmerican && request.country.home.code == 1
@@ -245,7 +245,7 @@ struct BlockPages: Sendable {
                     isAtHome
                     ? "(\(number.dropFirst(2).prefix(3))) \(number.dropFirst(5).prefix(3))-\(number.suffix(4))" : number
                 // The numbering plan prohibits allocating this number.
-                if standing == nil, !(assignable?.contains(first + UInt64(offset)) ?? false) {
+                if standing == nil, !assignable.contains(offset) {
                     barred += 1
                     return ["isBarred": true, "title": name + " not assignable"]
                 }

@@ -36,6 +36,7 @@ struct CountryPages: Sendable {
                     "prefix": text(entry["prefix"]), "digits": text(entry["digits"]),
                     "kind": text(entry["kind"] ?? "other").replacing("tollFree", with: "toll-free"),
                     "reason": text(entry["reason"]).replacing(/\{[\d-]+\}/, with: "…").capitalizedFirst,
+                    "unless": exceptions[text(entry["unless"]).lowercased()] ?? "",
                 ]
             }
         }
@@ -44,6 +45,12 @@ struct CountryPages: Sendable {
         model["sources"] = items(plan.document["sources"]).map { ["text": $0.description] as Model }
         return request.page("country", title: plan.title, model)
     }
+
+    private static let exceptions = [
+        "arealisted": "Its area code is recorded", "areaopen": "Its area code is open",
+        "nongeographic": "Its area code is non-geographic", "held": "A carrier holds its block",
+        "fictional": "The policy allows fictional numbers",
+    ]
 
     private static func items(_ value: PlanValue?) -> [PlanValue] {
         if case .list(let items) = value { items } else { value.map { [$0] } ?? [] }

@@ -1,5 +1,6 @@
 import Numbering
 import Registry
+import RegistryHTTP
 import Synchronization
 
 /// The country whose words and features a page has: the home country, until the page turns out to be about another.
@@ -8,14 +9,16 @@ final class PageCountry: Sendable {
     @TaskLocal static var current = PageCountry(NumberingPolicy())
 
     let policy: NumberingPolicy
-    private let state: Mutex<(subject: NumberingPlan?, reading: NationalReading?)> = Mutex((nil, nil))
+    private let state: Mutex<(code: UInt16?, reading: NationalReading?)> = Mutex((nil, nil))
 
     init(_ policy: NumberingPolicy) { self.policy = policy }
 
     static var pin: String { current.plan.pinWord }
 
     var home: NumberingPlan { policy.homePlan ?? .northAmerica }
-    var plan: NumberingPlan { state.withLock { $0.subject } ?? home }
+    private var code: UInt16 { state.withLock { $0.code } ?? home.code }
+    /// A country without a plan has the defaults of +1, as it does in the registry.
+    var plan: NumberingPlan { policy.plan(code: code) ?? .northAmerica }
     var hasSeveral: Bool { policy.plans.count > 1 }
 
     /// How the form's numbers without a country code were read, if it had any.
@@ -24,10 +27,10 @@ final class PageCountry: Sendable {
         set { state.withLock { $0.reading = newValue } }
     }
 
-    /// Makes the page one about a country. One without a plan has the defaults of +1, as it does in the registry.
+    /// Makes the page one about a country.
     func follow(_ code: UInt16?) {
         guard let code else { return }
-        state.withLock { $0.subject = policy.plan(code: code) ?? .northAmerica }
+        state.withLock { $0.code = code }
     }
 
     /// Rewords one of the console's own texts. It must not contain anything that a user entered.
@@ -46,7 +49,7 @@ final class PageCountry: Sendable {
         let period = { (count: Int) in days(count) + (count == 1 ? " business day" : " business days") }
         let countries = policy.plans.map { ($0.country, $0.title) }
         return [
-            "pin": plan.pinWord, "postalCode": plan.postalCodeWord, "code": "\(plan.code)",
+            "pin": plan.pinWord, "postalCode": plan.postalCodeWord, "code": "\(code)",
             "postalLabel": plan.code == 1 ? "ZIP" : plan.postalCodeWord.capitalizedFirst,
             "isNANP": plan.code == 1, "hasPool": plan.hasOpenPool, "hasSeveral": hasSeveral,
             "isHomeNANP": home.code == 1, "reading": reading?.sentence ?? "",
@@ -69,14 +72,23 @@ extension PageRequest {
         return plan
     }
 
-    /// Reads an area code. Where +1 is not the page's country, three digits alone would be a misread.
+    /// Reads an area code. Where +1 is not the page's country, three digits alone would be a misread, but `020` is clear.
     func areaCode(_ values: FormValues, _ name: String = "areaCode") throws(Explanation) -> AreaCode? {
         let rule =
             country.hasSeveral
             ? "must have a country code and a hyphen, such as 44-20 or 1-212" : "must be three digits, such as 212"
-        return try values.read(name, rule) {
-            country.plan.code == 1 || $0.contains("-") ? AreaCode($0.dropping(prefix: "+")) : nil
+        let plan = country.plan
+        let areaCode = try values.read(name, rule) { text -> AreaCode? in
+            if plan.code == 1 || text.contains("-") { return AreaCode(text.dropping(prefix: "+")) }
+            guard plan.trunkPrefix == "0", text.hasPrefix("0") else { return nil }
+            return AreaCode(countryCode: plan.code, digits: String(text.dropFirst()))
         }
+        do throws(Problem) {
+            try country.policy.requireNoTrunkPrefix(in: areaCode, field: name)
+        } catch {
+            throw Explanation(error)
+        }
+        return areaCode
     }
 }
 

@@ -167,6 +167,12 @@ struct ReportPages: Sendable {
             case .areaCode: "/numbers?areaCode=\(AreaCode(row.key)?.linked ?? row.key)"
             case .block: "/blocks/\(row.key)"
             }
+        let isUnderFCCRules =
+            switch grouping {
+            case .ocn: PageCountry.current.plan.code == 1
+            case .areaCode: AreaCode(row.key)?.countryCode == 1
+            case .block: BlockPrefix(row.key)?.isNorthAmerican == true
+            }
         return [
             "key": label(row, grouping), "link": link, "name": name(row, grouping, site),
             "assigned": CountWords.grouped(use.assigned), "intermediate": CountWords.grouped(use.intermediate),
@@ -174,7 +180,7 @@ struct ReportPages: Sendable {
             "administrative": CountWords.grouped(use.administrative), "available": CountWords.grouped(use.available),
             "hasBlocks": use.capacity > 0, "percent": "\(Int(use.percent.rounded()))",
             "growth": tenths(row.monthlyGrowth), "exhaust": row.monthsToExhaust.map(duration) ?? "no growth",
-            "isTight": row.justifiesGrowth,
+            "isTight": row.justifiesGrowth && isUnderFCCRules,
         ]
     }
 

@@ -4,7 +4,7 @@ import Registry
 /// A carrier's routing as lines in a form, such as `917 +19175550000`.
 enum RoutingForm {
     static func text(_ routing: CarrierRouting) -> String {
-        routing.areas.map { "\($0.areaCode.written) \($0.routingNumber)" }
+        routing.areas.map { "\($0.areaCode.linked) \($0.routingNumber)" }
             .joined(separator: "\n")
     }
 
@@ -21,12 +21,14 @@ enum RoutingForm {
         for line in (request.form.raw("routing") ?? "").split(whereSeparator: \.isNewline) {
             let parts = line.split(maxSplits: 1, whereSeparator: \.isWhitespace)
             guard let first = parts.first else { continue }
-            guard parts.count == 2, let areaCode = AreaCode(first),
-                let number = TelephoneNumber(routing: String(parts[1]))
+            let code = request.country.plan.code
+            // Where +1 is not the page's country, three digits alone would be a misread.
+            guard parts.count == 2, code == 1 || first.contains("-") || first.hasPrefix("+"),
+                (try? draft.route(String(first), to: String(parts[1]))) != nil
             else {
-                throw Explanation.field("routing", "must have lines like 917 +19175550000, not \(line.prefix(40))")
+                let example = request.country.hasSeveral ? "44-20 +447612 or 1-917 +19175550000" : "917 +19175550000"
+                throw Explanation.field("routing", "must have lines like \(example), not \(line.prefix(40))")
             }
-            draft.areaRouting[areaCode] = number
         }
         return draft
     }

@@ -59,7 +59,7 @@ document.addEventListener("DOMContentLoaded", async () => {
     const count = holdings?.[code], amount = count?.toLocaleString();
     const title = code + " " + name + (holdings ? ", " + amount + " numbers" : "");
     const marker = L.marker([latitude, longitude], { icon: icon(holdings ? code + ": " + amount : code, ""), code, count, title, alt: "Area code " + code });
-    marker.on("click", () => { if (form) choose("areaCode", code); else location.href = "/numbers?areaCode=" + code; });
+    marker.on("click", () => { if (form) choose("areaCode", code); else location.href = "/numbers?areaCode=1-" + code; });
     group.addLayer(marker);
   }
   map.addLayer(group);
