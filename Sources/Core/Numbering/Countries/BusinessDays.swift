@@ -26,7 +26,8 @@ struct BusinessDays {
         if let holidays, holidays.items.count > 150 { throw holidays.error("must have at most 150 entries") }
         self.weekend =
             try weekend?.all("must be a day, such as fri") { Self.weekdays.firstIndex(of: $0.lowercased()) } ?? [5, 6]
-        let rule = "must be a holiday, such as 12-25, 12-25 next, easter+1, 05 last mon or 2027-06-03"
+        let rule =
+            "must be a holiday with the month first, such as 12-25, 12-25 next, easter+1, 05 last mon or 2027-06-03"
         self.holidays = try holidays?.all(rule, Self.holiday) ?? []
     }
 

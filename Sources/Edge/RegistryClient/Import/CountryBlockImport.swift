@@ -31,7 +31,7 @@ package struct CountryBlockImport: ImportFormat {
 
     package func send(_ rows: [ListedBlock], requestID: RequestID, node: Int) async throws -> SentRows {
         if let stored = try await stored?.value {
-            var sent = SentRows(rows.map { _ in .written })
+            var sent = SentRows(rows.map { survey.problem($0).map(RowOutcome.rejected) ?? .written })
             sent.overwrites = rows.filter { survey.problem($0) == nil }.compactMap(stored.overwrite)
             return sent
         }

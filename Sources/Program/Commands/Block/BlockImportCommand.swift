@@ -19,7 +19,8 @@ struct BlockImportCommand: AsyncParsableCommand {
             columns block, holder and availability. Holders are found by their national code or name.
 
             A blank cell keeps the block's stored value, but a block that changes holders loses its LRN. On a terminal, \
-            the command first shows the holders and values that it would overwrite, and asks for confirmation.
+            the command first shows the holders and values that it would overwrite, and asks for confirmation. \
+            --dry-run shows those too, and the rows that can't be read. Only a real import checks the holders.
 
             \(ImportRun.files)
 
@@ -45,12 +46,13 @@ struct BlockImportCommand: AsyncParsableCommand {
     var createOCNs = false
 
     @OptionGroup var origin: ImportCountryOptions
+    @OptionGroup var dryRun: DryRunOptions
     @OptionGroup var confirmation: Confirmation
     @OptionGroup(title: "Import") var options: ImportRunOptions
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
     func run() async throws {
-        try await client.run(change: { $0.rounds = 40 }) { client in
+        try await client.run(change: { ($0.rounds, $0.isDryRun) = (40, dryRun.isOn) }) { client in
             let plans = try await ClusterPlans(client)
             let mapping = try plans.mapping(country: origin.country)
             if let plan = mapping.plan { return try await load(plan, mapping, plans, client) }
@@ -66,21 +68,22 @@ struct BlockImportCommand: AsyncParsableCommand {
                 plan: plan,
                 contested: survey.contested
             )
-            try await ImportRun(path: path, options: options, confirmation: confirmation)
-                .run(format, nodes: client.configuration.nodes.count) {
-                    if createOCNs {
-                        try await MissingOCNs(client: client, isQuiet: options.quiet).create(survey.holders)
-                    }
-                }
+            try await importRun(mapping).run(format, nodes: client.configuration.nodes.count) {
+                if createOCNs { try await MissingOCNs(client: client, isQuiet: options.quiet).create(survey.holders) }
+            }
             guard left == 0 else { throw ExitStatus.refused.code }
         }
+    }
+
+    private func importRun(_ mapping: ColumnMapping) -> ImportRun {
+        ImportRun(path: path, options: options, mapping: mapping, isDryRun: dryRun.isOn, confirmation: confirmation)
     }
 
     /// Imports a list from outside +1.
     private func load(_ plan: NumberingPlan, _ mapping: ColumnMapping, _ plans: ClusterPlans, _ client: RegistryClient)
         async throws
     {
-        let run = ImportRun(path: path, options: options, mapping: mapping, confirmation: confirmation)
+        let run = importRun(mapping)
         let nodes = client.configuration.nodes.count
         let survey: CountryBlockSurvey
         do {

@@ -52,6 +52,7 @@ struct CountryAdd: AsyncParsableCommand {
     func run() async throws {
         try await client.run(change: dryRun.apply) { client in
             let plan = try source.plan()
+            try KnownPlans.checkCode(of: plan)
             do throws(ClientError) {
                 let added = try await client.v1.countries.create(version: 0, id: request.id) { $0.plan = plan.document }
                 output.show(added)

@@ -46,6 +46,23 @@ package enum KnownPlans {
         return try NumberingPlan(.map(members))
     }
 
+    /// Refuses letters and a calling code that don't belong together, because a stored plan keeps both forever.
+    static func checkCode(of plan: NumberingPlan) throws {
+        if let facts = RegionFacts(plan.country) {
+            guard facts.code != plan.code else { return }
+            throw UsageProblem(
+                "The plan's code is \(plan.code), but \(plan.country) has the calling code \(facts.code)."
+            )
+        }
+        let letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
+        let owners = letters.flatMap { first in letters.map { "\(first)\($0)" } }
+            .filter { RegionFacts($0)?.code == Int(plan.code) }
+        guard !owners.isEmpty else { return }
+        throw UsageProblem(
+            "The plan's country is \(plan.country), but +\(plan.code) belongs to \(owners.joined(separator: ", "))."
+        )
+    }
+
     private static func timeZones(of region: String) -> [String] {
         let table = (try? String(contentsOfFile: "/usr/share/zoneinfo/zone.tab", encoding: .utf8)) ?? ""
         let rows: [[String]] = table.components(separatedBy: "\n").map { $0.components(separatedBy: "\t") }

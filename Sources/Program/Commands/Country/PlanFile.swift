@@ -40,10 +40,10 @@ enum PlanFile {
         ),
             YamlError.composer(let context, let cause, let mark, _)
         {
-            throw problem(
-                mark.line,
-                "this is not valid YAML: \(cause)" + (context.map { " \($0.text) from line \($0.mark.line)" } ?? "")
-            )
+            let place = context.map { " \($0.text) from line \($0.mark.line)" } ?? ""
+            let hint =
+                text.contains(/[ ,\[][0-9X]+\[/) ? #"; put a prefix with brackets in quotes, as in "4[5-9]""# : ""
+            throw problem(mark.line, "this is not valid YAML: \(cause)\(place)\(hint)")
         } catch YamlError.duplicatedKeysInMapping(let keys, let context) {
             throw problem(context.mark.line, "\(keys.joined(separator: ", ")) is given more than once")
         } catch {

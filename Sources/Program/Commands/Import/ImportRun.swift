@@ -73,8 +73,9 @@ struct ImportRun: Sendable {
     /// Runs the import. `prepare` writes what the rows depend on, once the user has confirmed.
     func run<Format: ImportFormat>(_ format: Format, nodes: Int, prepare: () async throws -> Void = {}) async throws {
         try await confirm(format, nodes: nodes)
-        try await prepare()
-        let work = Task { try await transfer(format, nodes: nodes) }
+        if !isDryRun { try await prepare() }
+        let sender = isDryRun ? format.preview ?? format : format
+        let work = Task { try await transfer(sender, nodes: nodes) }
         let interruption = Interruption(notice: "stopping; interrupt again to stop immediately") { work.cancel() }
         defer { withExtendedLifetime(interruption) {} }
         try await work.value
@@ -192,12 +193,14 @@ struct ImportRun: Sendable {
 
     private func print(_ summary: ImportSummary, of format: some ImportFormat) {
         let (nothing, overwritten) = (format.nothing, summary.overwritten ?? 0)
-        let written =
-            isDryRun && format is NumberImport
-            ? [("would be new", summary.written - overwritten), ("would be overwritten", overwritten)]
-            : [(isDryRun ? "would be written" : "written", summary.written)]
+        var written = [(isDryRun ? "would be written" : "written", summary.written), ("unchanged", summary.unchanged)]
+        if isDryRun, format is NumberImport {
+            written[0...0] = [("would be new", summary.written - overwritten), ("would be overwritten", overwritten)]
+        } else if isDryRun, format is BlockImport || format is CountryBlockImport {
+            written = [("new or unchanged", summary.written - overwritten), ("would be overwritten", overwritten)]
+        }
         var table = TextTable(["what", "rows"])
-        let others = [("unchanged", summary.unchanged), ("rejected", summary.rejected), (nothing, summary.nothing)]
+        let others = [("rejected", summary.rejected), (nothing, summary.nothing)]
         for (what, count) in [("rows", summary.rows)] + written + others where what != nothing || count > 0 {
             table.add([what, ProgressText.grouped(count)])
         }

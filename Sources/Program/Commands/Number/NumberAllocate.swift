@@ -55,6 +55,7 @@ struct NumberAllocate: AsyncParsableCommand {
         guard numbers.isEmpty != (quantity == nil) else {
             throw ValidationError("Specify either phone numbers or --count.")
         }
+        if quantity == nil { try search.requireNoCountry() }
         guard
             quantity == nil || search.country != nil || search.areaCode != nil || search.block != nil
                 || search.near != nil

@@ -72,6 +72,15 @@ struct SearchOptions: ParsableArguments {
         }
     }
 
+    /// Refuses `--country` next to given numbers, which would still be read in the home country.
+    func requireNoCountry() throws {
+        guard country == nil else {
+            throw ValidationError(
+                "--country applies only to a search. Write the numbers with + and their country code."
+            )
+        }
+    }
+
     /// The selection of an order for `count` numbers that match.
     func matching(_ count: Int, isConsecutive: Bool) -> Model<API.OrderSearch> {
         Model {

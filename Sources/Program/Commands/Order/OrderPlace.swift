@@ -85,9 +85,7 @@ struct OrderPlace: AsyncParsableCommand {
         if let range, count == nil, (try? NumberRange(range)) == nil {
             throw ValidationError("--range requires --count, unless it is a range such as 2125550100-0199.")
         }
-        guard search.country == nil || (count ?? consecutive) != nil else {
-            throw ValidationError("--country applies only with --count or --consecutive.")
-        }
+        if range != nil || (count ?? consecutive) == nil { try search.requireNoCountry() }
         guard file == nil || (range == nil && count == nil && !isByFilters && search.block == nil) else {
             throw ValidationError("--file can't be combined with other ways to select numbers.")
         }

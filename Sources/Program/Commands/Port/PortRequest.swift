@@ -67,9 +67,12 @@ struct PortRequest: AsyncParsableCommand {
             return try await client.run { try await PortCheck.run($0, number, ocn: ocn, output) }
         }
         let pin = withoutPIN ? nil : try PortPIN.read(pinFile)
-        if pinFile != "-" { try confirmation.ask("Port \(number)? Its current carrier will lose it.") }
         let routing = try routing.model()
         try await client.run { client in
+            if confirmation.hasAudience, NumberText(anywhere: number)?.hasCountryCode == false {
+                await ClusterPlans.nameHomeCountry(client)
+            }
+            if pinFile != "-" { try confirmation.ask("Port \(number)? Its current carrier will lose it.") }
             let status = try await client.v1.ports.create(number, id: request.id) {
                 $0.simple = !complex
                 $0[text: \.ocn] = ocn
