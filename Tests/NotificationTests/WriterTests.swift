@@ -33,7 +33,7 @@ struct WriterTests {
 
     @Test("A notice has its country's word for a PIN", arguments: [("447700900123", "PAC"), ("12125550123", "PIN")])
     func pinWord(digits: String, word: String) {
-        let writer = MessageWriter(pinWord: { $0.callingCode == 44 ? "PAC" : nil })
+        let writer = MessageWriter(pinWord: { $0?.callingCode == 44 ? "PAC" : nil })
         let event = NotificationEvent.pinChanged(number: Sample.number(digits), isSet: true)
         #expect("\(writer.content(event, channel: .sms))".contains("a porting \(word) was set"))
     }

@@ -88,6 +88,10 @@ struct ConfirmationTests {
         let release = try e164("number release \(number)", answering: "n")
         #expect(release.status == 1 && release.output.contains("assigned -> aging"), "\(release.output)")
         #expect(try e164("number release \(number)").status == 64)
+        for words in ["number release 2127361000", "port request 2127361000 --without-pin"] {
+            let asked = try e164(words, answering: "n")
+            #expect(asked.status == 1 && asked.output.contains("read as North America (+1)"), "\(asked.output)")
+        }
         #expect(try e164("number show \(number)").output.contains("ACME"))
 
         // An edit that loses nothing, --yes and a script are not asked.

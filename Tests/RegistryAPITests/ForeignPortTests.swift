@@ -118,6 +118,15 @@ struct ForeignPortTests: CountryFixture {
         #expect(try await api.ask(.post, path(100) + "/port", as: telnyx, body).verdict == "ok")
     }
 
+    @Test("The routing prefix of a carrier that was deactivated can be used by another")
+    func inactivePrefix() async throws {
+        try await take(100)
+        try await setPrefix("+44 500001", of: "/v1/ocns/9104")
+        try await api.must(.patch, "/v1/ocns/9104", as: root, #"{"status": "inactive"}"#)
+        let body = #"{"routing": {"routingNumber": "+44 500001"}}"#
+        #expect(try await api.ask(.post, path(100) + "/port", as: telnyx, body).verdict == "ok")
+    }
+
     @Test("A port order has the numbers and the calendar of one country")
     func portOrder() async throws {
         try await take(109, 110)
@@ -176,11 +185,13 @@ struct ForeignPortTests: CountryFixture {
 
     @Test("A list that still names a carrier that was bought doesn't undo the merger")
     func listAfterMerger() async throws {
-        let list = "Range,Status,Provider\n20 7946 1,Allocated,Verizon New York Inc\n20 7946 2,Allocated,Buyer Ltd"
-        try await api.must(.patch, "/v1/ocns/073H", as: root, #"{"listedAs": ["GB:Buyer Ltd"]}"#)
-        #expect(try await upload("/v1/blocks/import?country=GB", list).tally == [2, 0, 0])
+        let path = "/v1/blocks/import?country=GB&unknownOCNs=reject"
+        let list = "Range,Status,Provider\n20 7946 1,Allocated,Verizon New York Inc"
+        try await api.must(.patch, "/v1/ocns/073H", as: root, #"{"company": "Buyer Ltd"}"#)
+        try await grant("+44 20 7946 2xxx", to: "073H")
+        #expect(try await upload(path, list).tally == [1, 0, 0])
         _ = try await merge(nil)
-        #expect(try await upload("/v1/blocks/import?country=GB", list).tally == [0, 2, 0])
+        #expect(try await upload(path, list + "\n20 7946 2,Allocated,Buyer Ltd").tally == [0, 2, 0])
         #expect(try await show("/v1/blocks/442079461000-442079461999", "ocn") == "073H")
     }
 }

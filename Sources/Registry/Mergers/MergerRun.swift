@@ -102,12 +102,16 @@ final class MergerRun {
         let names = try await records.latest(RegisterKeys.key(scope.source), as: OCNRecord.self).value()?.record
             .listedAs
         guard let names, !names.isEmpty else { return }
+        // This finds out whether the merger was stopped.
+        try await save()
         let add = OCNs.relisting(scope.target, context: records.context(records.ownRequest)) {
             $0.adding(listings: names)
         }
         // A carrier that has no room for the names leaves them with the old one.
         guard try await records.run(add).finalRefusal() == nil else { return }
-        let remove = OCNs.relisting(scope.source, context: records.context(records.ownRequest)) { _ in [] }
+        let remove = OCNs.relisting(scope.source, context: records.context(records.ownRequest)) {
+            $0.filter { !names.contains($0) }
+        }
         _ = try await records.run(remove).finalRefusal()
     }
 

@@ -32,8 +32,8 @@ public struct SearchText: Hashable, Sendable {
     func admits(_ number: TelephoneNumber) -> Bool {
         guard !digits.isEmpty else { return true }
         let all = Array(number.digits.utf8)
-        // Outside +1, a 0 can stand for the country code, as in 020 7946.
-        if digits[0] == 0x30, !number.hasCountryCodeOne,
+        // Outside +1, a 0 can stand for the country code, as in 020 7946. Four digits are more likely a number's end.
+        if digits[0] == 0x30, digits.count > 4, !number.hasCountryCodeOne,
             all.dropFirst(number.countryCode.utf8.count).starts(with: digits.dropFirst())
         {
             return true

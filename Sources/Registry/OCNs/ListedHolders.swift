@@ -43,7 +43,7 @@ struct ListedHolders {
         }
         let listing = "\(country):\(name)"
         if let ocn = known.first {
-            if adding { await remember(listing, for: ocn) }
+            await remember(listing, for: ocn)
             return .done(ocn, isReplay: false)
         }
         guard adding else { return refused("is not a known carrier; add the carrier, or let the import create it") }
@@ -62,7 +62,7 @@ struct ListedHolders {
     }
 
     /// Stores the listed name of a carrier that was found by its company name, so that it is still found after a
-    /// rename. The import doesn't depend on this write, which a key that can only manage blocks is refused.
+    /// rename. The write is refused for a key that can only manage blocks, and the import continues without it.
     private func remember(_ listing: String, for ocn: OCN) async {
         guard records.tables.ocn(ocn)?.record.listedAs.includes(listing: listing) == false else { return }
         _ = await records.run(OCNs.relisting(ocn, context: context) { $0.adding(listings: [listing]) })

@@ -117,7 +117,7 @@ extension Ports {
     private func carrier(withPrefix lrn: TelephoneNumber) -> OCN? {
         let forms = records.tables.policy.numbering.plan(of: lrn)?.routingForms ?? []
         guard RoutingPrefix(lrn, forms: forms) != nil else { return nil }
-        return records.tables.ocns.first { $0.record.routing.uses(lrn) }?.record.ocn
+        return records.tables.ocns.first { $0.record.isActive && $0.record.routing.uses(lrn) }?.record.ocn
     }
 }
 

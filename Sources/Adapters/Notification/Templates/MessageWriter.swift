@@ -6,14 +6,14 @@ public struct MessageWriter: Sendable {
     public let service: String
     /// Returns a number's time zone, in which the console shows its port's deadlines too.
     private let zone: @Sendable (TelephoneNumber) -> CivilZone
-    /// Returns what a number's country calls a porting PIN.
-    private let pinWord: @Sendable (TelephoneNumber) -> String?
+    /// Returns what a number's country calls a porting PIN. Without a number, that is the home country.
+    private let pinWord: @Sendable (TelephoneNumber?) -> String?
 
     /// Creates a writer. The registry name in `service` is truncated to 40 characters.
     public init(
         service: String = "e164.space",
         zone: @escaping @Sendable (TelephoneNumber) -> CivilZone = { _ in .utc },
-        pinWord: @escaping @Sendable (TelephoneNumber) -> String? = { _ in nil }
+        pinWord: @escaping @Sendable (TelephoneNumber?) -> String? = { _ in nil }
     ) {
         self.zone = zone
         self.pinWord = pinWord
@@ -134,7 +134,7 @@ public struct MessageWriter: Sendable {
         case .wrongPINs(let number, let until), .released(let number, let until):
             values.merge(["number": number.description, "until": Self.text(until)]) { $1 }
         }
-        values["pin"] = values["number"].flatMap { TelephoneNumber(e164: $0) }.flatMap(pinWord) ?? "PIN"
+        values["pin"] = pinWord(values["number"].flatMap { TelephoneNumber(e164: $0) }) ?? "PIN"
         return values.mapValues { String($0.prefix(200)) }
     }
 

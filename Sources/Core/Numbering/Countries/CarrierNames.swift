@@ -4,23 +4,21 @@
 package struct CarrierNames: Sendable {
     private let country: String
     private var listed: [String: Set<OCN>] = [:]
-    /// The company names of the carriers that have no name in this country yet.
-    private var unlisted: [String: Set<OCN>] = [:]
+    private var companies: [String: Set<OCN>] = [:]
 
     package init(country: String) { self.country = country }
 
     package mutating func add(_ ocn: OCN, company: String, listedAs: [String]) {
-        let own = listedAs.filter { $0.hasPrefix(country + ":") }
-        if own.isEmpty { unlisted[company.listKey, default: []].insert(ocn) }
-        for listing in own {
+        companies[company.listKey, default: []].insert(ocn)
+        for listing in listedAs where listing.hasPrefix(country + ":") {
             listed[String(listing.dropFirst(3)).listKey, default: []].insert(ocn)
         }
     }
 
-    /// Returns the carriers that a list may mean by a name, in ascending order.
+    /// Returns the carriers that a list may mean by a name, in ascending order. A listed name beats a company name.
     package func carriers(named name: String) -> [OCN] {
         let key = name.listKey
-        return (listed[key] ?? unlisted[key] ?? []).sorted()
+        return (listed[key] ?? companies[key] ?? []).sorted()
     }
 
     /// Returns the OCNs to try, in order, for a new carrier that is listed as `GB:Example`. Every node derives the same

@@ -47,7 +47,7 @@ struct NumberParts: Hashable, Sendable {
         let length = text.count { $0.isNumber || $0.isLetter }
         if code.isEmpty || code == "1" {
             let national = length < 10 ? area + text : text
-            // The home country must not override columns that say +1, as one for the NXX does.
+            // A country column or an NXX column means +1, whatever the home country is.
             guard !written.isEmpty || middle.count == 2 else { return national }
             return (national.hasPrefix("1") ? "+" : "+1") + national
         }

@@ -110,7 +110,6 @@ public enum NumberTexts {
     /// Whether the start of a sheet holds a list of numbers, as opposed to a cover page or instructions.
     public static func isList(_ beginning: [UInt8]) -> Bool {
         let rows = rows(of: String(decoding: beginning, as: UTF8.self))
-        let isNumber = numberTest(for: rows.lazy.flatMap(\.cells))
         let lines = rows.filter { $0.cells.contains(where: isNumber) }
         // A cover page may have the telephone number of a contact, next to its label.
         return lines.count > 2 || lines.contains { $0.cells.first.map(isNumber) ?? false }

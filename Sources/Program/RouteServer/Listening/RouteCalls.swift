@@ -138,7 +138,11 @@ struct RouteCalls: Sendable {
             return try PhoneNumberParser.parse(text)
         } catch {
             // A plan can have lengths that libphonenumber doesn't know.
-            if let number = TelephoneNumber(e164: text), isKnownAbroad(number) { return number }
+            if let number = TelephoneNumber(e164: text), !number.hasCountryCodeOne,
+                error == .tooLong || error == .wrongLength || mayHaveCarrier(number)
+            {
+                return number
+            }
             let plain = (try? NumberText(text, allowsExtension: true))?.plain
             guard let plain, let number = try? PhoneNumberParser.parse(plain) else {
                 throw .problem(.number, "\(error)")
@@ -147,9 +151,10 @@ struct RouteCalls: Sendable {
         }
     }
 
-    private func isKnownAbroad(_ number: TelephoneNumber) -> Bool {
+    /// Whether a carrier has the number or its block, or the table is still loading.
+    private func mayHaveCarrier(_ number: TelephoneNumber) -> Bool {
         let now = table.now
-        let route = table.read { $0?.entry(of: number, at: now).route }
-        return !number.hasCountryCodeOne && (route?.ocn ?? route?.blockHolder) != nil
+        guard let route = table.read({ $0?.entry(of: number, at: now).route }) else { return true }
+        return (route.ocn ?? route.blockHolder) != nil
     }
 }

@@ -22,8 +22,9 @@ final class MarkStore: MessageStore {
         registry.withLock { $0 }?.ports.calendar(of: number).zone ?? .utc
     }
 
-    func pinWord(of number: TelephoneNumber) -> String? {
-        registry.withLock { $0 }?.countries.policy.plan(of: number)?.pinWord
+    func pinWord(of number: TelephoneNumber?) -> String? {
+        guard let policy = registry.withLock({ $0 })?.countries.policy else { return nil }
+        return (number.map(policy.plan) ?? policy.homePlan)?.pinWord
     }
 
     func keep(_ writes: [MessageQueue.Write]) async throws {
