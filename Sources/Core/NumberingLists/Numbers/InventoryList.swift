@@ -175,8 +175,9 @@ public struct InventoryList: MappableList {
         guard word(.downloadReason, record) != "1" else { return nil }
         guard case .held(let state, let isPortedIn) = try state(record) else { return nil }
         let isPorted = try isPorted(record)
+        let number = try numbers.text(in: record, places)
         return Entry(
-            number: try numbers.text(in: record, places),
+            number: number,
             ocn: try carrier(ocn, record),
             entry: InventoryEntry(
                 state: state,
@@ -186,7 +187,7 @@ public struct InventoryList: MappableList {
                 portedFrom: try carrier(columns[.portedFrom], record),
                 originalOCN: try carrier(columns[.originalOCN], record),
                 locks: try value(.locks, record, InventoryLocks.rule, InventoryLocks.read),
-                changes: try changes(record)
+                changes: try changes(record, isAbroad: isAbroad(number))
             )
         )
     }
@@ -213,7 +214,7 @@ public struct InventoryList: MappableList {
                 state: reason == .deleted ? .available : .assigned,
                 since: since,
                 isPorted: true,
-                changes: reason == .deleted ? .none : try changes(record),
+                changes: reason == .deleted ? .none : try changes(record, isAbroad: false),
                 npac: NPACChange(reason, versionID: places.word(versionID, record))
             )
         )
@@ -271,7 +272,7 @@ public struct InventoryList: MappableList {
         return isSaid || word(.portingType, record) != nil
     }
 
-    private func changes(_ record: CSVRecord) throws(FieldError) -> NumberChanges {
+    private func changes(_ record: CSVRecord, isAbroad: Bool) throws(FieldError) -> NumberChanges {
         var texts: [String: String] = [:]
         if let reference {
             texts[NumberField.reference.name] = Self.said(try places.text(of: .reference, reference, record)) ?? ""
@@ -279,11 +280,10 @@ public struct InventoryList: MappableList {
         for (field, column) in fields {
             texts[field.name] = Self.said(try places.text(of: field, column, record)) ?? ""
         }
-        return try NumberChanges(texts, isAbroad: isAbroad(record))
+        return try NumberChanges(texts, isAbroad: isAbroad)
     }
 
-    private func isAbroad(_ record: CSVRecord) -> Bool {
-        guard !isNPAC, case .plain(let text) = numbers.written(in: record, places) else { return false }
+    private func isAbroad(_ text: String) -> Bool {
         guard let number = try? NumberText(text, isNorthAmerican: !isFromAbroad), number.hasCountryCode else {
             return isFromAbroad
         }

@@ -30,13 +30,14 @@ package struct CountryBlockImport: ImportFormat {
     }
 
     package func send(_ rows: [ListedBlock], requestID: RequestID, node: Int) async throws -> SentRows {
-        if let stored = try await stored?.value {
-            var sent = SentRows(rows.map { survey.problem($0).map(RowOutcome.rejected) ?? .written })
-            sent.overwrites = rows.filter { survey.problem($0) == nil }.compactMap(stored.overwrite)
-            return sent
-        }
         var outcomes = rows.map { survey.problem($0).map(RowOutcome.rejected) ?? .notTried }
         let places = outcomes.indices.filter { outcomes[$0] == .notTried }
+        if let stored = try await stored?.value {
+            for place in places { outcomes[place] = .written }
+            var sent = SentRows(outcomes)
+            sent.overwrites = places.compactMap { stored.overwrite(by: rows[$0]) }
+            return sent
+        }
         guard !places.isEmpty else { return SentRows(outcomes) }
         let request = client.v1.orders.importBlocks.request((), id: requestID) {
             $0.country = "\(plan.code)"
