@@ -6,7 +6,7 @@ import RegistryHTTP
 import RegistryTestSupport
 import Testing
 
-@Suite("Changes over HTTP", .timeLimit(.minutes(5)))
+@Suite("Changes over HTTP", .timeLimit(.minutes(Hang.minutes)))
 struct ChangeTests {
     @Test("Changes to accounts, sessions, and keys contain no credentials")
     func people() async throws {

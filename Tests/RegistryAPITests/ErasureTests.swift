@@ -194,9 +194,8 @@ struct ErasureTests {
 
     private func finishJob(_ id: String, as token: String) async throws {
         try #require(try await api.ask(.post, "/v1/orders", as: token, job, key: id).status == 202)
-        while try await send(.get, "/v1/orders/" + id, as: token)["state"] != .string("done") {
-            try await Task.sleep(for: .milliseconds(5))
-        }
+        await api.core.registry.orders.waitForJobs()
+        try #require(try await send(.get, "/v1/orders/" + id, as: token)["state"] == .string("done"))
     }
 
     @Test("A job is erased 30 days after its end, and its ID can't run it again")

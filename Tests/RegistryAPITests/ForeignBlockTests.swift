@@ -226,19 +226,18 @@ struct ForeignBlockTests: CountryFixture {
 
     @Test(
         "Orders and jobs take exactly the numbers of a range or a search",
-        .timeLimit(.minutes(1)),
+        .timeLimit(.minutes(Hang.minutes)),
         arguments: [false, true]
     )
     func orders(isJob: Bool) async throws {
         func order(_ operation: String, _ members: String) async throws {
             let body = #"{"operation": "\#(operation)", \#(members), "job": \#(isJob)}"#
             var reply = try await api.must(.post, "/v1/orders", as: verizon, body)
-            let path = "/v1/orders/" + (reply["id"]?.string ?? "")
-            while reply["state"]?.string != "done" {
-                try Task.checkCancellation()
-                await api.core.registry.orders.resumeJobs()
-                reply = try await api.must(.get, path, as: verizon)
+            if reply.status == 202 {
+                await api.core.registry.orders.waitForJobs()
+                reply = try await api.must(.get, "/v1/orders/" + (reply["id"]?.string ?? ""), as: verizon)
             }
+            try #require(reply["state"]?.string == "done")
         }
         try await order("allocate", #""block": "\#(firstBlock)""#)
         try await order("allocate", #""matching": {"areaCode": "44-20", "count": 2}"#)

@@ -122,7 +122,7 @@ struct RouteFeedTests {
         #expect(table.numberCount == numbers.count + others.count)
     }
 
-    @Test("No page of a snapshot waits for a change", .timeLimit(.minutes(1)))
+    @Test("No page of a snapshot waits for a change", .timeLimit(.minutes(Hang.minutes)))
     func noWaiting() async throws {
         while !table.isComplete { try await step(timeout: .seconds(3_600)) }
         #expect(table.numberCount == numbers.count)

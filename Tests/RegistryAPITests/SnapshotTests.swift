@@ -36,16 +36,17 @@ struct SnapshotTests {
     func slowDisk() async throws {
         let api = try await APIFixture()
         let registers = api.core.registers
-        registers.serveFeed(through: registers.status.settledThrough, containing: [:])
+        let onDisk = registers.status.settledThrough
+        registers.serveFeed(through: onDisk, containing: [:])
         _ = try await api.ask(.post, "/v1/numbers/+12122200001/allocate", as: api.core.verizonToken, "{}")
         let disk = Task {
-            // Nothing signals that the download has reached the end of what is on disk.
-            try await Task.sleep(for: .milliseconds(200))
+            // The download has read everything that is on disk, and asks for more.
+            try await poll { registers.lastFeedRead == onDisk }
             registers.serveFeed(through: .max, containing: [:])
         }
+        defer { disk.cancel() }
         let reply = try await api.ask(.get, "/v1/snapshots/latest", as: api.core.verizonToken)
         #expect(try lines(reply).contains { $0.contains("+12122200001") })
-        try await disk.value
     }
 
     @Test("The NPAC-format file has the ported numbers, and can be read as an inventory")

@@ -9,7 +9,7 @@ import RegistryHTTP
 import RegistryTestSupport
 import Testing
 
-@Suite("Limits and credentials of streams", .timeLimit(.minutes(1)))
+@Suite("Limits and credentials of streams", .timeLimit(.minutes(Hang.minutes)))
 struct StreamGuardTests {
     enum Pace: CaseIterable, Sendable {
         case quiet, busy, stalled
@@ -80,7 +80,7 @@ struct StreamGuardTests {
         async let status = app.test(.router) {
             try await $0.execute(uri: "/v1/changes", method: .get, headers: headers).status
         }
-        while slots.statistics(of: .events).open == 0 { await Task.yield() }
+        try await poll { slots.statistics(of: .events).open > 0 }
         try await revokeVerizonKey(api)
         #expect(try await status == .ok)
         #expect(slots.statistics(of: .events).open == 0)

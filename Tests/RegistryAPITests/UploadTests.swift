@@ -8,11 +8,11 @@ import Synchronization
 import Testing
 
 /// Uploads run on their own threads, a few at a time.
-@Suite(.timeLimit(.minutes(2)))
+@Suite(.timeLimit(.minutes(Hang.minutes)))
 struct UploadTests {
     /// Starts an upload that lasts until its task is canceled. Returns the problem's code if it is refused.
     private func hold(_ uploads: Uploads, for caller: Caller) -> Task<ProblemCode?, Never> {
-        Task { await Self.upload(uploads, for: caller, lasting: .seconds(600)) }
+        Task { await Self.upload(uploads, for: caller, lasting: Hang.limit) }
     }
 
     private static func upload(_ uploads: Uploads, for caller: Caller, lasting time: Duration = .zero) async
@@ -33,11 +33,11 @@ struct UploadTests {
     @Test("An upload waits for its turn unless the queue is full, and one carrier can't take every turn")
     func turns() async throws {
         let core = try await RegistryFixture()
-        let uploads = Uploads(limit: 2, waitingLimit: 2, timeout: .seconds(600))
+        let uploads = Uploads(limit: 2, waitingLimit: 2, timeout: Hang.limit)
         let first = hold(uploads, for: core.verizonCaller)
-        await core.wait { uploads.counts == (1, 0) }
+        try await poll { uploads.counts == (1, 0) }
         let second = Task { await Self.upload(uploads, for: core.verizonCaller) }
-        await core.wait { uploads.counts == (1, 1) }
+        try await poll { uploads.counts == (1, 1) }
         #expect(await Self.upload(uploads, for: core.verizonCaller) == .overloaded)
         #expect(await Self.upload(uploads, for: core.telnyxCaller) == nil)
         first.cancel()
@@ -51,7 +51,7 @@ struct UploadTests {
         let core = try await RegistryFixture()
         let uploads = Uploads(limit: 1, timeout: .milliseconds(1))
         let first = hold(uploads, for: core.verizonCaller)
-        await core.wait { uploads.counts == (1, 0) }
+        try await poll { uploads.counts == (1, 0) }
         #expect(await Self.upload(uploads, for: core.telnyxCaller) == .overloaded)
         #expect(uploads.counts == (1, 0))
         first.cancel()

@@ -1,7 +1,7 @@
 import Numbering
 import Registry
 
-// Each of these methods runs one background task once. `Registry.runDueWork` runs all of them.
+// These methods run one background task once, or wait for it. `Registry.runDueWork` runs all of the tasks.
 
 extension Ports {
     /// Returns the number of ports that were due.
@@ -35,6 +35,9 @@ extension Deactivations {
 
 extension Orders {
     public func resumeJobs() async { await scheduler.runOnce(jobs) }
+
+    /// Waits until the jobs that this node is running have ended or stopped. Unlike `resumeJobs`, it starts none.
+    public func waitForJobs() async { await scheduler.finishSteps(of: jobs) }
 }
 
 extension Erasures {

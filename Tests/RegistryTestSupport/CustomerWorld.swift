@@ -120,12 +120,9 @@ public final class CustomerWorld: Sendable {
 
     /// Submits an order as a job and waits for its end.
     public func finish(_ order: Order, _ request: RegistryRequest) async throws -> OrderJob {
-        var job = try await fixture.registry.orders.submit(order, request)
-        let deadline = ContinuousClock.now + .seconds(60)
-        while !job.step.isEnd, ContinuousClock.now < deadline {
-            await Task.yield()
-            job = try value(await fixture.registry.orders.job(request.id, caller: request.caller))
-        }
-        return job
+        let orders = fixture.registry.orders
+        _ = try await orders.submit(order, request)
+        await orders.waitForJobs()
+        return try value(await orders.job(request.id, caller: request.caller))
     }
 }

@@ -56,6 +56,7 @@ public final class MemoryRegisters: Registers {
         var proposals = 0
         var lookUps = 0
         var reads = 0
+        var lastFeedRead: UInt64?
         var scans: [String: Int] = [:]
     }
 
@@ -195,6 +196,11 @@ public final class MemoryRegisters: Registers {
         }
     }
 
+    /// Lets new changes of a paused register through. Those that are already waiting still wait until `resume`.
+    public func admitNewChanges(of key: RegisterKey) {
+        state.withLock { _ = $0.paused.remove(key) }
+    }
+
     public func resume(_ key: RegisterKey) {
         let ready = state.withLock { state in
             state.paused.remove(key)
@@ -244,6 +250,9 @@ public final class MemoryRegisters: Registers {
 
     /// How many times the registers with this key prefix were scanned.
     public func scanCount(prefix: String) -> Int { state.withLock { $0.scans[prefix, default: 0] } }
+
+    /// The position after which the feed was last read.
+    public var lastFeedRead: UInt64? { state.withLock { $0.lastFeedRead } }
 
     // MARK: - Registers
 
@@ -422,6 +431,7 @@ public final class MemoryRegisters: Registers {
 
     public func changes(after position: UInt64, limit: Int) async -> FeedPage {
         state.withLock { state in
+            state.lastFeedRead = position
             let store = state.behind[node] ?? state.store
             let end = min(store.lastPosition, state.settledThrough)
             let later = store.positions.filter { $0.value > position && $0.value <= end }.sorted { $0.value < $1.value }

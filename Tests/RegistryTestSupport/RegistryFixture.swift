@@ -31,7 +31,7 @@ public struct RegistryFixture: Sendable {
         var limits = RegistryLimits()
         limits.recordsUse = false
         limits.refusalDelay = .zero
-        limits.deactivationTimeout = .seconds(60)
+        limits.deactivationTimeout = Hang.limit
         return limits
     }
 
@@ -165,12 +165,6 @@ public struct RegistryFixture: Sendable {
             messenger: outbox,
             hasher: hasher
         )
-    }
-
-    /// Yields to other tasks until a condition is true. Gives up after a minute, so that the next expectation fails.
-    public func wait(until condition: () -> Bool) async {
-        let end = ContinuousClock.now + .seconds(60)
-        while !condition(), ContinuousClock.now < end { await Task.yield() }
     }
 
     // MARK: - Shorthands

@@ -45,7 +45,7 @@ struct AvailableTests {
         await grant("1212200")
         let work = Task { [registry = fixture.registry] in await registry.work() }
         defer { work.cancel() }
-        await fixture.wait { fixture.registers.scanCount(prefix: "b1213") > 0 }
+        try await poll { fixture.registers.scanCount(prefix: "b1213") > 0 }
         await grant("1212201")
         let scans = fixture.registers.scanCount(prefix: "b1212")
         let page = try await find(fixture, AvailableQuery(place: .areaCode(212), limit: 1), caller: nil)

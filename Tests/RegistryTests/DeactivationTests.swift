@@ -5,19 +5,19 @@ import RegistryTestSupport
 import Replication
 import Testing
 
-@Suite("Two-phase deactivation")
+@Suite("Two-phase deactivation", .timeLimit(.minutes(Hang.minutes)))
 struct DeactivationTests {
     let number = RegistryFixture.number("+12122200123")
     let other = RegistryFixture.number("+12122200124")
 
-    /// Two nodes, with a short client timeout for deactivations.
+    /// Two nodes. By default, a client gets its response without waiting for the deactivation to finish.
     private struct Cluster {
         let fixture: RegistryFixture
         let second: RegistryFixture.Peer
 
-        init() async throws {
+        init(timeout: Duration = .zero) async throws {
             var limits = RegistryFixture.limits
-            limits.deactivationTimeout = .milliseconds(50)
+            limits.deactivationTimeout = timeout
             fixture = try await RegistryFixture(limits: limits)
             second = await fixture.peer(NodeID(2), limits: limits)
         }
@@ -34,15 +34,12 @@ struct DeactivationTests {
 
         /// Retries with the same request ID until the deactivation is waiting only for these nodes.
         func deactivation(waitsFor nodes: [UInt16], of voters: [UInt16] = [1, 2]) async throws {
-            while try await deactivate().deactivation?.waitingFor(.confirm, voters: voters) != nodes {}
+            try await poll { try await deactivate().deactivation?.waitingFor(.confirm, voters: voters) == nodes }
         }
 
-        /// Retries with the same request ID until the deactivation finishes. The test's time limit bounds the wait.
-        func deactivated() async throws -> OCNRecord {
-            while true {
-                let record = try await deactivate()
-                if record.deactivation == nil { return record }
-            }
+        /// Retries with the same request ID until the deactivation finishes.
+        func waitUntilDeactivated() async throws {
+            try await poll { try await deactivate().deactivation == nil }
         }
 
         func allocate(_ number: TelephoneNumber, at registry: Registry, id: String) async
@@ -57,10 +54,10 @@ struct DeactivationTests {
         }
     }
 
-    @Test("With all nodes up, an OCN is inactive by the time the client gets the response", .timeLimit(.minutes(1)))
+    @Test("With all nodes up, an OCN is inactive by the time the client gets the response")
     func all() async throws {
-        let cluster = try await Cluster()
-        let record = try await cluster.deactivated()
+        let cluster = try await Cluster(timeout: Hang.limit)
+        let record = try await cluster.deactivate()
         #expect(!record.isActive)
         #expect(record.deactivation == nil)
         guard case .rejected(.ocnInactive) = await cluster.allocate(number, at: cluster.second.registry, id: "a") else {
@@ -68,7 +65,7 @@ struct DeactivationTests {
         }
     }
 
-    @Test("A deactivation stays pending while a node has not seen it and could still allocate", .timeLimit(.minutes(1)))
+    @Test("A deactivation stays pending while a node has not seen it and could still allocate")
     func behind() async throws {
         let cluster = try await Cluster()
         cluster.second.registers.fallBehind()
@@ -80,12 +77,12 @@ struct DeactivationTests {
         }
         #expect(try await cluster.deactivate().deactivation != nil)
         cluster.second.registers.catchUp()
-        #expect(try await cluster.deactivated().deactivation == nil)
+        try await cluster.waitUntilDeactivated()
         guard case .rejected(.ocnInactive) = await cluster.allocate(other, at: cluster.second.registry, id: "late")
         else { throw Unexpected() }
     }
 
-    @Test("A deactivation stays pending while an earlier allocation is in flight", .timeLimit(.minutes(1)))
+    @Test("A deactivation stays pending while an earlier allocation is in flight")
     func inFlight() async throws {
         let cluster = try await Cluster()
         let key = RegisterKey("n" + number.digits)
@@ -96,13 +93,10 @@ struct DeactivationTests {
         cluster.fixture.registers.resume(key)
         guard case .done(let entry, false) = await answer else { throw Unexpected() }
         #expect(entry.record.ocn == RegistryFixture.verizon)
-        #expect(try await cluster.deactivated().deactivation == nil)
+        try await cluster.waitUntilDeactivated()
     }
 
-    @Test(
-        "A deactivated carrier gets no numbers, not even from a port that was in its hold period",
-        .timeLimit(.minutes(1))
-    )
+    @Test("A deactivated carrier gets no numbers, not even from a port that was in its hold period")
     func cooling() async throws {
         let cluster = try await Cluster()
         let fixture = cluster.fixture
@@ -130,7 +124,7 @@ struct DeactivationTests {
         await registry.ports.completeDue()
         await cluster.second.registry.ports.completeDue()
         cluster.second.registers.catchUp()
-        #expect(try await cluster.deactivated().deactivation == nil)
+        try await cluster.waitUntilDeactivated()
         await cluster.second.registry.ports.completeDue()
         guard
             case .done(.held(let entry), _) = await registry.numbers.show(number, caller: fixture.administrator)
@@ -139,43 +133,33 @@ struct DeactivationTests {
         #expect(entry.record.portState == .cancelled && entry.record.port?.cause == .gainingCarrierInactive)
     }
 
-    @Test("A node that was down resumes a deactivation when it starts", .timeLimit(.minutes(1)))
+    @Test("A node that was down resumes a deactivation when it starts")
     func restart() async throws {
         let cluster = try await Cluster()
         let third = MemoryRegisters(beside: cluster.fixture.registers, node: NodeID(3))
         try await cluster.deactivation(waitsFor: [3], of: [1, 2, 3])
         let registry = cluster.fixture.registry(on: third)
         await registry.start()
-        #expect(try await cluster.deactivated().deactivation == nil)
+        try await cluster.waitUntilDeactivated()
     }
 
     /// Regression test from real processes: a restarted node learned of the deactivation before its store showed it,
     /// and the deactivation waited for that node forever.
-    @Test(
-        "A node that learns of a deactivation before its store shows it acknowledges it later",
-        .timeLimit(.minutes(1))
-    )
+    @Test("A node that learns of a deactivation before its store shows it acknowledges it later")
     func toldEarly() async throws {
         let cluster = try await Cluster()
         cluster.second.registers.fallBehind()
         try await cluster.deactivation(waitsFor: [2])
         cluster.second.registers.catchUpLate()
-        let second = cluster.second.registry
-        let sweep = Task {
-            while (try? await Task.sleep(for: .milliseconds(10))) != nil { await second.runDueWork() }
-        }
-        defer { sweep.cancel() }
-        #expect(try await cluster.deactivated().deactivation == nil)
+        await cluster.second.registry.runDueWork()
+        try await cluster.waitUntilDeactivated()
     }
 
-    @Test(
-        "A reactivated OCN can allocate numbers, even if a node was still working on the deactivation",
-        .timeLimit(.minutes(1))
-    )
+    @Test("A reactivated OCN can allocate numbers, even if a node was still working on the deactivation")
     func reopened() async throws {
         let cluster = try await Cluster()
         cluster.second.registers.fallBehind()
-        _ = try await cluster.deactivate()
+        try await cluster.deactivation(waitsFor: [2])
         let record = try await cluster.deactivate(true, id: "on")
         #expect(record.isActive)
         #expect(record.deactivation == nil)
@@ -185,7 +169,7 @@ struct DeactivationTests {
         }
     }
 
-    @Test("An inactive OCN cannot gain numbers, but its numbers can still leave", .timeLimit(.minutes(1)))
+    @Test("An inactive OCN cannot gain numbers, but its numbers can still leave")
     func inactive() async throws {
         let cluster = try await Cluster()
         let registry = cluster.fixture.registry
@@ -195,7 +179,7 @@ struct DeactivationTests {
         guard case .done = await registry.numbers.release(other, RegistryFixture.request("c", caller)) else {
             throw Unexpected()
         }
-        _ = try await cluster.deactivated()
+        try await cluster.waitUntilDeactivated()
         let free = RegistryFixture.number("+12122200125")
         guard
             case .rejected(.ocnInactive) = await registry.numbers.reserve(
@@ -218,10 +202,7 @@ struct DeactivationTests {
         else { throw Unexpected() }
     }
 
-    @Test(
-        "No number is allocated from a transferred block until every node knows about the transfer",
-        .timeLimit(.minutes(1))
-    )
+    @Test("No number is allocated from a transferred block until every node knows about the transfer")
     func block() async throws {
         let cluster = try await Cluster()
         let registry = cluster.fixture.registry
@@ -246,27 +227,30 @@ struct DeactivationTests {
             throw Unexpected()
         }
         cluster.second.registers.catchUp()
-        while true {
+        try await poll {
             let again = await registry.blocks.change(
                 prefix,
                 .grant(RegistryFixture.telnyx),
                 RegistryFixture.request("grant", root)
             )
             guard case .done(let granted, true) = again else { throw Unexpected() }
-            guard granted.block.record.deactivation == nil else { continue }
+            guard granted.block.record.deactivation == nil else { return false }
             #expect(granted.contaminated == [number, other])
-            break
+            return true
         }
     }
 
-    @Test("A deactivation that lost its quorum resumes when the quorum returns", .timeLimit(.minutes(1)))
+    @Test("A deactivation that lost its quorum resumes when the quorum returns")
     func noQuorum() async throws {
         let cluster = try await Cluster()
         cluster.second.registers.fallBehind()
-        _ = try await cluster.deactivate()
+        try await cluster.deactivation(waitsFor: [2])
         cluster.fixture.registers.setQuorumReachable(false)
         cluster.second.registers.catchUp()
+        await cluster.second.registry.deactivations.workOnce()
         cluster.fixture.registers.setQuorumReachable(true)
-        #expect(try await cluster.deactivated().deactivation == nil)
+        #expect(try await cluster.deactivate().deactivation != nil)
+        await cluster.second.registry.deactivations.workOnce()
+        try await cluster.waitUntilDeactivated()
     }
 }

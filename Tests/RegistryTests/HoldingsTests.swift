@@ -139,7 +139,7 @@ struct HoldingsTests {
 
     @Test("A page scans a bounded number of rows, and the next page continues from there")
     func budget() async throws {
-        var limits = RegistryLimits()
+        var limits = RegistryFixture.limits
         limits.examinedRows = 64
         limits.examinedRecords = 5
         let fixture = try await RegistryFixture(limits: limits)

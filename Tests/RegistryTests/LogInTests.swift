@@ -270,7 +270,7 @@ struct LogInTests {
         for minutes in stride(from: 50, to: 720, by: 50) {
             fixture.clock.advance(seconds: 3_000)
             #expect(try await fixture.registry.sessions.authentication(by: token).caller.role == .carrier, "\(minutes)")
-            await fixture.wait { lastUse() == fixture.clock.now }
+            try await poll { lastUse() == fixture.clock.now }
         }
         #expect(fixture.clock.now < born.adding(milliseconds: 43_200_000))
         fixture.clock.advance(seconds: 3_000)
@@ -326,10 +326,10 @@ struct LogInTests {
         #expect(made.key.record.owner == Self.jane)
         #expect(try fixture.registry.apiKeys.authenticate(token.text).account == Self.jane)
         func lastUse() -> Timestamp? { fixture.registry.records.tables.apiKey(token.id)?.record.lastUsedAt }
-        await fixture.wait { lastUse() == fixture.clock.now }
+        try await poll { lastUse() == fixture.clock.now }
         // The administrator's key was used as well.
         let administratorID = String(fixture.administrator.actor.dropFirst("key:".count))
-        await fixture.wait { fixture.registry.records.tables.apiKey(administratorID)?.record.lastUsedAt != nil }
+        try await poll { fixture.registry.records.tables.apiKey(administratorID)?.record.lastUsedAt != nil }
         let first = fixture.clock.now
         fixture.clock.advance(seconds: 3_599)
         let before = fixture.registers.proposalCount
@@ -337,7 +337,7 @@ struct LogInTests {
         #expect(fixture.registers.proposalCount == before && lastUse() == first)
         fixture.clock.advance(seconds: 1)
         for _ in 0..<10 { _ = try fixture.registry.apiKeys.authenticate(token.text) }
-        await fixture.wait { lastUse() == fixture.clock.now }
+        try await poll { lastUse() == fixture.clock.now }
         #expect(fixture.registers.proposalCount == before + 1)
         var stop = AccountDraft()
         stop.isDisabled = true

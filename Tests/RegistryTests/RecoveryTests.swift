@@ -6,7 +6,7 @@ import Synchronization
 import Testing
 
 /// The ways to become a system administrator without a credential.
-@Suite(.timeLimit(.minutes(1)))
+@Suite(.timeLimit(.minutes(Hang.minutes)))
 struct RecoveryTests {
     private struct NotDone: Error {}
 

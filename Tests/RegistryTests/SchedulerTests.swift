@@ -8,7 +8,7 @@ import Synchronization
 import Testing
 import Wire
 
-@Suite("The scheduler of background work", .timeLimit(.minutes(1)))
+@Suite("The scheduler of background work", .timeLimit(.minutes(Hang.minutes)))
 struct SchedulerTests {
     /// The scheduler's surroundings: its clock, its log, and a step whose results a test sets.
     private final class Probe: Sendable {

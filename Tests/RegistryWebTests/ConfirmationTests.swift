@@ -93,12 +93,11 @@ import Testing
         #expect(try await isUnchanged)
     }
 
-    @Test("The preview of a background job lists the losses of its numbers", .timeLimit(.minutes(5)))
+    @Test("The preview of a background job lists the losses of its numbers", .timeLimit(.minutes(Hang.minutes)))
     func job() async throws {
         let fields = ["how": "range", "first": "2122200123", "count": "1001", "operation": "release"]
         let path = try #require(try await web.post("/orders", as: .carrier, fields).location)
-        var page = try await web.ask(.get, path, as: .carrier).text
-        while page.contains("data-reload") { page = try await web.ask(.get, path, as: .carrier).text }
+        let page = try await web.endedJob(at: path)
         #expect(page.contains("<del>Acme Inc.</del>") && page.contains("Password: <del>hidden</del>"))
     }
 

@@ -9,7 +9,7 @@ import RegistryTestSupport
 import RegistryWeb
 import Testing
 
-@Suite("Live pages and downloads of the console", .timeLimit(.minutes(1)))
+@Suite("Live pages and downloads of the console", .timeLimit(.minutes(Hang.minutes)))
 struct LivePageTests {
     enum Ending: CaseIterable, Sendable {
         case logOut, expiry
@@ -40,7 +40,7 @@ struct LivePageTests {
         let web = try await WebFixture()
         let api = APIConfiguration(parseNumber: WebFixture.digits)
         async let answered = status(of: "/cluster/events", as: .systemAdministrator, web, api)
-        while api.streamSlots.statistics(of: .livePages).open == 0 { try await Task.sleep(for: .milliseconds(10)) }
+        try await poll { api.streamSlots.statistics(of: .livePages).open > 0 }
         switch ending {
         case .logOut: _ = try await web.post("/logout", as: .systemAdministrator)
         case .expiry: web.core.clock.advance(days: 90)

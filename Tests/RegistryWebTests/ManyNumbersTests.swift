@@ -60,23 +60,13 @@ struct ManyNumbersTests {
         ]
         let order = try #require(try await web.post("/numbers/actions", as: .carrier, fields).location)
         #expect(order.hasPrefix("/orders/"))
-        let tried = try await ended(web, order)
+        let tried = try await web.endedJob(at: order)
         #expect(tried.contains("/carry-out"))
         #expect(!(try await web.ask(.get, "/numbers", as: .carrier)).text.contains("B-4711"))
         let real = try #require(try await web.post(order + "/carry-out", as: .carrier).location)
-        #expect(!(try await ended(web, real)).contains("/carry-out"))
+        #expect(!(try await web.endedJob(at: real)).contains("/carry-out"))
         let found = try await web.ask(.get, "/numbers?reference=B-4711", as: .carrier)
         #expect(found.text.contains(">3 numbers<"))
         #expect(!(try await web.ask(.get, "/numbers", as: .systemAdministrator)).text.contains("B-4711"))
-    }
-
-    /// The page of an order that is over.
-    private func ended(_ web: WebFixture, _ path: String) async throws -> String {
-        while true {
-            let page = try await web.ask(.get, path, as: .carrier)
-            #expect(page.status == 200)
-            guard page.text.contains("data-reload") else { return page.text }
-            try await Task.sleep(for: .milliseconds(5))
-        }
     }
 }

@@ -183,6 +183,14 @@ struct WebFixture: Sendable {
         }
     }
 
+    /// Waits for the end of the carrier's job, and returns its page.
+    func endedJob(at path: String) async throws -> String {
+        await core.registry.orders.waitForJobs()
+        let page = try await ask(.get, path, as: .carrier)
+        #expect(page.status == 200 && !page.text.contains("data-reload"))
+        return page.text
+    }
+
     /// Fills a form in as a browser does: with the token of a page that the visitor saw.
     func post(
         _ path: String,
