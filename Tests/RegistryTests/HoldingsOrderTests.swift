@@ -3,8 +3,9 @@ import Paxos
 import Registry
 import RegistryTestSupport
 import Testing
+import Wire
 
-@Suite("Bulk orders on held numbers")
+@Suite("Bulk orders on held numbers", .timeLimit(.minutes(Hang.minutes)))
 struct HoldingsOrderTests {
     private let first = RegistryFixture.number("+12122200000")
 
@@ -22,19 +23,6 @@ struct HoldingsOrderTests {
         let report = try await fixture.registry.orders.place(mobile, request)
         #expect(report.count { if case .done = $0 { true } else { false } } == (count + 2) / 3)
         return fixture
-    }
-
-    private func end(_ registry: Registry, _ id: String, _ caller: Caller) async throws -> OrderJob {
-        let request = RegistryFixture.request(id, caller)
-        let deadline = ContinuousClock.now + .seconds(300)
-        while ContinuousClock.now < deadline {
-            guard case .done(let job, _) = await registry.orders.job(request.id, caller: caller) else {
-                throw Unexpected()
-            }
-            if job.step.isEnd { return job }
-            try await Task.sleep(for: .milliseconds(5))
-        }
-        throw Unexpected()
     }
 
     private func count(_ fixture: RegistryFixture, _ state: NumberState) async throws -> Int {
@@ -92,11 +80,11 @@ struct HoldingsOrderTests {
         let registry = fixture.registry
         let caller = fixture.verizonCaller
         _ = try await registry.orders.submit(order, RegistryFixture.request("dry", caller))
-        let dry = try await end(registry, "dry", caller)
+        let dry = try await registry.endedJob("dry", caller)
         #expect(dry.step == .notDone && dry.total == 1_334 && dry.counts.possible == 1_334)
         #expect(try await count(fixture, .suspended) == 0)
         _ = try await registry.orders.submit(dry.carriedOut, RegistryFixture.request("real", caller))
-        let job = try await end(registry, "real", caller)
+        let job = try await registry.endedJob("real", caller)
         #expect(job.step == .done && job.total == 1_334 && job.counts.done == 1_334)
         #expect(try await count(fixture, .suspended) == 1_334)
         let results = await registry.orders.results(of: job, from: 999, limit: 3)
@@ -106,7 +94,7 @@ struct HoldingsOrderTests {
         #expect(try await registry.orders.submit(dry.carriedOut, RegistryFixture.request("real", caller)) == job)
         // Nothing matches any more.
         _ = try await registry.orders.submit(dry.carriedOut, RegistryFixture.request("again", caller))
-        let again = try await end(registry, "again", caller)
+        let again = try await registry.endedJob("again", caller)
         #expect(again.step == .done && again.total == 0)
     }
 
@@ -117,14 +105,22 @@ struct HoldingsOrderTests {
         var query = HoldingsQuery(limit: 1)
         query.state = .assigned
         let order = Order(operation: .suspend, selection: .holdings(query))
+        // Node 1 stops in the middle of the second part. The numbers that it has suspended no longer match the query.
+        let key = RegisterKeys.key(try #require(first.advanced(by: 1_500)))
+        fixture.registers.pause(key)
+        defer { fixture.registers.resume(key) }
         _ = try await fixture.registry.orders.submit(order, RegistryFixture.request("job", caller))
-        fixture.registers.setQuorumReachable(false)
-        try await Task.sleep(for: .milliseconds(20))
-        fixture.registers.setQuorumReachable(true)
+        await fixture.registers.arrival(key)
+        fixture.registers.admitNewChanges(of: key)
+
+        let peer = await fixture.peer(NodeID(2)).registry
+        await peer.orders.resumeJobs()
+        let stopped = try await peer.job("job", caller)
+        #expect(stopped.node == 1 && stopped.counts.done == 1_000, "node 1 has not been silent for long enough")
         fixture.clock.advance(days: 1)
-        let peer = await fixture.peer(NodeID(2))
-        await peer.registry.orders.resumeJobs()
-        let job = try await end(peer.registry, "job", caller)
+        await peer.orders.resumeJobs()
+        let job = try await peer.endedJob("job", caller)
+        #expect(job.node == 2)
         #expect(job.step == .done && job.total == 4_000 && job.counts.done == 4_000)
         #expect(try await count(fixture, .suspended) == 4_000)
     }

@@ -1,26 +1,13 @@
 import Numbering
+import Paxos
 import Registry
 import RegistryTestSupport
 import Testing
 import Wire
 
-@Suite("Orders as jobs")
+@Suite("Orders as jobs", .timeLimit(.minutes(Hang.minutes)))
 struct JobTests {
     private let first = RegistryFixture.number("+12122200000")
-
-    /// Waits until a job has ended; its runner works in the background.
-    private func end(_ fixture: RegistryFixture, _ id: String, _ caller: Caller) async throws -> OrderJob {
-        let request = RegistryFixture.request(id, caller)
-        let deadline = ContinuousClock.now + .seconds(300)
-        while ContinuousClock.now < deadline {
-            guard case .done(let job, _) = await fixture.registry.orders.job(request.id, caller: caller) else {
-                throw Unexpected()
-            }
-            if job.step.isEnd { return job }
-            try await Task.sleep(for: .milliseconds(5))
-        }
-        throw Unexpected()
-    }
 
     private func range(_ count: Int, dry: Bool = false, all: Bool = false) -> Order {
         Order(
@@ -29,6 +16,22 @@ struct JobTests {
             isDryRun: dry,
             isAllOrNothing: all
         )
+    }
+
+    /// Submits a job with the ID "job", and returns when it is paused at the allocation of its first number.
+    private func submitPaused(count: Int, all: Bool, _ fixture: RegistryFixture) async throws {
+        let (registers, request) = (fixture.registers, RegistryFixture.request("job", fixture.verizonCaller))
+        let firstKey = RegisterKeys.key(first)
+        let lastKey = RegisterKeys.key(try #require(first.advanced(by: count - 1)))
+        // An all-or-nothing job checks every number first, and a pause would hold that check too.
+        registers.pause(all ? lastKey : firstKey)
+        _ = try await fixture.registry.orders.submit(range(count, all: all), request)
+        if all {
+            await registers.arrival(lastKey)
+            registers.pause(firstKey)
+            registers.resume(lastKey)
+        }
+        await registers.arrival(firstKey)
     }
 
     private func holdings(_ fixture: RegistryFixture, _ caller: Caller) async throws -> Int {
@@ -57,7 +60,7 @@ struct JobTests {
         order.changes = try NumberChanges(["cnam": "ACME 100%", "notes": "two\nlines"])
         let job = try await fixture.registry.orders.submit(order, request)
         #expect(job.total == 2_500)
-        let end = try await end(fixture, "job", caller)
+        let end = try await fixture.registry.endedJob("job", caller)
         #expect(end.step == .done)
         #expect(end.counts.done == 2_499 && end.counts.rejected == 1)
         #expect(try await holdings(fixture, caller) == 2_499)
@@ -81,13 +84,13 @@ struct JobTests {
         _ = await fixture.registry.numbers.allocate(taken, to: nil, changes: .none, theirs)
         for (id, order) in [("dry", range(2_000, dry: true)), ("all", range(2_000, all: true))] {
             _ = try await fixture.registry.orders.submit(order, RegistryFixture.request(id, caller))
-            let job = try await end(fixture, id, caller)
+            let job = try await fixture.registry.endedJob(id, caller)
             #expect(job.step == .notDone)
             #expect(job.counts.possible == 1_999 && job.counts.rejected == 1 && job.counts.done == 0)
         }
         #expect(try await holdings(fixture, caller) == 0)
         _ = try await fixture.registry.orders.submit(range(1_200, all: true), RegistryFixture.request("fits", caller))
-        let fits = try await end(fixture, "fits", caller)
+        let fits = try await fixture.registry.endedJob("fits", caller)
         #expect(fits.step == .done && fits.counts.done == 1_200)
     }
 
@@ -95,19 +98,13 @@ struct JobTests {
     func undoingWhileBehind() async throws {
         let fixture = try await RegistryFixture()
         let (registers, caller, last) = (fixture.registers, fixture.verizonCaller, try #require(first.advanced(by: 2)))
-        // Let the job check its numbers, and hold it before it allocates the first.
-        registers.pause(RegisterKeys.key(last))
-        _ = try await fixture.registry.orders.submit(range(3, all: true), RegistryFixture.request("job", caller))
-        await registers.arrival(RegisterKeys.key(last))
-        registers.pause(RegisterKeys.key(first))
-        registers.resume(RegisterKeys.key(last))
-        await registers.arrival(RegisterKeys.key(first))
+        try await submitPaused(count: 3, all: true, fixture)
         let theirs = RegistryFixture.request("t", fixture.telnyxCaller)
         _ = await fixture.registry.numbers.allocate(last, to: nil, changes: .none, theirs)
         registers.fallBehind()
         registers.resume(RegisterKeys.key(first))
 
-        #expect(try await end(fixture, "job", caller).step == .undone)
+        #expect(try await fixture.registry.endedJob("job", caller).step == .undone)
         registers.catchUp()
         #expect(try await holdings(fixture, caller) == 0)
     }
@@ -119,7 +116,7 @@ struct JobTests {
         let query = AvailableQuery(place: .block(RegistryFixture.block("1212220")), limit: 1)
         let order = Order(operation: .allocate, selection: .matching(query, count: 2_300))
         _ = try await fixture.registry.orders.submit(order, RegistryFixture.request("m", caller))
-        let job = try await end(fixture, "m", caller)
+        let job = try await fixture.registry.endedJob("m", caller)
         #expect(job.step == .done && job.counts.done == 2_300)
         let results = await fixture.registry.orders.results(of: job, from: 0, limit: 1_000)
         #expect(results.count == 1_000)
@@ -128,7 +125,7 @@ struct JobTests {
         narrow.place = .block(RegistryFixture.block("1212221-4"))
         let more = Order(operation: .allocate, selection: .matching(narrow, count: 1_700))
         _ = try await fixture.registry.orders.submit(more, RegistryFixture.request("n", caller))
-        let rest = try await end(fixture, "n", caller)
+        let rest = try await fixture.registry.endedJob("n", caller)
         #expect(rest.counts.done == 1_000 && rest.total == 1_000)
     }
 
@@ -139,7 +136,7 @@ struct JobTests {
         let query = AvailableQuery(place: .all([.areaCode(415), .town(town)]), limit: 1)
         let order = Order(operation: .allocate, selection: .matching(query, count: 2))
         _ = try await fixture.registry.orders.submit(order, RegistryFixture.request("m", fixture.verizonCaller))
-        let job = try await end(fixture, "m", fixture.verizonCaller)
+        let job = try await fixture.registry.endedJob("m", fixture.verizonCaller)
         let results = await fixture.registry.orders.results(of: job, from: 0, limit: 10)
         #expect(results.map(\.number.digits) == ["14154540000", "14154540001"])
     }
@@ -148,31 +145,71 @@ struct JobTests {
     func goingOn() async throws {
         let fixture = try await RegistryFixture()
         let caller = fixture.verizonCaller
-        // The quorum is lost while the job runs, so the node that runs it gives up or waits.
+        // Node 1 stops in the middle of the second part.
+        let key = RegisterKeys.key(try #require(first.advanced(by: 1_500)))
+        fixture.registers.pause(key)
         _ = try await fixture.registry.orders.submit(range(3_000), RegistryFixture.request("job", caller))
-        fixture.registers.setQuorumReachable(false)
-        try await Task.sleep(for: .milliseconds(20))
-        fixture.registers.setQuorumReachable(true)
+        await fixture.registers.arrival(key)
+        fixture.registers.admitNewChanges(of: key)
         fixture.clock.advance(days: 1)
-        await fixture.registry.orders.resumeJobs()
-        let job = try await end(fixture, "job", caller)
-        #expect(job.step == .done && job.counts.done == 3_000)
+
+        let peer = await fixture.peer(NodeID(2)).registry
+        let abandoned = try await peer.job("job", caller)
+        #expect(abandoned.node == 1 && abandoned.counts.done == 1_000)
+        let job = try await peer.endedJob("job", caller)
+        #expect(job.node == 2 && job.step == .done && job.counts.done == 3_000)
+
+        // Node 1 comes back and completes its part, which must change nothing.
+        fixture.registers.resume(key)
+        #expect(try await fixture.registry.endedJob("job", caller) == job)
+        let results = await peer.orders.results(of: job, from: 1_000, limit: 1_000)
+        let writtenOnce = results.count { if case .done(version: 1) = $0.outcome { true } else { false } }
+        #expect(writtenOnce == 1_000)
         #expect(try await holdings(fixture, caller) == 3_000)
     }
 
-    @Test("A canceled job stops and keeps its numbers, or releases them if it is all-or-nothing")
-    func cancelled() async throws {
+    @Test("A node that lost its quorum in the middle of a job resumes the job when the quorum returns")
+    func noQuorum() async throws {
         let fixture = try await RegistryFixture()
-        let caller = fixture.verizonCaller
+        let (registers, caller) = (fixture.registers, fixture.verizonCaller)
+        let key = RegisterKeys.key(try #require(first.advanced(by: 1)))
+        registers.pause(key)
+        _ = try await fixture.registry.orders.submit(range(3), RegistryFixture.request("job", caller))
+        await registers.arrival(key)
+        registers.setQuorumReachable(false)
+        registers.resume(key)
+        await fixture.registry.orders.waitForJobs()
+        registers.setQuorumReachable(true)
+        #expect(try await holdings(fixture, caller) == 1)
+
+        await fixture.registry.orders.resumeJobs()
+        let job = try await fixture.registry.endedJob("job", caller)
+        #expect(job.step == .done && job.counts.done == 3)
+        #expect(try await holdings(fixture, caller) == 3)
+    }
+
+    @Test(
+        "A canceled job stops and keeps its numbers, or releases them if it is all-or-nothing",
+        arguments: [false, true]
+    )
+    func cancelled(isAllOrNothing: Bool) async throws {
+        let fixture = try await RegistryFixture()
+        let (registers, caller) = (fixture.registers, fixture.verizonCaller)
         let request = RegistryFixture.request("job", caller)
-        _ = try await fixture.registry.orders.submit(range(20_000), request)
+        try await submitPaused(count: 1_001, all: isAllOrNothing, fixture)
         guard case .done(let asked, _) = await fixture.registry.orders.cancel(request.id, caller: caller) else {
             throw Unexpected()
         }
         #expect(asked.isCancelled)
-        let job = try await end(fixture, "job", caller)
-        #expect(job.step == .cancelled)
-        #expect(job.position < 20_000)
+        registers.resume(RegisterKeys.key(first))
+        // The job completes the part that it has begun.
+        let job = try await fixture.registry.endedJob("job", caller)
+        #expect(job.position == 1_000)
+        if isAllOrNothing {
+            #expect(job.step == .undone && job.counts.done == 0 && job.counts.released == 1_000)
+        } else {
+            #expect(job.step == .cancelled && job.counts.done == 1_000)
+        }
         #expect(try await holdings(fixture, caller) == job.counts.done)
         guard case .rejected(.notFound) = await fixture.registry.orders.cancel(request.id, caller: fixture.telnyxCaller)
         else { throw Unexpected() }

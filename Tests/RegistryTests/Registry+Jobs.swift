@@ -1,0 +1,20 @@
+import Numbering
+import Registry
+import RegistryTestSupport
+
+extension Registry {
+    /// Returns a job's progress.
+    func job(_ id: String, _ caller: Caller) async throws -> OrderJob {
+        let request = RegistryFixture.request(id, caller)
+        guard case .done(let job, _) = await orders.job(request.id, caller: caller) else { throw Unexpected() }
+        return job
+    }
+
+    /// Waits for the jobs that this node is running, and returns a job that must have ended by then.
+    func endedJob(_ id: String, _ caller: Caller) async throws -> OrderJob {
+        await orders.waitForJobs()
+        let found = try await job(id, caller)
+        guard found.step.isEnd else { throw Unexpected() }
+        return found
+    }
+}
