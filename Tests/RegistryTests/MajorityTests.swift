@@ -81,16 +81,17 @@ struct MajorityTests {
         }
     }
 
-    @Test("It checks for the same missing carrier once a second, and rejects no one when it cannot check")
+    @Test("It checks for the same missing carrier only once in a while, and rejects no one when it cannot check")
     func limits() async throws {
-        let fixture = try await RegistryFixture()
+        var limits = RegistryFixture.limits
+        limits.quorumReadLifetime = Hang.limit
+        let fixture = try await RegistryFixture(limits: limits)
         let before = fixture.registers.readCount
         for index in 1...5 {
             let answer = await Self.allocate("+1212220000\(index)", to: Self.newcomer, at: fixture.registry, fixture)
             guard case .rejected(.ocnUnknown(Self.newcomer)) = answer else { throw Unexpected() }
         }
-        // A machine that is busy for more than a second asks again.
-        #expect(fixture.registers.readCount - before < 5)
+        #expect(fixture.registers.readCount - before == 1)
         fixture.registers.setQuorumReachable(false)
         let other = RegistryFixture.ocn("666K")
         guard case .unavailable = await Self.allocate("+12122200009", to: other, at: fixture.registry, fixture) else {

@@ -4,7 +4,7 @@ import Synchronization
 
 /// A cache of recent quorum reads, for records that are missing or outdated in this node's tables.
 ///
-/// A record is read at most once per second, so repeated requests for a missing record are cheap. A record created in
+/// A record is read at most once per lifetime, so repeated requests for a missing record are cheap. A record created in
 /// the meantime becomes known here as soon as it is replicated to this node.
 final class MajorityReads: Sendable {
     private struct Reading {
@@ -13,10 +13,14 @@ final class MajorityReads: Sendable {
         var version: Version?
     }
 
-    private static let lifetime = Duration.seconds(1)
     private static let limit = 16_384
 
+    private let lifetime: Duration
     private let readings = Mutex<[RegisterKey: Reading]>([:])
+
+    init(lifetime: Duration) {
+        self.lifetime = lifetime
+    }
 
     /// Returns the version from the latest quorum read. The local replica may have a newer one by now.
     func version(of key: RegisterKey) -> Version? {
@@ -24,12 +28,12 @@ final class MajorityReads: Sendable {
     }
 
     func isFresh(_ key: RegisterKey, at now: ContinuousClock.Instant) -> Bool {
-        readings.withLock { $0[key].map { now < $0.moment + Self.lifetime } ?? false }
+        readings.withLock { $0[key].map { now < $0.moment + lifetime } ?? false }
     }
 
     func note(_ key: RegisterKey, _ version: Version?, at now: ContinuousClock.Instant) {
         readings.withLock { readings in
-            if readings.count >= Self.limit { readings = readings.filter { now < $0.value.moment + Self.lifetime } }
+            if readings.count >= Self.limit { readings = readings.filter { now < $0.value.moment + lifetime } }
             if readings.count >= Self.limit { readings = [:] }
             readings[key] = Reading(moment: now, version: version)
         }

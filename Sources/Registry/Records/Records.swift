@@ -17,7 +17,7 @@ public final class Records: Sendable {
     let newerData: NewerData
     /// The commands in progress, which deactivations wait for.
     let inFlight = CommandsInFlight()
-    let majority = MajorityReads()
+    let majority: MajorityReads
     private let clock: @Sendable () -> Timestamp
     /// Whether this is a dry run, which must not update `tables`.
     let isDryRun: Bool
@@ -36,6 +36,7 @@ public final class Records: Sendable {
         newerData = NewerData()
         self.tables = tables
         self.limits = limits
+        majority = MajorityReads(lifetime: limits.quorumReadLifetime)
         self.identifiers = identifiers
         self.clock = clock
         isDryRun = false
@@ -54,6 +55,7 @@ public final class Records: Sendable {
         limits.deactivationTimeout = .zero
         limits.recordsUse = false
         self.limits = limits
+        majority = MajorityReads(lifetime: limits.quorumReadLifetime)
     }
 
     /// The current time, as used for decisions.

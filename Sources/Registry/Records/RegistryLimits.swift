@@ -9,6 +9,8 @@ public struct RegistryLimits: Hashable, Sendable {
     public var deactivationTimeout: Duration = .seconds(3)
     /// How long a node tries one step of a two-phase deactivation before it starts the step over.
     public var deactivationStep: Duration = .seconds(20)
+    /// How long the result of a quorum read of reference data is used before the record is read again.
+    package var quorumReadLifetime: Duration = .seconds(1)
     /// The maximum count of telephone numbers in a bulk lookup.
     public var lookUpSize = 10_000
     /// The maximum number of entries on a page of a list.
