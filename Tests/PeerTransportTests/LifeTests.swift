@@ -7,7 +7,7 @@ import Testing
 
 @Suite(.serialized, .timeLimit(.minutes(1)))
 struct LifeTests {
-    @Test("A shutdown says goodbye, is quick, and ends every link and session")
+    @Test("A shutdown says goodbye and ends every link and session")
     func shutdown() async throws {
         let cluster = try TestCluster()
         let nodes = try pair(cluster)
@@ -15,15 +15,12 @@ struct LifeTests {
             for other in nodes where other !== node { try await node.dial(other) }
         }
         try await nodes[0].running {
-            var end = ContinuousClock.now
             try await nodes[1].running {
                 await nodes[0].log.wait(for: .linkUp(NodeID(2)))
                 await nodes[0].log.wait(for: .sessionUp(NodeID(2), nodes[1].store))
                 await nodes[1].log.wait(for: .linkUp(NodeID(1)))
                 await nodes[1].log.wait(for: .sessionUp(NodeID(1), nodes[0].store))
-                end = .now
             }
-            #expect(ContinuousClock.now - end < .seconds(30))
             await nodes[0].log.waitForLog("session down", "the peer ended the stream")
             await nodes[0].log.waitForLog("link down", "ended by the peer: shutting down")
             await nodes[0].log.wait(for: .sessionDown(NodeID(2)))
@@ -33,15 +30,14 @@ struct LifeTests {
         }
     }
 
-    @Test("A shutdown is quick while peers are down")
+    /// A shutdown that waited would hang, because `PeerLimits.patient` outlasts the test.
+    @Test("A shutdown does not wait for peers that are down")
     func shutdownAlone() async throws {
         let cluster = try TestCluster()
         let node = try TestNode(NodeID(1), of: cluster, peers: [NodeID(2), NodeID(3)])
-        let end = try await node.running {
+        try await node.running {
             await node.log.waitForLog("link down", "connect to 127.0.0.1:1")
-            return ContinuousClock.now
         }
-        #expect(ContinuousClock.now - end < .seconds(30))
     }
 
     @Test("Canceling the task also stops a transport")

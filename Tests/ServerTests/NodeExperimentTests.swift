@@ -1,3 +1,5 @@
+import Glibc
+import NIOCore
 import Numbering
 import Paxos
 import RegistryWeb
@@ -11,10 +13,9 @@ struct NodeExperimentTests {
     @Test("A node that is down is detected immediately, without waiting for the timeout")
     func nodeIsDown() async throws {
         let experiment = NodeExperiment(gate: ExperimentGate(node: NodeID(1)), members: [2: "http://127.0.0.1:1"])
-        let elapsed = await ContinuousClock().measure {
-            await #expect(throws: (any Error).self) { try await experiment.ask(2, NodeRequest("GET", "/")) }
-        }
-        #expect(elapsed < NodeExperiment.timeout / 2)
+        // A client that retried the connection would report its timeout instead.
+        let error = await #expect(throws: IOError.self) { try await experiment.ask(2, NodeRequest("GET", "/")) }
+        #expect(error?.errnoCode == ECONNREFUSED)
     }
 
     @Test("A disconnected node records what it drops on arrival, and a refusal keeps both ballots")
