@@ -20,22 +20,6 @@ final class MailServer: Sendable {
     private let input: Pipe
     private let output: Pipe
 
-    /// Why the server can't run here; `nil` if it can. The first access installs missing dependencies.
-    static let obstacle: String? = {
-        let process = Process()
-        process.executableURL = script
-        process.arguments = ["--install"]
-        process.standardError = FileHandle.nullDevice
-        process.standardInput = FileHandle.nullDevice
-        do {
-            try process.run()
-        } catch {
-            return "scripts/smtp-server can't be started: \(error)"
-        }
-        process.waitUntilExit()
-        return process.terminationStatus == 0 ? nil : "aiosmtpd can't be installed: see scripts/smtp-server --install"
-    }()
-
     private static let script = URL(fileURLWithPath: #filePath)
         .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
         .appendingPathComponent("scripts/smtp-server")

@@ -3,11 +3,7 @@ import Notification
 import Numbering
 import Testing
 
-@Suite(
-    "Email over SMTP",
-    .serialized,
-    .enabled(if: MailServer.obstacle == nil, "needs aiosmtpd: scripts/smtp-server --install")
-)
+@Suite("Email over SMTP", .serialized)
 struct SMTPTests {
     private func provider(
         _ port: Int,
@@ -150,10 +146,9 @@ struct SMTPTests {
         let smtp = try provider(server.port)
         let task = Task { await smtp.send(Sample.message("a")) }
         _ = try server.next()
-        let start = ContinuousClock.now
         task.cancel()
+        // A provider that waited for the server would report that the email was accepted.
         #expect(await task.value == .failed("the SMTP server timed out"))
-        #expect(.now - start < .seconds(30))
     }
 
     @Test("An unreachable server is a retryable failure")

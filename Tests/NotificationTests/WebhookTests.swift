@@ -208,10 +208,7 @@ struct WebhookTests {
         let time = UInt64(Date().timeIntervalSince1970)
         let body = #"{"type":"test","timestamp":"2026-01-31T12:00:00.000Z","data":{}}"#
         let signature = WebhookSignature.make(id: "e1", time: time, body: body, secrets: [[1], secret])
-        guard let python = try Verifier.python() else {
-            print("standardwebhooks can't be installed here: skipping the comparison")
-            return
-        }
+        let python = try Verifier.python()
         let key = "whsec_" + Data(secret).base64EncodedString()
         #expect(try Verifier.accepts(python, key, "e1", time, signature, body))
         #expect(try !Verifier.accepts(python, key, "e2", time, signature, body))
@@ -222,14 +219,16 @@ struct WebhookTests {
 private enum Verifier {
     private static let version = "1.1.0"
 
-    /// `nil` if neither the network nor a package cache is available.
-    static func python() throws -> String? {
+    /// Returns the environment's interpreter.
+    static func python() throws -> String {
         let folder = FileManager.default.temporaryDirectory.path + "/e164-standardwebhooks-\(version)"
         let python = folder + "/bin/python"
         if try run(python, ["-c", "import standardwebhooks"]) { return python }
-        guard try run("/usr/bin/python3", ["-m", "venv", folder]),
-            try run(python, ["-m", "pip", "install", "-q", "--timeout", "10", "standardwebhooks==\(version)"])
-        else { return nil }
+        try #require(try run("/usr/bin/python3", ["-m", "venv", folder]), "this test needs python3-venv")
+        try #require(
+            try run(python, ["-m", "pip", "install", "-q", "standardwebhooks==\(version)"]),
+            "standardwebhooks can't be installed from PyPI"
+        )
         return python
     }
 
