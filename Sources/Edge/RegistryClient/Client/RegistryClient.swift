@@ -2,6 +2,7 @@ import AsyncHTTPClient
 import Formats
 import NIOCore
 import NIOHTTP1
+import NIOPosix
 import NIOSSL
 import Numbering
 import RegistryContract
@@ -41,7 +42,8 @@ public final class RegistryClient: Sendable {
             tls.additionalTrustRoots = [.certificates(authorities)]
             settings.tlsConfiguration = tls
         }
-        http = HTTPClient(eventLoopGroupProvider: .singleton, configuration: settings)
+        // The default on macOS is Network.framework, whose errors `ConnectionFailure` can't classify.
+        http = HTTPClient(eventLoopGroup: MultiThreadedEventLoopGroup.singleton, configuration: settings)
     }
 
     public func shutdown() async {

@@ -1,7 +1,12 @@
-import FoundationEssentials
 import NIOCore
 import NIOPosix
 import NIOSSL
+
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
 
 /// Inspects a node certificate that failed verification, because the TLS library doesn't report whether it is untrusted
 /// or expired. No request is sent.

@@ -1,5 +1,10 @@
 import Formats
+
+#if canImport(Glibc)
 import Glibc
+#else
+import Darwin
+#endif
 
 /// The file of rejected rows and their reasons, which the user can correct and import again.
 package final class RejectedRows {
@@ -17,7 +22,7 @@ package final class RejectedRows {
         var status = stat()
         guard fstat(descriptor, &status) == 0 else { throw FileProblem.system(path) }
         let kept = min(length, Int(status.st_size))
-        guard ftruncate(descriptor, kept) == 0, lseek(descriptor, kept, SEEK_SET) == kept else {
+        guard ftruncate(descriptor, off_t(kept)) == 0, lseek(descriptor, off_t(kept), SEEK_SET) == off_t(kept) else {
             throw FileProblem.system(path)
         }
         self.length = kept

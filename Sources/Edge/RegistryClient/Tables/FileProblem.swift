@@ -1,5 +1,10 @@
-import Glibc
 import Workbooks
+
+#if canImport(Glibc)
+import Glibc
+#else
+import Darwin
+#endif
 
 /// Why a file can't be read or written.
 package struct FileProblem: Error, Hashable, Sendable, CustomStringConvertible {

@@ -1,5 +1,10 @@
 import Compression
+
+#if canImport(Glibc)
 import Glibc
+#else
+import Darwin
+#endif
 
 /// The bytes of a file.
 ///
