@@ -64,9 +64,14 @@ package struct NodeProcess: Sendable {
 
     /// Whether the process exists and is a node with this configuration. The PID alone may have been reused.
     package static func isRunning(_ pid: Int32, configuration: String) -> Bool {
+        isRunning(pid, arguments: ["node", configuration])
+    }
+
+    /// Whether the process exists and its command line includes these arguments.
+    package static func isRunning(_ pid: Int32, arguments: Set<String>) -> Bool {
         guard pid > 0, let line = FileManager.default.contents(atPath: "/proc/\(pid)/cmdline") else { return false }
         let words = line.split(separator: 0).map { String(decoding: $0, as: UTF8.self) }
-        return words.contains("node") && words.contains(configuration) && !isZombie(pid)
+        return arguments.isSubset(of: words) && !isZombie(pid)
     }
 
     private static func isZombie(_ pid: Int32) -> Bool {

@@ -49,8 +49,14 @@ extension DemoCluster {
             }
             await loader.client.shutdown()
         }
-        if withSamples, !hasLogins { try await loadSamples(personas, file: file) }
+        if withSamples, !hasLogins {
+            // The samples use the carriers' new keys, which every node must know.
+            try await waitUntilReady(nil)
+            try await loadSamples(personas, file: file)
+        }
         try await DemoRouteServer.createKey(for: self, file: file)
+        // Programs start using any node once the file exists. Ctrl-C waits too, so that the new keys are saved.
+        try await waitUntilReady(nil)
         try file.save(in: directory)
     }
 

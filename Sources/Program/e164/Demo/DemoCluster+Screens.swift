@@ -94,7 +94,7 @@ extension DemoCluster {
                 "  4. Kill node \(second.id) and keep allocating:",
                 "       kill -9 \(pid); e164 number allocate \(next) --api-key \(one.apiKey)\(demo)",
                 "  5. Restart the node and watch it catch up:",
-                "       scripts/demo start-node \(second.id)\(data); e164 cluster status\(demo)",
+                "       e164 demo start-node \(second.id)\(data); e164 cluster status\(demo)",
             ]
         }
         if routeServer != nil, !file.carriers.isEmpty {

@@ -17,8 +17,8 @@ import Synchronization
 ///     DIR/cluster/         the output of `e164 cluster create`; each node's log is next to its configuration
 ///     DIR/route-server/    see `DemoRouteServer`
 final class DemoCluster: Sendable {
-    /// How long a node may take to become ready.
-    static let startSeconds = 30
+    /// How long a node may take to become ready or to answer, even in an unoptimized build on a busy machine.
+    static let startSeconds = 120
 
     let directory: String
     private let children = Mutex<[Int: NodeProcess]>([:])
@@ -147,7 +147,8 @@ final class DemoCluster: Sendable {
         let configuration = try NodeConfiguration.load(configurationPath(node))
         try checkPorts(configuration)
         try start(configuration)
-        try await waitUntilServing(configuration, stop: nil)
+        // The user may have stopped other nodes too.
+        try await waitUntilServing(configuration, peers: [], stop: nil)
         guard let pid = children.withLock({ $0[node]?.pid }) else {
             throw DemoError("node \(node) exited right after starting")
         }
@@ -176,18 +177,23 @@ final class DemoCluster: Sendable {
 
     // MARK: - Waiting
 
-    func waitUntilReady(_ stop: StopSignal) async throws {
-        for configuration in try configurations() { try await waitUntilServing(configuration, stop: stop) }
+    /// Waits until every node is linked to all the others and has caught up with them.
+    func waitUntilReady(_ stop: StopSignal?) async throws {
+        let configurations = try configurations()
+        for configuration in configurations {
+            let peers = configurations.map(\.node).filter { $0 != configuration.node }
+            try await waitUntilServing(configuration, peers: peers, stop: stop)
+        }
     }
 
-    private func waitUntilServing(_ configuration: NodeConfiguration, stop: StopSignal?) async throws {
+    private func waitUntilServing(_ configuration: NodeConfiguration, peers: [Int], stop: StopSignal?) async throws {
         let node = configuration.node
         let deadline = ContinuousClock.now + .seconds(DemoCluster.startSeconds)
-        while !(await DemoLoader.isReady(api(configuration))) {
+        while !(await DemoLoader.isReady(api(configuration), peers: peers)) {
             if stop?.hasCome ?? false { throw DemoError("stopped before the nodes were ready") }
-            if let end = children.withLock({ $0[node]?.reap() }) {
+            if let (dead, end) = reapDead().first {
                 throw DemoError(
-                    "node \(node) did not start (\(end)). Its log, \(logPath(node)), ends with:\n\(tail(node))"
+                    "node \(dead) did not start (\(end)). Its log, \(logPath(dead)), ends with:\n\(tail(dead))"
                 )
             }
             guard ContinuousClock.now < deadline else {
@@ -212,8 +218,8 @@ final class DemoCluster: Sendable {
                 for (node, end) in self.reapDead() {
                     Terminal.say(
                         """
-                        Node \(node) exited (\(end)). The other nodes keep running. Restart it with: scripts/demo \
-                        start-node \(node) --data \(self.directory)
+                        Node \(node) exited (\(end)). The other nodes keep running. Restart it with: \
+                        \(NodeProcess.executable) demo start-node \(node) --data \(self.directory)
                         """
                     )
                 }

@@ -40,14 +40,20 @@ extension DemoLoader {
     }
 
     /// Sets a password by invitation. A demo delivers no messages, so the response contains the code.
-    private func setPassword(_ password: String, of name: LogInName) async throws {
+    private func setPassword(_ password: String, of name: LogInName, attempt: Int = 1) async throws {
         let invitation =
             switch name {
             case .account(let mail): try await client.v1.accounts.invite(mail)
             case .number(let number): try await client.v1.accounts.inviteSubscriber(number)
             }
-        // The code is withheld for an account that has a password, which an interrupted run may have set.
-        guard let code = invitation.code else { return try await checkPassword(password, of: name) }
+        guard let code = invitation.code else {
+            // The response to a retried request has no code, but a new invitation does.
+            if attempt < DemoLoader.secretAttempts {
+                return try await setPassword(password, of: name, attempt: attempt + 1)
+            }
+            // The code is withheld for an account that has a password, which an interrupted run may have set.
+            return try await checkPassword(password, of: name)
+        }
         do throws(ClientError) {
             let reset = Model<API.PasswordReset> {
                 $0.code = code

@@ -9,6 +9,8 @@ import RegistryContract
 struct DemoLoader {
     /// The maximum number of concurrent requests.
     private static let width = 32
+    /// How many times to ask for a token or a code, which a node returns only to the first attempt of a request.
+    static let secretAttempts = 3
 
     let client: RegistryClient
     private let nodes: [String]
@@ -18,19 +20,38 @@ struct DemoLoader {
     init(nodes: [String], key: String) throws {
         (self.nodes, self.key) = (nodes, key)
         var configuration = ClientConfiguration(nodes: nodes, apiKey: APIKey(key))
-        // All nodes start at once, possibly on a machine that is busy compiling.
-        configuration.timeout = .seconds(60)
+        // The machine may be busy compiling. Wait for a slow node, because another would be just as slow and could not
+        // repeat a token or a code. Only the timeout limits the retries while the nodes are unavailable.
+        configuration.timeout = .seconds(DemoCluster.startSeconds)
+        configuration.attemptTimeout = configuration.timeout
+        configuration.rounds = .max
         client = try RegistryClient(configuration)
     }
 
-    /// Whether the node at this address is running and can reach a majority.
-    static func isReady(_ api: String) async -> Bool {
-        var configuration = ClientConfiguration(nodes: [api])
-        configuration.rounds = 1
-        guard let client = try? RegistryClient(configuration) else { return false }
-        let isReady = await client.ready()
+    /// Whether the node at this address can commit writes, and has every change that these peers have announced.
+    ///
+    /// This reads the metrics, which need no API key, because the user may have revoked the demo's keys.
+    static func isReady(_ api: String, peers: [Int]) async -> Bool {
+        guard let client = try? RegistryClient(ClientConfiguration(nodes: [api])) else { return false }
+        let answer = await client.metrics(of: 0)
         await client.shutdown()
-        return isReady
+        guard case .success(let metrics) = answer, metrics["e164_ready"] == 1 else { return false }
+        return peers.allSatisfy { peer in
+            func gauge(_ name: String) -> Double? { metrics["e164_peer_\(name){peer=\"\(peer)\"}"] }
+            // The lag is also 0 before the peer's first heartbeat. A round trip shows that both directions work.
+            return gauge("linked") == 1 && gauge("round_trip_seconds") != nil && gauge("lag_entries") == 0
+        }
+    }
+
+    /// Creates an API key. The response to a retried request has no token, so such a key is revoked and replaced.
+    func makeKey(_ fill: (inout Model<API.APIKeyDraft>) -> Void) async throws -> (key: Model<API.APIKey>, token: String)
+    {
+        for _ in 1...DemoLoader.secretAttempts {
+            let key = try await client.v1.apiKeys.create { fill(&$0) }
+            if let token = key.token { return (key, token) }
+            _ = try await client.v1.apiKeys.revoke(key.id)
+        }
+        throw DemoError("the responses that contained an API key were lost. Try again.")
     }
 
     /// Adds a plan and makes its country the home country. This is idempotent.
@@ -72,12 +93,9 @@ struct DemoLoader {
         var made: [DemoFile.Carrier] = []
         for ocn in country.carriers.map(\.ocn) {
             let name = country.companies.first { $0["ocn"] == ocn }?["company"] ?? ocn
-            let key = try await client.v1.apiKeys.create {
+            let (key, token) = try await makeKey {
                 $0.name = "Demo key of \(name)"
                 $0[text: \.ocn] = ocn
-            }
-            guard let token = key.token else {
-                throw DemoError("the response that contained the API key for \(name) was lost. Try again.")
             }
             // API keys don't get the erasure scope by default. Add it so that the demo's keys can be used to try every
             // feature.

@@ -1,6 +1,5 @@
 import Commands
 import Foundation
-import Glibc
 import Node
 import Numbering
 import RegistryClient
@@ -28,7 +27,9 @@ struct DemoRouteServer {
     /// The process ID of the demo's route server, or `nil` if it isn't running.
     static func pid(in demo: DemoCluster) -> Int32? {
         let text = FileManager.default.contents(atPath: pidPath(demo)).map { String(decoding: $0, as: UTF8.self) }
-        return text.flatMap { Int32($0) }.flatMap { kill($0, 0) == 0 ? $0 : nil }
+        guard let pid = text.flatMap({ Int32($0) }) else { return nil }
+        // A killed demo leaves the file behind, and a restarted container uses the same process IDs again.
+        return NodeProcess.isRunning(pid, arguments: ["route-server", keyPath(demo)]) ? pid : nil
     }
 
     private static func pidPath(_ demo: DemoCluster) -> String { demo.directory + "/route-server/pid" }
@@ -39,23 +40,20 @@ struct DemoRouteServer {
     static func createKey(for demo: DemoCluster, file: DemoFile) async throws {
         let path = keyPath(demo)
         guard !FileManager.default.fileExists(atPath: path) else { return }
-        let client = try DemoLoader(nodes: file.nodes.map(\.api), key: file.apiKeys.systemAdministrator).client
-        let token: String?
+        let loader = try DemoLoader(nodes: file.nodes.map(\.api), key: file.apiKeys.systemAdministrator)
+        let token: String
         do {
             // A demo without data has no carrier that could own the API key.
-            token = try await client.v1.apiKeys.create {
+            token = try await loader.makeKey {
                 $0.name = "Demo route server"
                 $0.role = .systemAdministrator
                 $0.limits.scopes = [.readRoutes]
             }.token
         } catch {
-            await client.shutdown()
+            await loader.client.shutdown()
             throw DemoError("the route server's API key could not be created: \(error)")
         }
-        await client.shutdown()
-        guard let token else {
-            throw DemoError("the response that contained the route server's API key was lost. Try again.")
-        }
+        await loader.client.shutdown()
         let folder = URL(fileURLWithPath: path).deletingLastPathComponent()
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
         try DemoCluster.writePrivately(Data(token.utf8), to: path)

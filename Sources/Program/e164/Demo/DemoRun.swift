@@ -77,7 +77,7 @@ struct DemoRun: AsyncParsableCommand {
             }
             Terminal.say("Stopping ...")
             demo.stopAll()
-            Terminal.say("Stopped. Run `scripts/demo` again to resume with the same data.")
+            Terminal.say("Stopped. Start the demo again to resume with the same data.")
         } catch let error as DemoError {
             Terminal.complain(error.description)
             throw ExitCode(1)
