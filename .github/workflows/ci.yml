@@ -1,11 +1,11 @@
-# A thin wrapper around .ci/run and scripts/package. It passes actionlint, but has not been run on GitHub.
+# A thin wrapper around .ci/run. It passes actionlint, but has not been run on GitHub.
 name: CI
 
 on:
   push:
     branches: [main]
-    tags: ["v*"]
   pull_request:
+  workflow_call:
 
 permissions:
   contents: read
@@ -14,7 +14,7 @@ jobs:
   test:
     runs-on: ubuntu-latest
     container:
-      image: swift:6.3-bookworm
+      image: swift:6.3.1-bookworm
       # The tests start and kill many processes, so the container needs an init process to reap them.
       # The switch tests need namespaces and mounts of their own.
       options: --init --cap-add SYS_ADMIN --security-opt apparmor=unconfined
@@ -34,12 +34,3 @@ jobs:
           key: e164-build-${{ runner.arch }}-${{ github.sha }}
           restore-keys: e164-build-${{ runner.arch }}-
       - run: .ci/run
-      - if: github.ref_type == 'tag'
-        run: scripts/package
-      - if: github.ref_type == 'tag'
-        uses: actions/upload-artifact@v4
-        with:
-          name: packages
-          path: .build/packages/e164*
-          include-hidden-files: true
-          if-no-files-found: error
