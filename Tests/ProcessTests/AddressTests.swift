@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// Nodes on kinds of addresses that the other tests do not use.
-@Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.serialized, .needsProgram)
 struct AddressTests {
     @Test("A cluster works on IPv6 alone, and a node can be added to it", .timeLimit(.minutes(3)))
     func ipv6() async throws {

@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// Who can become a system administrator of a running cluster.
-@Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.serialized, .needsProgram)
 struct AdministratorAccessTests {
     @Test(
         "An edited firstKey grants nothing, and only the cluster's own CA key recovers access",

@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// Released commands and options that were renamed must keep working under their old names.
-@Suite(.enabled(if: TestCluster.binary != nil, "E164_BINARY is not set: run scripts/test"))
+@Suite(.needsProgram)
 struct AliasTests {
     /// A command line with `@` in place of the renamed word, and that word's old and new spelling.
     typealias Rename = (String, String, String)

@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// A real node that comes back with yesterday's data directory.
-@Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.serialized, .needsProgram)
 struct AmnesiaTests {
     @Test(
         "A node restored from a copy is quarantined and reports it, and the others keep working",

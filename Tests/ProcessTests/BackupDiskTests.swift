@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// Backup and restore on full disks.
-@Suite(.serialized, .enabled(if: TestCluster.faultLibrary != nil, "E164_FAULTS names no library: run scripts/test"))
+@Suite(.serialized, .needsProgram, .needsFaults)
 struct BackupDiskTests {
     private static let files = FileManager.default
     /// A different file system from the one that the nodes use.

@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// A cluster is backed up while clients write, and is then destroyed and restored.
-@Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.serialized, .needsProgram)
 struct BackupTests {
     private static func number(_ client: Int, _ index: Int) -> String { "+1212\(2_200_000 + client * 10_000 + index)" }
 

@@ -3,7 +3,7 @@ import Testing
 
 /// Certificates that expire while nodes run and are renewed without downtime. All clocks move together, including the
 /// command's.
-@Suite(.serialized, .enabled(if: TestCluster.faultLibrary != nil, "E164_FAULTS names no library: run scripts/test"))
+@Suite(.serialized, .needsProgram, .needsFaults)
 struct CertificateTests {
     /// Sets all node clocks to the given number of days after the cluster was created.
     private static func begin(day: Int, _ cluster: TestCluster) throws {

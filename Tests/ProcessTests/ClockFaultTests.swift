@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// Real nodes with clocks that are wrong, jump, or pass their certificates' expiration.
-@Suite(.serialized, .enabled(if: TestCluster.faultLibrary != nil, "E164_FAULTS names no library: run scripts/test"))
+@Suite(.serialized, .needsProgram, .needsFaults)
 struct ClockFaultTests {
     private static func number(_ index: Int) -> String { "+1212\(2_300_000 + index)" }
 

@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// Behavior that all commands share.
-@Suite(.enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.needsProgram)
 struct CommandLineTests {
     @Test("Each command's help has a usage example that uses only its real options")
     func examples() throws {

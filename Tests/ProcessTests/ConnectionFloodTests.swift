@@ -3,11 +3,7 @@ import Glibc
 import Testing
 
 /// Nodes with 1,024 file descriptors, and clients that hold far more connections than that.
-@Suite(
-    .serialized,
-    .timeLimit(.minutes(2)),
-    .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test")
-)
+@Suite(.serialized, .timeLimit(.minutes(2)), .needsProgram)
 struct ConnectionFloodTests {
     private static let slowStarts = [
         "", "GET /readyz HTTP/1.1\r\nHost: x\r\nSlow: ", "GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n",
@@ -102,7 +98,7 @@ struct ConnectionFloodTests {
     /// Starts the node with a soft and hard limit of 1,024 descriptors, and returns its API port.
     private func start(_ cluster: TestCluster) throws -> Int {
         let script = cluster.directory + "/limited"
-        let text = "#!/bin/sh\nulimit -n 1024\nexec '\(try #require(TestCluster.binary))' \"$@\"\n"
+        let text = "#!/bin/sh\nulimit -n 1024\nexec '\(TestCluster.binary)' \"$@\"\n"
         try text.write(toFile: script, atomically: false, encoding: .utf8)
         chmod(script, 0o700)
         try cluster.start(1, program: script)

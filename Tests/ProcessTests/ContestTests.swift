@@ -4,7 +4,7 @@ import Synchronization
 import Testing
 
 /// Many clients claim the same numbers at real nodes, some of which are being killed.
-@Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.serialized, .needsProgram)
 struct ContestTests {
     /// How a claim ended for its client.
     enum Ending: Sendable {

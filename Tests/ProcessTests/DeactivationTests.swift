@@ -2,7 +2,7 @@ import Synchronization
 import Testing
 
 /// An OCN is deactivated at real nodes that are allocating to it, while some of them are being killed.
-@Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.serialized, .needsProgram)
 struct DeactivationTests {
     /// What clients did.
     final class Log: Sendable {

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite(.enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.needsProgram)
 struct DemoCountryTests {
     @Test(
         "The British demo routes a port, offers only fictional numbers and keeps its country",

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite(.enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.needsProgram)
 struct DemoDataTests {
     /// Prints what the samples consist of, as Verizon and Telnyx see them.
     private static let census = """

@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// The help that a user sees before building anything.
-@Suite(.enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.needsProgram)
 struct DemoHelpTests {
     @Test("scripts/demo --help prints the same as e164 demo --help, without a compiler", arguments: ["--help", "-h"])
     func same(flag: String) throws {

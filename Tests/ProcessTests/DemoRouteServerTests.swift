@@ -2,7 +2,7 @@ import Foundation
 import Glibc
 import Testing
 
-@Suite(.enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.needsProgram)
 struct DemoRouteServerTests {
     @Test("The demo starts a route server, offers a dig command that works, and stops it", .timeLimit(.minutes(5)))
     func routeServer() async throws {

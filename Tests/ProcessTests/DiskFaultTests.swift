@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// Real nodes on disks that fail, fill up, lie, and lose what was not synced.
-@Suite(.serialized, .enabled(if: TestCluster.faultLibrary != nil, "E164_FAULTS names no library: run scripts/test"))
+@Suite(.serialized, .needsProgram, .needsFaults)
 struct DiskFaultTests {
     private static func number(_ client: Int, _ index: Int) -> String { "+1212\(2_200_000 + client * 10_000 + index)" }
 

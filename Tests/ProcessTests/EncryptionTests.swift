@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// Clients that are not on loopback use HTTPS, and verify the nodes with the cluster's own CA.
-@Suite(.enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.needsProgram)
 struct EncryptionTests {
     @Test("Over HTTPS, a client trusts the cluster's CA and no other", .timeLimit(.minutes(5)))
     func encryption() async throws {

@@ -5,7 +5,7 @@ import Storage
 import Testing
 
 /// Erased data leaves the rows and the files of real nodes.
-@Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.serialized, .needsProgram)
 struct ErasureProcessTests {
     /// No part of it repeats, so compression leaves it as it is.
     private static let name = "QXZJVKWPYB"

@@ -1,7 +1,7 @@
 import Testing
 
 /// Checks that Tests/Manual/EVERY-COMMAND.md covers the commands. `ManualTests` runs its examples.
-@Suite(.enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.needsProgram)
 struct EveryCommandTests {
     @Test("Every command is run on some page")
     func complete() throws {

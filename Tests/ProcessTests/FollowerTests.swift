@@ -3,7 +3,7 @@ import Glibc
 import Testing
 
 /// `e164 changes follow` and the event stream at real nodes that are cut off or frozen.
-@Suite(.enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.needsProgram)
 struct FollowerTests {
     @Test(
         "A follower leaves a node that is cut off or frozen, and says when no node is current",
@@ -22,10 +22,9 @@ struct FollowerTests {
         let cursor = try await Self.cursorForEveryNode(cluster, at: 1)
 
         let log = "\(cluster.directory)/follower.log"
-        let binary = try #require(TestCluster.binary)
         let options = ["--kind", "ocn", "--after", cursor, "--quiet", "--api-key", cluster.firstKey]
         let nodes = (1...3).flatMap { ["--node", cluster.url($0)] }
-        let follower = try ChildProcess([binary, "changes", "follow"] + options + nodes, log: log)
+        let follower = try ChildProcess([TestCluster.binary, "changes", "follow"] + options + nodes, log: log)
         defer { follower.end(SIGKILL) }
         func printed() -> String { (try? String(contentsOfFile: log, encoding: .utf8)) ?? "" }
         func receives(_ ocn: String, from node: Int) async throws {

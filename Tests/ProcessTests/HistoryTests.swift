@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// The history that a node serves after it was down.
-@Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.serialized, .needsProgram)
 struct HistoryTests {
     static let number = "+12125550142"
 

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite(.enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.needsProgram)
 struct ImportPromptTests {
     @Test("On a terminal, an import shows what it overwrites and asks. A script is not asked", .timeLimit(.minutes(2)))
     func asks() async throws {

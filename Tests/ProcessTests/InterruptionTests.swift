@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.serialized, .needsProgram)
 struct InterruptionTests {
     @Test("Ctrl-C during an import reports the progress and how to resume, and resuming works", .timeLimit(.minutes(2)))
     func importing() async throws {
@@ -14,7 +14,7 @@ struct InterruptionTests {
         try "number,ocn\n\(rows.joined(separator: "\n"))\n".write(toFile: file, atomically: true, encoding: .utf8)
         let process = Process()
         let output = Pipe()
-        process.executableURL = URL(fileURLWithPath: try #require(TestCluster.binary))
+        process.executableURL = URL(fileURLWithPath: TestCluster.binary)
         process.arguments = [
             "number", "import", file, "--chunk", "20", "--concurrency", "1", "--node", cluster.url(1), "--api-key",
             cluster.firstKey,

@@ -1,6 +1,6 @@
 import Testing
 
-@Suite(.enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.needsProgram)
 struct InventoryCommandTests {
     @Test("Runs are ordered, single tags are changed and selected, and columns are chosen", .timeLimit(.minutes(2)))
     func inventory() async throws {

@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// Large orders on nodes that die.
-@Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.serialized, .needsProgram)
 struct JobTests {
     @Test("A large order survives the death of its node, and allocates every number once", .timeLimit(.minutes(5)))
     func survivesRestart() async throws {

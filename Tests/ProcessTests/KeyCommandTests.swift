@@ -1,6 +1,6 @@
 import Testing
 
-@Suite(.enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.needsProgram)
 struct KeyCommandTests {
     @Test(
         "A dry run of `key revoke` lists the keys that it affects, and --keep-keys keeps them",

@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// Runs the commands in the README and the docs, and checks their output. `PageCommands` describes the notation.
-@Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.serialized, .needsProgram)
 struct ManualTests {
     struct Page: CustomTestStringConvertible, Sendable {
         let file: String

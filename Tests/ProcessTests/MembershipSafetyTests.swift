@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// Membership commands that an operator may run by mistake.
-@Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.serialized, .needsProgram)
 struct MembershipSafetyTests {
     @Test(
         "A change that leaves no majority is refused, and others are previewed and confirmed",

@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// Real nodes that come and go while clients write.
-@Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.serialized, .needsProgram)
 struct MembershipTests {
     /// Returns the command's output.
     @discardableResult

@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// A carrier merger on nodes that die. `E164_TEST_MERGER_NUMBERS` lowers the count for a debug build.
-@Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.serialized, .needsProgram)
 struct MergerTests {
     private let count = ProcessInfo.processInfo.environment["E164_TEST_MERGER_NUMBERS"].flatMap { Int($0) } ?? 100_000
 

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite(.enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.needsProgram)
 struct MetricsTests {
     @Test(
         "A node reports metrics for its disk, store, memory, version, quarantine, and certificates",

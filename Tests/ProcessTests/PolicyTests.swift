@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.serialized, .needsProgram)
 struct PolicyTests {
     @Test("A replaced node applies the cluster's policy, and so does a restored cluster", .timeLimit(.minutes(5)))
     func replacedNode() async throws {

@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// Ports at real nodes, some of which are being killed.
-@Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.serialized, .needsProgram)
 struct PortingTests {
     private static func allocate(_ cluster: TestCluster, _ number: String) async throws {
         let answer = try await cluster.call(.POST, 1, "/v1/numbers/\(number)/allocate", body: #"{"ocn": "9104"}"#)

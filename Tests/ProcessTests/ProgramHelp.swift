@@ -65,10 +65,9 @@ struct ProgramHelp {
         _ arguments: [String],
         with variables: [String: String] = [:]
     ) throws -> (status: Int, output: String) {
-        guard let binary = TestCluster.binary else { throw Unreadable() }
         let process = Process()
         let output = Pipe()
-        process.executableURL = URL(fileURLWithPath: binary)
+        process.executableURL = URL(fileURLWithPath: TestCluster.binary)
         process.arguments = arguments
         process.environment = ProcessInfo.processInfo.environment.merging(variables) { $1 }
         process.standardInput = FileHandle.nullDevice

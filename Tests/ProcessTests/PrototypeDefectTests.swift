@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// The defects of the 2015 prototype (`docs/internals/TESTING.md`, "The prototype") that take several nodes to show.
-@Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.serialized, .needsProgram)
 struct PrototypeDefectTests {
     @Test("P3: a majority decides each change to a number, and every node shows it", .timeLimit(.minutes(3)))
     func everywhere() async throws {

@@ -3,7 +3,7 @@ import Glibc
 import Testing
 
 /// A real route server that follows real nodes.
-@Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.serialized, .needsProgram)
 struct RouteServerTests {
     /// Set `E164_SEED` to try other sequences.
     private static let seed = ProcessInfo.processInfo.environment["E164_SEED"].flatMap { UInt64($0) } ?? 1

@@ -3,7 +3,7 @@ import Replication
 import Testing
 
 /// The word index of real nodes, which is written behind their logs.
-@Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.serialized, .needsProgram)
 struct SearchIndexTests {
     private static let names = ["ANNA SMITH", "ANDY NYLAND", "OMAR SMALL", "USA BANK"]
     private static let zipCodes = ["10025", "10128", "19104", "75204"]

@@ -3,7 +3,7 @@ import Testing
 
 /// A secret must appear only in the response that is meant to show it. This test uses passwords, codes, PINs, and
 /// tokens in every way that people do, on three real nodes that log everything, and then searches all of the output.
-@Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.serialized, .needsProgram)
 struct SecretsTests {
     private static let manager = "manager@carrier-a.example"
     private static let contact = "jane.doe@mailbox.example"

@@ -1,7 +1,7 @@
 import Testing
 
 /// Passwords and sessions at real nodes.
-@Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.serialized, .needsProgram)
 struct SessionTests {
     static let mail = "jane@carrier.example"
 

@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// Real nodes that start from a copy of a peer's store.
-@Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.serialized, .needsProgram)
 struct StoreCopyTests {
     private static let path = "/v1/numbers/+12125550142"
 

@@ -1,6 +1,6 @@
 import Testing
 
-@Suite(.enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.needsProgram)
 struct TerminalTests {
     @Test("A message that quotes a file's name can't control the terminal")
     func controlCharacters() throws {

@@ -17,7 +17,7 @@ extension TestCluster {
     /// The library, or `nil` if it has not been built, in which case the tests are skipped.
     static var faultLibrary: String? {
         let path = ProcessInfo.processInfo.environment["E164_FAULTS"] ?? ""
-        return binary != nil && FileManager.default.isReadableFile(atPath: path) ? path : nil
+        return FileManager.default.isReadableFile(atPath: path) ? path : nil
     }
 
     /// The folder on a node's faulty disk.

@@ -10,7 +10,7 @@ extension TestCluster {
         try #require(status == 0)
         defer { for descriptor in [user, program] { close(descriptor) } }
         let (process, terminal) = (Process(), FileHandle(fileDescriptor: program))
-        process.executableURL = URL(fileURLWithPath: try #require(TestCluster.binary))
+        process.executableURL = URL(fileURLWithPath: TestCluster.binary)
         process.arguments = arguments + ["--node", url(1), "--api-key", firstKey]
         (process.standardInput, process.standardOutput, process.standardError) = (terminal, terminal, terminal)
         try FileHandle(fileDescriptor: user).write(contentsOf: Data((answer + "\n").utf8))

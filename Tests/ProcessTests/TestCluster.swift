@@ -33,11 +33,10 @@ final class TestCluster: Sendable {
     /// The folder that `faults` apply to, relative to the node's folder unless it starts with a slash.
     let disk: String
 
-    /// The program under test, or `nil` if it has not been built, in which case the tests are skipped.
-    static var binary: String? {
-        let path = ProcessInfo.processInfo.environment["E164_BINARY"] ?? ""
-        return FileManager.default.isExecutableFile(atPath: path) ? path : nil
-    }
+    /// The program under test: `E164_BINARY`, or else the one that was built with the test runner.
+    static let binary: String =
+        ProcessInfo.processInfo.environment["E164_BINARY"]
+        ?? URL(fileURLWithPath: CommandLine.arguments[0]).deletingLastPathComponent().path + "/e164"
 
     /// Makes a cluster; `startAll` starts its nodes.
     ///
@@ -98,10 +97,9 @@ final class TestCluster: Sendable {
 
     /// Runs a command that prints a key on standard output.
     private static func make(_ arguments: [String]) throws -> String {
-        guard let binary = TestCluster.binary else { throw Failure(description: "E164_BINARY names no program") }
         let process = Process()
         let output = Pipe()
-        process.executableURL = URL(fileURLWithPath: binary)
+        process.executableURL = URL(fileURLWithPath: TestCluster.binary)
         process.arguments = arguments
         process.standardOutput = output
         process.standardError = FileHandle.nullDevice
@@ -136,9 +134,8 @@ final class TestCluster: Sendable {
 
     /// Pass `program` to run a different program from the one under test.
     func start(_ node: Int, program: String? = nil) throws {
-        guard let binary = program ?? TestCluster.binary else { return }
         let process = try ChildProcess(
-            [binary, "node", "--config", "\(directory)/node-\(node)/node.yaml"],
+            [program ?? TestCluster.binary, "node", "--config", "\(directory)/node-\(node)/node.yaml"],
             log: "\(directory)/node-\(node)/node.log",
             environment: environment(of: node)
         )
@@ -213,10 +210,9 @@ final class TestCluster: Sendable {
     ///
     /// - Returns: Its standard output and standard error, and its exit status.
     func run(_ arguments: [String], at nodes: [Int]) async throws -> (status: Int32, text: String) {
-        guard let binary = TestCluster.binary else { throw Failure(description: "no program") }
         let process = Process()
         let output = Pipe()
-        process.executableURL = URL(fileURLWithPath: binary)
+        process.executableURL = URL(fileURLWithPath: TestCluster.binary)
         process.arguments = arguments + nodes.flatMap { ["--node", url($0, "")] } + ["--api-key", firstKey]
         process.standardInput = FileHandle.nullDevice
         process.standardOutput = output

@@ -10,14 +10,11 @@ final class TestDemo: Sendable {
 
     /// Starts a demo with extra options. It resumes the demo `earlier`, if that is given.
     init(_ options: [String] = [], resuming earlier: TestDemo? = nil) throws {
-        guard let binary = TestCluster.binary else {
-            throw TestCluster.Failure(description: "E164_BINARY names no program")
-        }
         directory =
             earlier?.directory ?? FileManager.default.temporaryDirectory.path + "/e164-guide-\(UUID().uuidString)"
         try FileManager.default.createDirectory(atPath: directory, withIntermediateDirectories: true)
         basePort = try earlier?.basePort ?? TestPorts.reserve()
-        let words = [binary, "demo", "--data", directory + "/e164-demo", "--base-port", "\(basePort)"]
+        let words = [TestCluster.binary, "demo", "--data", directory + "/e164-demo", "--base-port", "\(basePort)"]
         try? FileManager.default.removeItem(atPath: directory + "/.demo-output")
         process = try ChildProcess(words + options, log: directory + "/.demo-output")
     }

@@ -39,7 +39,7 @@ final class TestRouteServer {
     var log: String { (try? String(contentsOfFile: logFile, encoding: .utf8)) ?? "" }
 
     func start() throws {
-        let words = [TestCluster.binary ?? ""] + arguments
+        let words = [TestCluster.binary] + arguments
         process = try ChildProcess(words, log: logFile, environment: ["E164_API_KEY": apiKey])
     }
 

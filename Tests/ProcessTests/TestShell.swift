@@ -24,7 +24,7 @@ final class TestShell {
     init(in directory: String, basePort: Int) throws {
         self.directory = directory
         self.basePort = basePort
-        let program = URL(fileURLWithPath: try #require(TestCluster.binary)).deletingLastPathComponent().path
+        let program = URL(fileURLWithPath: TestCluster.binary).deletingLastPathComponent().path
         var environment = ProcessInfo.processInfo.environment
         environment["PATH"] = program + ":" + (environment["PATH"] ?? "/usr/bin:/bin")
         environment["HOME"] = directory

@@ -4,7 +4,7 @@ import Storage
 import Testing
 
 /// Upgrades from a release to the program under test, and downgrades, as OPERATIONS describes.
-@Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.serialized, .needsProgram)
 struct UpgradeTests {
     /// `scripts/skips` recognizes this reason.
     private static var needsRelease: ConditionTrait {

@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// A node's automatic maintenance (scheduled backups and a machine-readable log), and what `e164 doctor` reports.
-@Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.serialized, .needsProgram)
 struct UpkeepTests {
     private static let password = "hunter2-of-the-mail-server"
 

@@ -6,11 +6,7 @@ import NIOHTTP1
 import Testing
 
 /// Small workbooks that expand to huge XML.
-@Suite(
-    .serialized,
-    .timeLimit(.minutes(2)),
-    .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test")
-)
+@Suite(.serialized, .timeLimit(.minutes(2)), .needsProgram)
 struct UploadFloodTests {
     private actor Counter {
         private(set) var count = 0
@@ -94,7 +90,7 @@ struct UploadFloodTests {
         let file = cluster.directory + "/slow.ods"
         try Data(Self.slow).write(to: URL(fileURLWithPath: file))
         let (process, output) = (Process(), Pipe())
-        process.executableURL = URL(fileURLWithPath: try #require(TestCluster.binary))
+        process.executableURL = URL(fileURLWithPath: TestCluster.binary)
         process.arguments = ["number", "import", file, "--node", cluster.url(1), "--api-key", cluster.firstKey]
         process.standardOutput = output
         process.standardError = output

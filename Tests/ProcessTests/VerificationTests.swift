@@ -7,7 +7,7 @@ import Testing
 import Wire
 
 /// Anti-entropy between nodes, with differences that the test plants on a stopped node's disk.
-@Suite(.serialized, .enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.serialized, .needsProgram)
 struct VerificationTests {
     private static let released = "+12125560001"
     private static let damaged = "+12125560002"
