@@ -3,7 +3,6 @@
 import json
 import os
 import pathlib
-import random
 import signal
 import subprocess
 import tempfile
@@ -21,6 +20,10 @@ from selenium.webdriver.support.ui import WebDriverWait
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 # Seconds that anything may take: a busy machine with two cores is slow.
 PATIENCE = 60
+
+
+def reserve_ports() -> int:
+    return int(subprocess.check_output([ROOT / "scripts/reserve-ports", str(os.getpid())]))
 
 
 class Demo:
@@ -43,7 +46,7 @@ class Demo:
             library = subprocess.run([ROOT / "scripts/build-faults"], check=True, stdout=subprocess.PIPE, text=True).stdout
             self.environment.update(LD_PRELOAD=library.strip(), E164_FAULTS_DISK=str(disk), E164_FAULTS_CONTROL=str(control))
             self.set_clocks(now)
-        self.port = random.randrange(20_000, 28_000)
+        self.port = reserve_ports()
         self.log = open(self.folder.name + "/demo.log", "w")
         self.process, attempts = self.start(), 1
         deadline = time.monotonic() + 240

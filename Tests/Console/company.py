@@ -3,12 +3,11 @@
 import json
 import os
 import re
-import socket
 import subprocess
 import time
 import urllib.request
 
-from browser import PATIENCE
+from browser import PATIENCE, reserve_ports
 from harness import test
 
 PROVIDER = ".build/axe/bin/oidc-provider-mock"
@@ -19,9 +18,7 @@ class Provider:
     """A provider on loopback that logs in one person."""
 
     def __init__(self, mail):
-        with socket.socket() as free:
-            free.bind(("127.0.0.1", 0))
-            self.port = free.getsockname()[1]
+        self.port = reserve_ports()
         self.issuer = f"http://127.0.0.1:{self.port}"
         claims = json.dumps({"sub": "42", "email": mail, "email_verified": True})
         self.process = subprocess.Popen([PROVIDER, "--port", str(self.port), "--require-nonce", "--user-claims", claims],

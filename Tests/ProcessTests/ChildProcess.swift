@@ -23,6 +23,23 @@ struct ChildProcess: Sendable {
         self.pid = pid
     }
 
+    /// Runs a program that must succeed and prints little, and returns its standard output.
+    static func output(of words: [String]) throws -> String {
+        let (process, output, errors) = (Process(), Pipe(), Pipe())
+        process.executableURL = URL(fileURLWithPath: words[0])
+        process.arguments = Array(words.dropFirst())
+        process.standardOutput = output
+        process.standardError = errors
+        try process.run()
+        let data = output.fileHandleForReading.readDataToEndOfFile()
+        process.waitUntilExit()
+        guard process.terminationStatus == 0 else {
+            let reason = String(decoding: errors.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
+            throw TestCluster.Failure(description: "\(words.joined(separator: " ")) failed: \(reason)")
+        }
+        return String(decoding: data, as: UTF8.self).trimmingCharacters(in: .whitespacesAndNewlines)
+    }
+
     func signal(_ signal: Int32) { kill(pid, signal) }
 
     /// Sends a signal, waits until the process is gone, and returns its exit status, or -1 if a signal ended it.

@@ -2,9 +2,6 @@ import Foundation
 
 /// Three stopped nodes that a released program wrote. `scripts/generate-released-cluster` creates the archive.
 struct ReleasedCluster {
-    /// The first client port in the archive's configuration files.
-    private static let basePort = 27_100
-
     /// A released program, if `scripts/test-upgrade` has built one.
     static var program: String? { ProcessInfo.processInfo.environment["E164_RELEASED_PROGRAM"] }
 
@@ -21,12 +18,15 @@ struct ReleasedCluster {
         tar.waitUntilExit()
         for node in 1...3 {
             let path = "\(folder)/node-\(node)/node.yaml"
+            let original = try String(contentsOfFile: path, encoding: .utf8)
+            let port = /(port: |127\.0\.0\.1:)([0-9]{5})/
+            // Every file lists all members, so its lowest port is the first client port.
+            let first = original.matches(of: port).compactMap { Int($0.2) }.min() ?? 0
             // Replace in one pass, because a new port can equal an old one.
-            let text = try String(contentsOfFile: path, encoding: .utf8)
-                .replacing(/(port: |127\.0\.0\.1:)(2[78]10[012])/) { match in
-                    let offset = (Int(match.2) ?? 0) - Self.basePort
-                    return "\(match.1)\(basePort + (offset < 1_000 ? offset : offset - 1_000 + 3))"
-                }
+            let text: String = original.replacing(port) { match -> String in
+                let offset = (Int(match.2) ?? 0) - first
+                return "\(match.1)\(basePort + (offset < 1_000 ? offset : offset - 1_000 + 3))"
+            }
             try text.write(toFile: path, atomically: true, encoding: .utf8)
         }
         return try String(contentsOfFile: folder + "/api-key", encoding: .utf8)

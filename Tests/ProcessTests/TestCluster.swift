@@ -63,7 +63,7 @@ final class TestCluster: Sendable {
         for node in 1...count {
             arguments += ["--node", TestCluster.place(node, at: host, basePort: basePort, of: count + spares)]
         }
-        firstKey = try TestCluster.make(arguments)
+        firstKey = try ChildProcess.output(of: [TestCluster.binary] + arguments)
     }
 
     /// Restores a backup as a new cluster, at the addresses of another cluster.
@@ -78,7 +78,7 @@ final class TestCluster: Sendable {
         basePort = old.basePort
         var arguments = ["cluster", "restore", backup, directory, "--fictional-numbers", "--plain-http"]
         for node in 1...count { arguments += ["--node", old.place(node)] }
-        firstKey = try TestCluster.make(arguments)
+        firstKey = try ChildProcess.output(of: [TestCluster.binary] + arguments)
     }
 
     /// The stopped nodes of a release, moved to this cluster's ports.
@@ -93,23 +93,6 @@ final class TestCluster: Sendable {
         basePort = try TestPorts.reserve()
         firstKey = try released.unpack(to: folder, basePort: basePort)
         directory = folder
-    }
-
-    /// Runs a command that prints a key on standard output.
-    private static func make(_ arguments: [String]) throws -> String {
-        let process = Process()
-        let output = Pipe()
-        process.executableURL = URL(fileURLWithPath: TestCluster.binary)
-        process.arguments = arguments
-        process.standardOutput = output
-        process.standardError = FileHandle.nullDevice
-        try process.run()
-        let data = output.fileHandleForReading.readDataToEndOfFile()
-        process.waitUntilExit()
-        guard process.terminationStatus == 0 else {
-            throw Failure(description: "\(arguments.prefix(2).joined(separator: " ")) failed")
-        }
-        return String(decoding: data, as: UTF8.self).trimmingCharacters(in: .whitespacesAndNewlines)
     }
 
     /// Host and ports as the command line takes them.

@@ -4,9 +4,7 @@ import contextlib
 import http.client
 import json
 import os
-import random
 import re
-import socket
 import ssl
 import subprocess
 import tempfile
@@ -15,6 +13,7 @@ import urllib.parse
 from pathlib import Path
 
 PACKAGING = Path(__file__).parents[2] / "packaging"
+SCRIPTS = Path(__file__).parents[2] / "scripts"
 PROGRAM = os.environ["E164_BINARY"]
 MAIL = "ops@example.net"
 # Clients have a network of their own, so that the nodes can tell them from the proxies.
@@ -54,16 +53,9 @@ def wait(what, condition):
     raise AssertionError(f"timed out waiting for {what}")
 
 
-def free_ports(count):
-    """Returns ports below the ephemeral range, so that no outgoing connection takes them meanwhile."""
-    ports = []
-    for port in random.sample(range(17000, 18000), 1000):
-        with socket.socket() as probe, contextlib.suppress(OSError):
-            probe.bind(("127.0.0.1", port))
-            ports.append(port)
-        if len(ports) == count:
-            return ports
-    raise AssertionError("no free ports")
+def reserve_ports(count: int) -> range:
+    first = int(subprocess.check_output([SCRIPTS / "reserve-ports", str(os.getpid())]))
+    return range(first, first + count)
 
 
 class Client:
@@ -128,7 +120,7 @@ class Cluster:
         self.folder = Path(cleanup.enter_context(tempfile.TemporaryDirectory()))
         # Started as root, nginx runs its workers as another user.
         self.folder.chmod(0o755)
-        ports = free_ports(9)
+        ports = reserve_ports(9)
         self.nodes = dict(enumerate(ports[:3], 1))
         self.nginx, self.haproxy, self.stock_nginx = ports[6:]
         self.make_certificates()

@@ -7,7 +7,7 @@ import json
 import unittest
 from http.client import HTTPConnection
 
-from proxied_cluster import PROGRAM, Client, Cluster, free_ports, wait
+from proxied_cluster import PROGRAM, Client, Cluster, reserve_ports, wait
 
 cleanup = contextlib.ExitStack()
 numbers = (f"+1212737{line:04}" for line in itertools.count())
@@ -109,7 +109,7 @@ class Everything(Streams):
 
     def test_route_server(self):
         number = allocate(self.port)
-        dns, http = (f"127.0.0.1:{port}" for port in free_ports(2))
+        dns, http = (f"127.0.0.1:{port}" for port in reserve_ports(2))
         options = ["--data", cluster.folder / f"{self.proxy}-routes", "--dns", dns, "--http", http]
         server = cluster.start("route-server", PROGRAM, "route-server", *options, *cluster.options(self.port))
         self.addCleanup(server.terminate)
