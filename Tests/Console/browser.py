@@ -103,6 +103,9 @@ class Demo:
         subprocess.run([self.program, "demo", "start-node", str(node), "--data", self.data], check=True,
                        stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, env=self.environment)
         self.file = json.loads(pathlib.Path(self.data, "demo.json").read_text())
+        cluster = {"E164_NODES": ",".join(n["api"] for n in self.file["nodes"]),
+                   "E164_API_KEY": self.file["apiKeys"]["systemAdministrator"]}
+        subprocess.run([ROOT / "scripts/await-cluster", self.program], check=True, env=self.environment | cluster)
 
     def stop(self):
         self.process.terminate()

@@ -8,17 +8,14 @@ struct AddressTests {
     func ipv6() async throws {
         let cluster = try TestCluster(spares: 1, isPlain: false, host: "[::1]")
         defer { cluster.stopAllAndRemove() }
-        for node in 1...3 { try cluster.start(node) }
+        try await cluster.startAll()
         let trust = ["--ca", "\(cluster.directory)/ca.pem"]
-        try await cluster.wait("a majority") {
-            try await cluster.run(["cluster", "status"] + trust, at: [1, 2, 3]).status == 0
-        }
         let (done, text) = try await cluster.run(["ocn", "add", "9104", "--company", "Example"] + trust, at: [1, 2])
         #expect(done == 0, "\(text)")
         let addition = ["cluster", "add", cluster.directory, cluster.place(4), "--no-wait"]
         let (added, answer) = try await cluster.run(addition + trust, at: [1, 2, 3])
         #expect(added == 0, "\(answer)")
-        try cluster.start(4)
+        try cluster.launch(4)
         try await cluster.wait("node 4 to answer and know the carrier") {
             try await cluster.run(["ocn", "show", "9104", "--timeout", "2"] + trust, at: [4]).status == 0
         }

@@ -14,8 +14,7 @@ struct AdministratorAccessTests {
             cluster.stopAllAndRemove()
             other.stopAllAndRemove()
         }
-        for node in 1...2 { try cluster.start(node) }
-        for node in 1...2 { try await cluster.waitUntilReady(node) }
+        try await cluster.start([1, 2])
 
         // Node 3 has never run, so its tables are as empty as those of a new cluster.
         let file = "\(cluster.directory)/node-3/node.yaml"
@@ -27,7 +26,7 @@ struct AdministratorAccessTests {
                 atomically: true,
                 encoding: .utf8
             )
-        try cluster.start(3)
+        try cluster.launch(3)
         try await cluster.wait("node 3 to log both settings") {
             ["'firstKey'", "'firstAccount'"].allSatisfy { cluster.log(3).contains("\($0) in node.yaml is ignored") }
         }

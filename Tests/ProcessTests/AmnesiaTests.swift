@@ -19,8 +19,7 @@ struct AmnesiaTests {
 
         cluster.stop(3)
         try FileManager.default.copyItem(atPath: data, toPath: copy)
-        try cluster.start(3)
-        try await cluster.waitUntilReady(3)
+        try await cluster.start([3])
         let claim = #"{"ocn": "9104"}"#
         for number in 100..<120 {
             let path = "/v1/numbers/+12125550\(number)/allocate"
@@ -38,7 +37,7 @@ struct AmnesiaTests {
         cluster.kill(3)
         try FileManager.default.removeItem(atPath: data)
         try FileManager.default.moveItem(atPath: copy, toPath: data)
-        try cluster.start(3)
+        try cluster.launch(3)
         try await cluster.wait("node 3 to find out") {
             let answer = try? await cluster.call(.GET, 3, "/v1/cluster")
             return answer?.json["quorum.standing"] == "quarantined"
@@ -56,7 +55,7 @@ struct AmnesiaTests {
         #expect(refused.body.contains("quarantine"))
         // It stays quarantined after another restart, and the other two decide without it.
         cluster.stop(3)
-        try cluster.start(3)
+        try cluster.launch(3)
         try await cluster.wait("node 3 to remember") {
             let answer = try? await cluster.call(.GET, 3, "/v1/cluster")
             return answer?.json["quorum.standing"] == "quarantined"
@@ -80,7 +79,7 @@ struct AmnesiaTests {
         let data = "\(cluster.directory)/node-3/data"
         try FileManager.default.removeItem(atPath: data)
         try FileManager.default.createDirectory(atPath: data, withIntermediateDirectories: false)
-        try cluster.start(3)
+        try cluster.launch(3)
         try await cluster.wait("node 3 to refuse") {
             cluster.log(3).contains("never starts on an empty directory, because")
         }

@@ -53,7 +53,7 @@ struct BackupTests {
         }
         let body = #"{"cnam": "EMIL"}"#
         #expect(try await cluster.call(.PATCH, 1, "/v1/numbers/\(changed)", body: body, request: "e").status == 200)
-        try cluster.start(3)
+        try cluster.launch(3)
         try await cluster.waitUntilReady(3)
         let log = ClientLog()
         let (file, before) = try await withThrowingTaskGroup(of: Void.self) { group in
@@ -106,7 +106,7 @@ struct BackupTests {
 
         // The new nodes do not accept a node of the old cluster at its old address.
         again.kill(1)
-        try cluster.start(1)
+        try cluster.launch(1)
         try await cluster.wait("the old node to be refused") {
             let ready = try? await cluster.call(.GET, 1, "/readyz")
             return ready?.status == 503 && cluster.log(1).contains("certificate")

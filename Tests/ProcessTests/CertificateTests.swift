@@ -26,10 +26,7 @@ struct CertificateTests {
         for node in 1...cluster.count {
             writer.nodes = (1...cluster.count).filter { $0 != node }
             cluster.kill(node)
-            try cluster.start(node)
-            try await cluster.waitUntilReady(node)
-            // The next restart leaves this node and the third, which have no majority until they have reconnected.
-            try await cluster.waitUntilConnected()
+            try await cluster.start([node])
         }
         writer.nodes = Array(1...cluster.count)
     }
@@ -89,7 +86,7 @@ struct CertificateTests {
         let cluster = try TestCluster(isPlain: false, faults: TestCluster.faultLibrary)
         defer { cluster.stopAllAndRemove() }
         try Self.begin(day: 731, cluster)
-        for node in 1...3 { try cluster.start(node) }
+        for node in 1...3 { try cluster.launch(node) }
         let status = [
             "status", "--node", cluster.url(1), "--ca", "\(cluster.directory)/ca.pem", "--api-key", cluster.firstKey,
         ]
@@ -112,7 +109,7 @@ struct CertificateTests {
         let cluster = try TestCluster(faults: TestCluster.faultLibrary)
         defer { cluster.stopAllAndRemove() }
         try Self.begin(day: 731, cluster)
-        try cluster.start(1)
+        try cluster.launch(1)
         try await cluster.wait("node 1 to answer") { (try? await cluster.call(.GET, 1, "/healthz")) != nil }
         #expect(try await cluster.call(.GET, 1, "/readyz").body.contains("certificate has expired"))
         #expect(try await cluster.run(["cluster", "status"], at: [1]).text.contains("certificate has expired"))

@@ -117,7 +117,7 @@ struct ClockFaultTests {
         try cluster.begin(.clock, at: 3, "\(3 * 365 * 86_400)")
         #expect(try await Self.claim(Self.number(0), for: "9104", at: 3, cluster).status == 201)
         cluster.kill(1)
-        try cluster.start(1)
+        try cluster.launch(1)
         try await cluster.waitUntilReady(1)
         try await cluster.wait("node 3 to refuse node 1") {
             cluster.log(3).contains("has expired") || cluster.log(1).contains("has expired")

@@ -23,8 +23,7 @@ struct ConnectionFloodTests {
     func flood() async throws {
         let cluster = try TestCluster(count: 1)
         defer { cluster.stopAllAndRemove() }
-        let port = try start(cluster)
-        try await cluster.waitUntilReady(1)
+        let port = try await start(cluster)
         try await ContestTests.prepare(cluster)
         let order = #"{"operation": "allocate", "ocn": "9104", "range": {"first": "+12122200000", "count": 400}}"#
         try #require(try await cluster.call(.POST, 1, "/v1/orders", body: order, seconds: 60).status < 300)
@@ -79,10 +78,9 @@ struct ConnectionFloodTests {
     func handshakes() async throws {
         let cluster = try TestCluster(count: 1, isPlain: false)
         defer { cluster.stopAllAndRemove() }
-        let port = try start(cluster)
+        let port = try await start(cluster)
         let peerPort = try #require(Int(cluster.place(1).split(separator: ":")[1]))
         let status = ["cluster", "status", "--ca", "\(cluster.directory)/ca.pem"]
-        try await cluster.wait("the node to be ready") { try await cluster.run(status, at: [1]).status == 0 }
         var strangers: [RawConnection] = []
         for index in 0..<2_400 {
             // The first bytes of a TLS record, or nothing.
@@ -96,12 +94,12 @@ struct ConnectionFloodTests {
     }
 
     /// Starts the node with a soft and hard limit of 1,024 descriptors, and returns its API port.
-    private func start(_ cluster: TestCluster) throws -> Int {
+    private func start(_ cluster: TestCluster) async throws -> Int {
         let script = cluster.directory + "/limited"
         let text = "#!/bin/sh\nulimit -n 1024\nexec '\(TestCluster.binary)' \"$@\"\n"
         try text.write(toFile: script, atomically: false, encoding: .utf8)
         chmod(script, 0o700)
-        try cluster.start(1, program: script)
+        try await cluster.start([1], program: script)
         return try #require(URL(string: cluster.url(1))?.port)
     }
 

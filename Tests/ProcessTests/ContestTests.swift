@@ -72,7 +72,7 @@ struct ContestTests {
                     pause -= 1
                     guard pause == 0 else { continue }
                     if let node = dead {
-                        try cluster.start(node)
+                        try cluster.launch(node)
                         dead = nil
                         pause = Int.random(in: 100...300, using: &random)
                     } else {
@@ -83,7 +83,7 @@ struct ContestTests {
                         pause = Int.random(in: 20...150, using: &random)
                     }
                 }
-                if let dead { try cluster.start(dead) }
+                if let dead { try cluster.launch(dead) }
             }
             try await withThrowingTaskGroup(of: Void.self) { clients in
                 for (index, carrier) in ContestTests.carriers.enumerated() {
@@ -105,7 +105,7 @@ struct ContestTests {
             tally.end()
             try await group.waitForAll()
         }
-        for node in 1...3 { try await cluster.waitUntilReady(node) }
+        try await cluster.waitUntilCaughtUp()
         #expect(tally.kills >= 3, "too few kills to mean anything")
         let results = tally.endings
         for number in numbers {

@@ -57,7 +57,7 @@ struct DeactivationTests {
                     node = node % 3 + 1
                     cluster.kill(node)
                     try await Task.sleep(for: .milliseconds(300))
-                    try cluster.start(node)
+                    try cluster.launch(node)
                     try await cluster.waitUntilReady(node)
                     try await Task.sleep(for: .milliseconds(400))
                 }
@@ -84,7 +84,7 @@ struct DeactivationTests {
             try await cluster.wait("refusals") { log.refused > before + 200 }
             log.end()
             try await group.waitForAll()
-            for node in 1...3 { try await cluster.waitUntilReady(node) }
+            try await cluster.waitUntilCaughtUp()
             let later = try await DeactivationTests.held(log.tried, at: cluster)
             #expect(later == held, "given after the OCN was inactive: \(later.subtracting(held))")
         }

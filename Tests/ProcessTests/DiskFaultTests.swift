@@ -84,7 +84,7 @@ struct DiskFaultTests {
             #expect(try await Self.isAssigned(number, at: 1, cluster), "\(number)")
         }
         // A second sync would succeed, but the data would still be missing.
-        try cluster.start(3)
+        try cluster.launch(3)
         #expect(try await cluster.waitForEnd(3) != 0)
         #expect(cluster.log(3).contains("a write to this store failed earlier"))
     }
@@ -126,11 +126,11 @@ struct DiskFaultTests {
         #expect(try await Self.isAssigned(Self.number(0, 89), at: 3, cluster))
         // Startup needs some space, and the error says so.
         cluster.kill(3)
-        try cluster.start(3)
+        try cluster.launch(3)
         #expect(try await cluster.waitForEnd(3) == 69)
         #expect(cluster.log(3).contains("No space left on device: 0 MB are free"))
         try cluster.begin(.room, at: 3, "\(150 << 20)")
-        try cluster.start(3)
+        try cluster.launch(3)
         try await cluster.wait("node 3 to read again") {
             let ready = try? await cluster.call(.GET, 3, "/readyz?for=reads")
             return ready?.status == 200
@@ -235,7 +235,7 @@ struct DiskFaultTests {
         }
         try cluster.cutPower([3], losing: .everything)
         cluster.end(.lie, at: 3)
-        try cluster.start(3)
+        try cluster.launch(3)
         try await cluster.wait("node 3 to find out") {
             let answer = try? await cluster.call(.GET, 3, "/v1/cluster")
             return answer?.json["quorum.standing"] == "quarantined"
@@ -257,7 +257,7 @@ struct DiskFaultTests {
         try cluster.cutPower([1, 2, 3], losing: .everything)
         for node in 1...3 {
             cluster.end(.lie, at: node)
-            try cluster.start(node)
+            try cluster.launch(node)
         }
         var lost = 0
         for index in 0..<40 {

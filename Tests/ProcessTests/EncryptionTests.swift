@@ -8,13 +8,10 @@ struct EncryptionTests {
     func encryption() async throws {
         let cluster = try TestCluster(isPlain: false)
         defer { cluster.stopAllAndRemove() }
-        for node in 1...3 { try cluster.start(node) }
+        try await cluster.startAll()
         let authority = "\(cluster.directory)/ca.pem"
         let nodes = (1...3).flatMap { ["--node", cluster.url($0)] }
         let key = ["--api-key", cluster.firstKey]
-        try await cluster.wait("a majority, seen over HTTPS") {
-            try ProgramHelp.run(["cluster", "status", "--ca", authority] + nodes + key).status == 0
-        }
         let (done, text) = try ProgramHelp.run(
             ["ocn", "add", "9104", "--company", "Example", "--ca", authority] + nodes + key
         )

@@ -67,13 +67,12 @@ struct ErasureProcessTests {
         // The node that was down never sees the version that ordered the erasure as the current one.
         try #require(try await cluster.call(.POST, 1, Self.path + "/reclaim", body: #"{"ocn": "9104"}"#).status == 200)
 
-        try cluster.start(3)
-        try await cluster.waitUntilReady(3)
+        try await cluster.start([3])
         async let added = cluster.run(["cluster", "add", cluster.directory, cluster.place(4)], at: [1])
         try await cluster.wait("the folder of node 4") {
             FileManager.default.fileExists(atPath: "\(cluster.directory)/node-4/node.yaml")
         }
-        try cluster.start(4)
+        try cluster.launch(4)
         let addition = try await added
         try #require(addition.status == 0, "\(addition.text)")
         for node in 1...3 { try await waitForPurge(cluster, node) }

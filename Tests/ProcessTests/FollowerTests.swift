@@ -16,7 +16,6 @@ struct FollowerTests {
         try (String(contentsOfFile: settings, encoding: .utf8) + "\ndevelopment: {experiment: true}\n")
             .write(toFile: settings, atomically: true, encoding: .utf8)
         try await cluster.startAll()
-        try await cluster.waitUntilConnected()
         let session = try await Self.session(cluster)
         try await Self.addCarrier("1001", cluster, at: 2)
         let cursor = try await Self.cursorForEveryNode(cluster, at: 1)
@@ -51,16 +50,14 @@ struct FollowerTests {
         #expect(listed.status == 0 && listed.text.contains("recent changes may be missing"), "\(listed.text)")
         try await Self.setCut(false, cluster, session)
         try await cluster.wait("the end of the warning") { printed().contains("current again") }
-        try cluster.start(3)
-        try await cluster.waitUntilReady(3)
-        try await cluster.waitUntilConnected()
+        try await cluster.start([3])
 
         // The follower is on one of these two.
         for (frozen, ocn) in [(1, "1004"), (2, "1005")] {
             cluster.signal(frozen, SIGSTOP)
             try await receives(ocn, from: 3)
             cluster.signal(frozen, SIGCONT)
-            try await cluster.waitUntilConnected()
+            try await cluster.waitUntilCaughtUp()
         }
         #expect(printed().ranges(of: "No node is current").count == 1, "\(printed())")
         #expect(!printed().contains("restarted") && !printed().contains("1001\n"), "\(printed())")

@@ -42,7 +42,7 @@ struct HistoryTests {
             )
             try #require(changed.status == 200, "\(changed.body)")
         }
-        try cluster.start(3)
+        try cluster.launch(3)
         try await cluster.waitUntilReady(3)
         try await cluster.wait("version 6 at node 3") { try await version(3) == "6" }
         let whole = try await history(cluster, 3)
@@ -87,7 +87,7 @@ struct HistoryTests {
         try await cluster.wait("version 10 at node 3") { try await version(3) == "10" }
         cluster.kill(3)
         try await change(11...700)
-        try cluster.start(3)
+        try cluster.launch(3)
         try await cluster.waitUntilReady(3)
         try await cluster.wait("version 700 at node 3") { try await version(3) == "700" }
         func pages(_ node: Int) async throws -> [Int] {

@@ -29,8 +29,7 @@ struct JobTests {
         cluster.kill(1)
         let left = try await job(2)
         #expect(left.state == "working", "the order was done before its node was killed")
-        try cluster.start(1)
-        try await cluster.waitUntilReady(1)
+        try await cluster.start([1])
         try await cluster.wait("the order's end", seconds: 120) { try await job(3).state == "done" }
         #expect(try await job(3).done == count)
         let again = try await cluster.call(.POST, 2, "/v1/orders", body: order, request: "large")
@@ -74,8 +73,7 @@ struct JobTests {
         let results = try #require(object["results"] as? [[String: Any]])
         #expect(results.count == 1_000)
         #expect(results.allSatisfy { $0["outcome"] as? String == "done" && $0["version"] as? Int == 1 })
-        try cluster.start(1)
-        try await cluster.waitUntilReady(1)
+        try await cluster.start([1])
         #expect(try await job(1).json["counts.done"] == "\(count)")
     }
 }

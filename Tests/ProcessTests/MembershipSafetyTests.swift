@@ -36,7 +36,7 @@ struct MembershipSafetyTests {
         let confirmed = try await cluster.runOnTerminal(["cluster", "remove", "3"], answer: "y")
         #expect(confirmed.contains("Node 3 was removed in epoch 2"), "\(confirmed)")
 
-        try cluster.start(3)
+        try cluster.launch(3)
         try await cluster.wait("node 3 to say that it was removed") {
             let route = try? await cluster.call(.GET, 3, "/v1/numbers/+12127360001/route")
             return route?.status == 503 && route?.body.contains("was removed from the cluster") == true

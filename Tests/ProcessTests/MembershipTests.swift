@@ -14,10 +14,10 @@ struct MembershipTests {
         try await cluster.wait("the folder of node \(node)") {
             FileManager.default.fileExists(atPath: "\(cluster.directory)/node-\(node)/node.yaml")
         }
-        try cluster.start(node)
+        try cluster.launch(node)
         let (status, text) = try await done
         try #require(status == 0, "\(text)")
-        try await cluster.waitUntilReady(node)
+        try await cluster.waitUntilCaughtUp()
         return text
     }
 
@@ -66,9 +66,9 @@ struct MembershipTests {
         try await cluster.wait("both members to refuse node 3") { refusals() == 2 }
         cluster.stop(1)
         cluster.stop(3)
-        for node in [1, 3] { try cluster.start(node) }
+        for node in [1, 3] { try cluster.launch(node) }
         try await cluster.wait("both members to refuse node 3 again") { refusals() == 4 }
-        try await cluster.waitUntilReady(1)
+        try await cluster.waitUntilCaughtUp([1, 2])
         #expect(try await cluster.call(.GET, 2, "/v1/ocns").body.contains("777A"))
         let carriers = try await cluster.call(.GET, 3, "/v1/ocns")
         #expect(carriers.status == 200 && !carriers.body.contains("777A"), "\(carriers.body)")
@@ -101,14 +101,14 @@ struct MembershipTests {
         #expect(table.contains(/(?m)^3,[^,]+,no,/) && !table.contains("backups"), "\(table)")
         let replace = ["cluster", "replace", "3", cluster.directory, cluster.place(4), "--no-wait"]
         #expect(try await cluster.run(replace, at: [1, 2]).text.contains("backup.keep: 7"))
-        try cluster.start(4)
+        try cluster.launch(4)
         try await cluster.wait("status to advise the promotion") {
             try await cluster.run(["cluster", "status"], at: [1]).text
                 .contains("`e164 cluster promote 4 --replacing 3`")
         }
         let promoted = try await cluster.run(["cluster", "promote", "n4", "--replacing", "3"], at: [1, 2])
         try #require(promoted.status == 0, "\(promoted.text)")
-        try await cluster.waitUntilReady(4)
+        try await cluster.waitUntilCaughtUp()
         try await cluster.wait("node 4 to log what it lacks") { cluster.log(4).contains("backup.keep: 7") }
         cluster.kill(1)
         writer.nodes = [2, 4]
@@ -118,8 +118,7 @@ struct MembershipTests {
         await writing
         try await writer.check(at: [2, 4])
         // Node 2's configuration still lists node 3.
-        try cluster.start(1)
-        for node in [1, 2, 4] { try await cluster.waitUntilReady(node) }
+        try await cluster.start([1])
         let doctor = try await cluster.run(["doctor", "--config", "\(cluster.directory)/node-2/node.yaml"], at: [2])
         #expect(doctor.text.contains("node 4 accepts") && !doctor.text.contains("node 3 can"), "\(doctor.text)")
         #expect(doctor.text.contains("backup.keep: 7"), "\(doctor.text)")
@@ -129,7 +128,7 @@ struct MembershipTests {
         #expect(!cluster.log(4).contains("handshakeFailed"), "doctor's port check is no failure")
         #expect(status.text.contains("not a member of the cluster"), "\(status.text)")
         // The replaced node is told so, and no longer takes part in consensus.
-        try cluster.start(3)
+        try cluster.launch(3)
         try await cluster.wait("node 3 to be told") {
             cluster.log(3).contains("is no longer a member of the cluster")
         }

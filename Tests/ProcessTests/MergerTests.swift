@@ -35,8 +35,7 @@ struct MergerTests {
         try await cluster.wait("another node to end the merger", seconds: 300) {
             try await merger(3)["state"] == "completed"
         }
-        try cluster.start(1)
-        try await cluster.waitUntilReady(1, seconds: 120)
+        try await cluster.start([1])
 
         for node in 1...cluster.count {
             let end = try await merger(node)

@@ -45,8 +45,7 @@ struct PolicyTests {
         let restored = try TestCluster(restoring: "\(folder)/\(file)", inPlaceOf: cluster)
         defer { restored.stopAllAndRemove() }
         // A member that has never started must not count as an older release.
-        for node in 1...2 { try restored.start(node) }
-        for node in 1...2 { try await restored.waitUntilReady(node) }
+        try await restored.start([1, 2])
         try await Self.expectPolicy(restored, at: 2, number: "+12127360002")
         let changed = try await restored.run(["policy", "update", "pinDays=4"], at: [1])
         #expect(changed.status == 0, "\(changed.text)")
@@ -56,8 +55,7 @@ struct PolicyTests {
     func newCluster() async throws {
         let cluster = try TestCluster()
         defer { cluster.stopAllAndRemove() }
-        for node in 1...2 { try cluster.start(node) }
-        try await cluster.waitUntilReady(1)
+        try await cluster.start([1, 2])
         let set = try await cluster.run(["policy", "update", "pinDays=3"], at: [1])
         #expect(set.status == 0, "\(set.text)")
     }

@@ -53,7 +53,7 @@ struct PortingTests {
         cluster.kill(3)
         let ported = try await Self.port(cluster, 2, number, pin, request: "the-port")
         #expect(ported.status == 200 && ported.json["state"] == "completed", "\(ported.body)")
-        try cluster.start(3)
+        try cluster.launch(3)
         try await cluster.waitUntilReady(3)
         #expect(try await Self.holder(cluster, 3, number) == "073H from 9104 3")
         try await cluster.wait("node 3 to learn of it by itself") {
@@ -141,8 +141,7 @@ struct PortingTests {
                 answer = try? await Self.port(cluster, 3, number, pin, request: request)
                 return answer?.status == 200
             }
-            try cluster.start(1)
-            try await cluster.waitUntilReady(1)
+            try await cluster.start([1])
             var holders: Set<String> = []
             for node in 1...3 { holders.insert(try await Self.holder(cluster, node, number)) }
             #expect(holders == ["073H from 9104 3"], "killed after \(delay) ms: \(holders)")
@@ -164,8 +163,7 @@ struct PortingTests {
         func restart(withOutbox: Bool) async throws {
             cluster.kill(2)
             try setOutbox(withOutbox, at: 2)
-            try cluster.start(2)
-            try await cluster.waitUntilReady(2)
+            try await cluster.start([2])
         }
         /// Waits until every node knows about this many sent messages, and no others.
         func waitForNotices(_ count: Int) async throws {
@@ -201,7 +199,7 @@ struct PortingTests {
         cluster.stop(2)
         try setOutbox(true, at: 2)
         for node in [1, 3] { cluster.signal(node, SIGSTOP) }
-        try cluster.start(2)
+        try cluster.launch(2)
         try await cluster.wait("node 2 to try to send") {
             (try? await cluster.call(.GET, 2, "/v1/messages"))?.body.contains(#""state":"waiting","attempts":1"#)
                 == true

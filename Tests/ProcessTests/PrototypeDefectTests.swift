@@ -34,8 +34,7 @@ struct PrototypeDefectTests {
         cluster.kill(3)
         let refused = try await cluster.call(.POST, 1, path + "/suspend", body: "{}", seconds: 30)
         #expect(refused.status == 503, "\(refused.body)")
-        try cluster.start(2)
-        try await cluster.waitUntilReady(1)
+        try await cluster.start([2])
         let held = try await cluster.call(.GET, 1, path)
         #expect(held.json["version"] == "\(moves.count)", "\(held.body)")
     }

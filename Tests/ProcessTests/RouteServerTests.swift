@@ -41,9 +41,9 @@ struct RouteServerTests {
             for _ in 0..<25 { try await world.change() }
             if killsServer { try server.start() }
             try await world.expectSameAnswers("seed \(Self.seed), round \(round)")
-            if killsNode { try cluster.start(node) }
+            if killsNode { try cluster.launch(node) }
             if freezesNode { cluster.signal(node, SIGCONT) }
-            try await cluster.waitUntilReady(node)
+            try await cluster.waitUntilCaughtUp()
             world.failedNode = nil
         }
         try await cluster.wait("the port order to be due", seconds: 90) {

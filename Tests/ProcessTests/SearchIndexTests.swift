@@ -73,8 +73,7 @@ struct SearchIndexTests {
             // The last change is still in this node's backlog.
             let records = try await list(cluster, node, "limit=1000").map { [$0] + $1 }
             cluster.kill(node)
-            try cluster.start(node)
-            try await cluster.waitUntilReady(node)
+            try await cluster.start([node])
             for other in 1...3 {
                 try await cluster.wait("node \(other) to have every change") {
                     try await list(cluster, other, "limit=1000").map { [$0] + $1 } == records

@@ -45,8 +45,7 @@ struct SecretsTests {
 
         // Also search the files as a node rewrites them on restart.
         cluster.kill(3)
-        try cluster.start(3)
-        try await cluster.waitUntilReady(3)
+        try await cluster.start([3])
         try await collect(key)
         let findings = await watch.findings()
         #expect(findings.isEmpty, "\(findings.joined(separator: "\n"))")

@@ -53,8 +53,7 @@ struct SessionTests {
         try await cluster.wait("node 2 to hear of the log-out") {
             try await cluster.call(.GET, 2, "/v1/session", token: token).status == 401
         }
-        try cluster.start(1)
-        try await cluster.waitUntilReady(1)
+        try await cluster.start([1])
         try await cluster.wait("node 1 to hear of the log-out") {
             try await cluster.call(.GET, 1, "/v1/session", token: token).status == 401
         }

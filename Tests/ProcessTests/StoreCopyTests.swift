@@ -44,21 +44,21 @@ struct StoreCopyTests {
         let (data, empty) = ("\(cluster.directory)/node-4/data", "\(cluster.directory)/empty")
         try FileManager.default.copyItem(atPath: data, toPath: empty)
         cluster.kill(1)
-        try cluster.start(4)
+        try cluster.launch(4)
         try await waitForSearch(cluster)
         #expect(cluster.log(4).contains("copied a peer's store") && cluster.log(2).contains("sending the store"))
 
-        try cluster.start(1)
-        try await cluster.waitUntilReady(1)
+        try cluster.launch(1)
+        try await cluster.waitUntilCaughtUp([1, 2, 3])
         try await cluster.wait("node 4 to be promoted") {
             try await cluster.run(["cluster", "promote", "4"], at: [2]).status == 0
         }
-        try await cluster.waitUntilReady(4)
+        try await cluster.waitUntilCaughtUp()
         try #require(try await cluster.call(.PATCH, 4, Self.path, body: #"{"notes": "voted"}"#).status == 200)
         cluster.kill(4)
         try FileManager.default.removeItem(atPath: data)
         try FileManager.default.moveItem(atPath: empty, toPath: data)
-        try cluster.start(4)
+        try cluster.launch(4)
         try await cluster.wait("node 4 to find out") {
             (try? await cluster.call(.GET, 4, "/v1/cluster"))?.json["quorum.standing"] == "quarantined"
         }
@@ -70,9 +70,9 @@ struct StoreCopyTests {
         let cluster = try await clusterWithLearner()
         defer { cluster.stopAllAndRemove() }
         for node in 1...3 { cluster.stop(node) }
-        try cluster.start(4)
+        try cluster.launch(4)
         try await cluster.wait("node 4 to give up") { cluster.log(4).contains("no peer sent its store") }
-        for node in 1...3 { try cluster.start(node) }
+        for node in 1...3 { try cluster.launch(node) }
         try await waitForSearch(cluster)
     }
 }

@@ -115,19 +115,24 @@ final class TestCluster: Sendable {
 
     // MARK: - Processes
 
+    /// Starts nodes, and waits until all running nodes have caught up.
+    ///
     /// Pass `program` to run a different program from the one under test.
-    func start(_ node: Int, program: String? = nil) throws {
+    func start(_ nodes: [Int], program: String? = nil) async throws {
+        for node in nodes { try launch(node, program: program) }
+        try await waitUntilCaughtUp()
+    }
+
+    func startAll() async throws { try await start(Array(1...count)) }
+
+    /// Starts a node without waiting, for a test that wants it to lag, or to fail.
+    func launch(_ node: Int, program: String? = nil) throws {
         let process = try ChildProcess(
             [program ?? TestCluster.binary, "node", "--config", "\(directory)/node-\(node)/node.yaml"],
             log: "\(directory)/node-\(node)/node.log",
             environment: environment(of: node)
         )
         processes.withLock { $0[node] = process }
-    }
-
-    func startAll() async throws {
-        for node in 1...count { try start(node) }
-        for node in 1...count { try await waitUntilReady(node) }
     }
 
     func signal(_ node: Int, _ signal: Int32) { processes.withLock { $0[node] }?.signal(signal) }
@@ -162,20 +167,37 @@ final class TestCluster: Sendable {
         try? FileManager.default.removeItem(atPath: directory)
     }
 
-    /// A node is ready when it serves requests and can reach a majority.
-    func waitUntilReady(_ node: Int, seconds: Double = 30) async throws {
-        try await wait("node \(node) to be ready", seconds: seconds) {
+    /// Waits only until a node reaches a majority and accepts writes. It may still lag, or lack a link.
+    func waitUntilReady(_ node: Int) async throws {
+        try await wait("node \(node) to be ready") {
             (try? await self.call(.GET, node, "/readyz"))?.status == 200
         }
     }
 
-    /// Waits until every node reaches every other. A ready node only reaches a majority.
-    func waitUntilConnected() async throws {
-        for node in 1...count {
-            try await wait("node \(node) to reach its peers") {
-                let status = try await call(.GET, node, "/v1/cluster")
-                return status.status == 200 && !status.body.contains(#""isReachable":false"#)
+    /// Waits until nodes have caught up with each other, as `scripts/await-cluster` defines it. By default, these are
+    /// all nodes that the test has started and not stopped.
+    func waitUntilCaughtUp(_ chosen: [Int]? = nil) async throws {
+        let started: [Int] = processes.withLock { $0.keys.sorted() }
+        let nodes = chosen ?? started
+        var variables = ProcessInfo.processInfo.environment
+        variables["E164_NODES"] = nodes.map { url($0) }.joined(separator: ",")
+        variables["E164_API_KEY"] = firstKey
+        let trust: [String] = isPlain ? [] : ["--ca", "\(directory)/ca.pem"]
+        let output = "\(directory)/await-cluster.log"
+        let script = try ChildProcess(
+            [RepositoryFile.path("scripts/await-cluster"), TestCluster.binary] + trust,
+            log: output,
+            environment: variables
+        )
+        defer { script.end(SIGKILL) }
+        while script.exitStatus == nil {
+            if let node = nodes.first(where: { !isRunning($0) }) {
+                throw Failure(description: "node \(node) has exited: \(log(node))")
             }
+            try await Task.sleep(for: .milliseconds(20))
+        }
+        guard script.exitStatus == 0 else {
+            throw Failure(description: try String(contentsOfFile: output, encoding: .utf8))
         }
     }
 

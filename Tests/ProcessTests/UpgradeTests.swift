@@ -27,8 +27,7 @@ struct UpgradeTests {
         #expect(try handshakeOfSecondRelease(cluster).hasPrefix("HTTP/1.1 200"))
 
         // An erasure is the hardest feature to find, because it leaves the index once it has been carried out.
-        try cluster.start(1)
-        try await cluster.waitUntilReady(1)
+        try await cluster.start([1])
         try #require(try await cluster.call(.POST, 2, Self.number + "/release", body: "{}").status == 200)
         try await runWhenUpgraded(["erase", "number", "+12127361000", "--yes"], cluster)
         try await cluster.wait("node 2 to purge its files") { cluster.log(2).contains("erased data was purged") }
@@ -47,8 +46,7 @@ struct UpgradeTests {
     func rollingUpgrade() async throws {
         let cluster = try TestCluster(ReleasedCluster())
         defer { cluster.stopAllAndRemove() }
-        for node in 1...3 { try cluster.start(node, program: ReleasedCluster.program) }
-        for node in 1...3 { try await cluster.waitUntilReady(node) }
+        try await cluster.start([1, 2, 3], program: ReleasedCluster.program)
         let writer = NumberWriter(cluster, nodes: [1, 2, 3])
         async let writing: Void = writer.run()
         for program in [nil, ReleasedCluster.program] {
@@ -56,8 +54,7 @@ struct UpgradeTests {
                 let before = writer.allocated.count
                 writer.nodes = (1...3).filter { $0 != node }
                 cluster.stop(node)
-                try cluster.start(node, program: program)
-                try await cluster.waitUntilReady(node)
+                try await cluster.start([node], program: program)
                 writer.nodes = [1, 2, 3]
                 try await cluster.wait("the client to go on") { writer.allocated.count > before + 10 }
             }
@@ -78,8 +75,8 @@ struct UpgradeTests {
     func lateDowngrade() async throws {
         let cluster = try TestCluster(ReleasedCluster())
         defer { cluster.stopAllAndRemove() }
-        for node in 1...3 { try cluster.start(node, program: node == 1 ? ReleasedCluster.program : nil) }
-        for node in 1...3 { try await cluster.waitUntilReady(node) }
+        try cluster.launch(1, program: ReleasedCluster.program)
+        try await cluster.start([2, 3])
         // Only releases of the third level and later report a policy.
         let knowsPolicy = try await cluster.call(.GET, 1, "/v1/cluster").json["policyVersion"] != nil
         let preview = try await cluster.run(["cluster", "remove", "3", "--dry-run"], at: [1])
@@ -92,8 +89,7 @@ struct UpgradeTests {
         }
 
         cluster.stop(1)
-        try cluster.start(1)
-        try await cluster.waitUntilReady(1)
+        try await cluster.start([1])
         try await runWhenUpgraded(setPolicy, cluster)
         for node in 1...3 {
             try await cluster.wait("node \(node) to have the policy") {
@@ -101,9 +97,9 @@ struct UpgradeTests {
             }
         }
         cluster.stop(1)
-        try cluster.start(1, program: ReleasedCluster.program)
+        try cluster.launch(1, program: ReleasedCluster.program)
         if knowsPolicy {
-            try await cluster.waitUntilReady(1)
+            try await cluster.waitUntilCaughtUp()
             try await cluster.wait("node 1 to serve the route") {
                 try await cluster.call(.GET, 1, Self.number + "/route").json["ocn"] == "9104"
             }
@@ -116,8 +112,7 @@ struct UpgradeTests {
         try await expectStatus("Warning: node 1 runs a release that can't read the cluster's data", cluster)
         for path in ["/readyz", Self.number + "/route"] { #expect(try await cluster.call(.GET, 1, path).status == 503) }
         cluster.stop(1)
-        try cluster.start(1)
-        try await cluster.waitUntilReady(1)
+        try await cluster.start([1])
     }
 
     /// The numbers that the release allocated still exist, with their history.

@@ -69,8 +69,6 @@ struct VerificationTests {
         let cluster = try TestCluster(count: 3)
         defer { cluster.stopAllAndRemove() }
         try await cluster.startAll()
-        // Node 3 must get every version, and a comparison fails if it leaves out a node.
-        try await cluster.waitUntilConnected()
         try await cluster.prepare()
         let bodies = [
             ("/v1/numbers/\(Self.released)/allocate", #"{"ocn": "9104"}"#),
@@ -98,10 +96,8 @@ struct VerificationTests {
 
         cluster.stop(3)
         try Self.plant(cluster)
-        try cluster.start(3)
-        try await cluster.waitUntilReady(3)
+        try await cluster.start([3])
         #expect(try await cluster.call(.GET, 3, view).body != truth)
-        try await cluster.waitUntilConnected()
 
         let (status, text) = try await cluster.run(["cluster", "verify", "--format", "csv"], at: [1])
         #expect(status == 1)

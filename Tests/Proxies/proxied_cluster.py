@@ -151,11 +151,15 @@ class Cluster:
             settings.write_text(text + "\ndevelopment: {experiment: true}\n")
             self.start(f"node-{node}", PROGRAM, "node", "--config", settings)
         self.operators = {node: Client(self, port) for node, port in self.nodes.items()}
-        for node, operator in self.operators.items():
-            wait(f"node {node}", lambda: operator.open("/readyz").status == 200)  # noqa: B023
-        wait("the first account", lambda: self.operators[1].log_in().status == 303)
+        self.wait_until_caught_up()
+        assert self.operators[1].log_in().status == 303
         for operator in self.operators.values():
             operator.cookies = self.operators[1].cookies
+
+    def wait_until_caught_up(self) -> None:
+        nodes = ",".join(f"https://127.0.0.1:{port}" for port in self.nodes.values())
+        command = [SCRIPTS / "await-cluster", PROGRAM, "--ca", self.folder / "ca.pem"]
+        subprocess.run(command, check=True, env=os.environ | {"E164_NODES": nodes, "E164_API_KEY": self.key})
 
     def start_proxies(self):
         changes = {f"192.0.2.{node}:8441": f"127.0.0.1:{port}" for node, port in self.nodes.items()} | {

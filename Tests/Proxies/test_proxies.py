@@ -129,8 +129,7 @@ class Everything(Streams):
         node = self.api.json("/v1/cluster")["node"]
         other, last = (other for other in cluster.nodes if other != node)
         events = self.api.events("/v1/changes?after=latest&staleEvent=true")
-        for cut in cluster.nodes:
-            self.addCleanup(wait, "recovery", lambda cut=cut: cluster.operators[cut].open("/readyz").status == 200)
+        self.addCleanup(cluster.wait_until_caught_up)
         self.addCleanup(wait, "a ready node", lambda: self.api.open("/readyz").status == 200)
         for cut in [node, other]:
             self.addCleanup(cluster.cut, cut, False)
