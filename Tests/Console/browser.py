@@ -48,17 +48,13 @@ class Demo:
             self.set_clocks(now)
         self.port = reserve_ports()
         self.log = open(self.folder.name + "/demo.log", "w")
-        self.process, attempts = self.start(), 1
+        self.process = self.start()
         deadline = time.monotonic() + 240
         # The demo's page is printed when all is loaded.
         while "Ctrl-C stops" not in self.output():
-            has_ended = self.process.poll() is not None
-            if time.monotonic() > deadline or has_ended and attempts == 3:
+            if time.monotonic() > deadline or self.process.poll() is not None:
                 self.process.terminate()
                 raise RuntimeError("the demo did not start:\n" + self.output())
-            # On a busy machine it may give up; the next attempt goes on where that one ended.
-            if has_ended:
-                self.process, attempts = self.start(), attempts + 1
             time.sleep(0.1)
         self.file = json.loads(pathlib.Path(self.data, "demo.json").read_text())
 

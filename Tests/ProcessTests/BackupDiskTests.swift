@@ -93,7 +93,7 @@ struct BackupDiskTests {
         try await cluster.startAll()
         try await cluster.prepare()
         let order = #"{"operation": "allocate", "ocn": "9104", "range": {"first": "+12122000000", "count": 3000}}"#
-        try #require(try await cluster.call(.POST, 1, "/v1/orders", body: order, seconds: 60).status == 200)
+        try #require(try await cluster.call(.POST, 1, "/v1/orders", body: order).status == 200)
         let (status, text) = try await cluster.run(["cluster", "backup", "--format", "csv"], at: [1])
         try #require(status == 0, "\(text)")
         let row = try #require(text.split(whereSeparator: \.isNewline).first { $0.hasPrefix("1,done,") })

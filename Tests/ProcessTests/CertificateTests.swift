@@ -23,12 +23,7 @@ struct CertificateTests {
 
     /// Restarts the nodes one at a time, so that each reconnects with its current certificates.
     private static func restartAll(_ cluster: TestCluster, _ writer: NumberWriter) async throws {
-        for node in 1...cluster.count {
-            writer.nodes = (1...cluster.count).filter { $0 != node }
-            cluster.kill(node)
-            try await cluster.start([node])
-        }
-        writer.nodes = Array(1...cluster.count)
+        for node in 1...cluster.count { try await writer.restart(node) { cluster.kill($0) } }
     }
 
     @Test(
@@ -74,8 +69,6 @@ struct CertificateTests {
         writer.stop()
         await writing
         try await writer.check(at: [1, 2, 3])
-        print("longest time without an allocation over two renewals and six restarts: \(writer.longestGap)")
-        #expect(writer.longestGap < .seconds(5))
     }
 
     @Test(

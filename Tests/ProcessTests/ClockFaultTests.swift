@@ -73,10 +73,10 @@ struct ClockFaultTests {
         let (moving, reserved) = (Self.number(0), Self.number(1))
         #expect(try await Self.claim(moving, for: "9104", at: 1, cluster).status == 201)
         // The second PIN within a day makes a port wait for a day.
-        _ = try await cluster.call(.POST, 1, "/v1/numbers/\(moving)/pin", seconds: 30)
-        let pin = try await cluster.call(.POST, 1, "/v1/numbers/\(moving)/pin", seconds: 30).json["pin"]
+        _ = try await cluster.call(.POST, 1, "/v1/numbers/\(moving)/pin")
+        let pin = try await cluster.call(.POST, 1, "/v1/numbers/\(moving)/pin").json["pin"]
         let request = #"{"pin": "\#(try #require(pin))", "ocn": "073H"}"#
-        let port = try await cluster.call(.POST, 1, "/v1/numbers/\(moving)/port", body: request, seconds: 30)
+        let port = try await cluster.call(.POST, 1, "/v1/numbers/\(moving)/port", body: request)
         #expect(port.json["state"] == "pending", "\(port.body)")
         let reservation = #"{"ocn": "9104", "days": 2}"#
         let held = try await cluster.call(.POST, 1, "/v1/numbers/\(reserved)/reserve", body: reservation)
@@ -128,7 +128,7 @@ struct ClockFaultTests {
         // Once the certificates are valid again, the nodes reconnect without a restart.
         cluster.end(.clock, at: 3)
         cluster.kill(2)
-        try await cluster.wait("nodes 1 and 3 to decide without node 2", seconds: 60) {
+        try await cluster.wait("nodes 1 and 3 to decide without node 2") {
             try await Self.claim(Self.number(3), for: "9104", at: 1, cluster).status != 503
         }
         #expect(try await cluster.call(.GET, 3, "/v1/numbers/\(Self.number(3))").json["state"] == "assigned")

@@ -26,7 +26,7 @@ struct ConnectionFloodTests {
         let port = try await start(cluster)
         try await ContestTests.prepare(cluster)
         let order = #"{"operation": "allocate", "ocn": "9104", "range": {"first": "+12122200000", "count": 400}}"#
-        try #require(try await cluster.call(.POST, 1, "/v1/orders", body: order, seconds: 60).status < 300)
+        try #require(try await cluster.call(.POST, 1, "/v1/orders", body: order).status < 300)
         var keys: [String] = []
         for ocn in ContestTests.carriers.prefix(4) {
             let draft = #"{"role": "carrier", "ocn": "\#(ocn)", "name": "test"}"#
@@ -56,7 +56,7 @@ struct ConnectionFloodTests {
         #expect(other.status == 200)
         let revocation = "DELETE /v1/api-keys/\(keys[3].split(separator: "_")[1])"
         #expect(try await ask(revocation, cluster, port, key: cluster.firstKey).status == 200)
-        try await cluster.wait("the revoked stream to end", seconds: 5) { other.read().received.hasSuffix("0\r\n\r\n") }
+        try await cluster.wait("the revoked stream to end") { other.read().received.hasSuffix("0\r\n\r\n") }
 
         // Every fourth stranger made a whole request, and may stay idle for longer.
         let slow = strangers.indices.suffix(200).filter { $0 % 4 != 2 }.map { strangers[$0] }
@@ -121,7 +121,7 @@ struct ConnectionFloodTests {
     {
         let headers = "Host: x\r\nConnection: close\r\nAuthorization: Bearer \(key)\r\n\r\n"
         let connection = try RawConnection(port: port, sending: "\(line) HTTP/1.1\r\n" + headers)
-        try await cluster.wait("an answer to \(line.prefix(20))", seconds: 10) { connection.read().isClosed }
+        try await cluster.wait("an answer to \(line.prefix(20))") { connection.read().isClosed }
         return connection
     }
 

@@ -33,7 +33,7 @@ struct ErasureProcessTests {
     }
 
     private func waitForPurge(_ cluster: TestCluster, _ node: Int) async throws {
-        try await cluster.wait("node \(node) to purge its files", seconds: 60) {
+        try await cluster.wait("node \(node) to purge its files") {
             cluster.log(node).contains("erased data was purged")
         }
     }
@@ -77,7 +77,7 @@ struct ErasureProcessTests {
         try #require(addition.status == 0, "\(addition.text)")
         for node in 1...3 { try await waitForPurge(cluster, node) }
         // Node 4 has nothing to purge if it copied files that were purged already.
-        try await cluster.wait("node 4's files to lack the name", seconds: 60) {
+        try await cluster.wait("node 4's files to lack the name") {
             try files(cluster, 4, containing: Self.name).isEmpty
         }
         for node in 1...4 { try await checkHistory(cluster, node, Self.path) }

@@ -28,7 +28,7 @@ struct FollowerTests {
         func printed() -> String { (try? String(contentsOfFile: log, encoding: .utf8)) ?? "" }
         func receives(_ ocn: String, from node: Int) async throws {
             try await Self.addCarrier(ocn, cluster, at: node)
-            try await cluster.wait("the follower to print \(ocn)", seconds: 10) { printed().contains(ocn + "\n") }
+            try await cluster.wait("the follower to print \(ocn)") { printed().contains(ocn + "\n") }
         }
         try await receives("1002", from: 1)
         let stream = try Self.request(

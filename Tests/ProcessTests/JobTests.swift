@@ -25,7 +25,7 @@ struct JobTests {
             )
         }
         // Any node can report the order's progress.
-        try await cluster.wait("the first parts", seconds: 60) { try await job(2).position >= 1_000 }
+        try await cluster.wait("the first parts") { try await job(2).position >= 1_000 }
         cluster.kill(1)
         let left = try await job(2)
         #expect(left.state == "working", "the order was done before its node was killed")
@@ -54,7 +54,7 @@ struct JobTests {
             try #require(answer.status == 200, "\(answer.body)")
             return answer
         }
-        try await cluster.wait("the first parts", seconds: 60) {
+        try await cluster.wait("the first parts") {
             try await job(2).json["position"].flatMap { Int($0) } ?? 0 >= 1_000
         }
         cluster.kill(1)

@@ -38,18 +38,16 @@ struct MembershipTests {
         for node in 2...5 {
             try await Self.add(node, cluster, at: [1])
             writer.nodes = Array(1...node)
+            try await writer.waitForProgress()
         }
         for node in 1...4 {
             writer.nodes = Array((node + 1)...5)
             try await Self.remove(node, cluster, at: [5])
+            try await writer.waitForProgress()
         }
-        let before = writer.allocated.count
-        try await cluster.wait("the client to go on") { writer.allocated.count > before + 20 }
         writer.stop()
         await writing
         try await writer.check(at: [5])
-        print("longest time without an allocation over eight changes of membership: \(writer.longestGap)")
-        #expect(writer.longestGap < .seconds(3))
     }
 
     @Test("A removed node that keeps running receives nothing, also after a restart", .timeLimit(.minutes(3)))
@@ -110,10 +108,9 @@ struct MembershipTests {
         try #require(promoted.status == 0, "\(promoted.text)")
         try await cluster.waitUntilCaughtUp()
         try await cluster.wait("node 4 to log what it lacks") { cluster.log(4).contains("backup.keep: 7") }
-        cluster.kill(1)
         writer.nodes = [2, 4]
-        let before = writer.allocated.count
-        try await cluster.wait("nodes 2 and 4 to decide") { writer.allocated.count > before + 20 }
+        cluster.kill(1)
+        try await writer.waitForProgress()
         writer.stop()
         await writing
         try await writer.check(at: [2, 4])

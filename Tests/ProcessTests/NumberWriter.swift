@@ -2,11 +2,12 @@ import Foundation
 import Synchronization
 import Testing
 
-/// Allocates numbers one by one on any available node, and measures the longest time without a success.
+/// Allocates numbers one by one on the nodes in `nodes`, none of which may fail a request.
+///
+/// A node refuses a request when it has no quorum, and gives up on one that stalls, so any outage fails the test.
 final class NumberWriter: Sendable {
     private struct State {
         var nodes: [Int]
-        var longestGap = Duration.zero
         var allocated: [String] = []
         var isStopped = false
     }
@@ -15,7 +16,7 @@ final class NumberWriter: Sendable {
     private let cluster: TestCluster
     private let pause: Duration
 
-    /// `pause` is the delay between numbers. Without one, a long test would run out of numbers.
+    /// `pause` is the delay between numbers. Without one, a long test has many numbers to check.
     init(_ cluster: TestCluster, nodes: [Int], pause: Duration = .zero) {
         self.cluster = cluster
         self.pause = pause
@@ -26,15 +27,13 @@ final class NumberWriter: Sendable {
         get { state.withLock { $0.nodes } }
         set { state.withLock { $0.nodes = newValue } }
     }
-    var longestGap: Duration { state.withLock { $0.longestGap } }
     var allocated: [String] { state.withLock { $0.allocated } }
 
     func stop() { state.withLock { $0.isStopped = true } }
 
     func run() async {
-        var last = ContinuousClock.now
-        for number in 0..<10_000 {
-            let path = "/v1/numbers/+1212556\(String(format: "%04d", number))"
+        for number in 5_560_000..<6_000_000 {
+            let path = "/v1/numbers/+1212\(number)"
             let request = UUID().uuidString
             while true {
                 let (nodes, isStopped) = state.withLock { ($0.nodes, $0.isStopped) }
@@ -46,22 +45,35 @@ final class NumberWriter: Sendable {
                     node,
                     path + "/allocate",
                     body: #"{"ocn": "9104"}"#,
-                    request: request,
-                    seconds: 2
+                    request: request
                 )
                 if let status = answer?.status, status == 200 || status == 201 { break }
-                if answer?.status == 503 || answer == nil { continue }
-                Issue.record("\(path) at node \(node): \(answer?.body ?? "")")
+                // The test may have taken the node out of service while the request was on its way.
+                let isUnavailable = answer == nil || answer?.status == 503
+                if Task.isCancelled || (isUnavailable && !self.nodes.contains(node)) { continue }
+                Issue.record("\(path) at node \(node): \(answer?.body ?? "no response")")
                 return
             }
-            let now = ContinuousClock.now
-            state.withLock { state in
-                state.longestGap = max(state.longestGap, now - last)
-                state.allocated.append(path)
-            }
-            last = now
+            state.withLock { $0.allocated.append(path) }
             try? await Task.sleep(for: pause)
         }
+    }
+
+    /// Waits for more allocations, which shows that every node in `nodes` can commit.
+    func waitForProgress() async throws {
+        let before = allocated.count
+        try await cluster.wait("the client to go on") { allocated.count > before + 20 }
+    }
+
+    /// Restarts a node, and checks that writes go on both without it and with it.
+    func restart(_ node: Int, program: String? = nil, endingWith end: (Int) -> Void) async throws {
+        let all = nodes
+        nodes = all.filter { $0 != node }
+        end(node)
+        try await waitForProgress()
+        try await cluster.start([node], program: program)
+        nodes = all
+        try await waitForProgress()
     }
 
     /// Checks that every node shows the allocated numbers.

@@ -10,7 +10,7 @@ struct PortingTests {
     }
 
     private static func pin(_ cluster: TestCluster, _ node: Int, _ number: String) async throws -> String {
-        let answer = try await cluster.call(.POST, node, "/v1/numbers/\(number)/pin", seconds: 30)
+        let answer = try await cluster.call(.POST, node, "/v1/numbers/\(number)/pin")
         return try #require(answer.json["pin"], "\(answer.body)")
     }
 
@@ -27,8 +27,7 @@ struct PortingTests {
             node,
             "/v1/numbers/\(number)/port",
             body: #"{"pin": "\#(pin)", "ocn": "\#(ocn)"}"#,
-            request: request,
-            seconds: 60
+            request: request
         )
     }
 
@@ -168,7 +167,7 @@ struct PortingTests {
         /// Waits until every node knows about this many sent messages, and no others.
         func waitForNotices(_ count: Int) async throws {
             for node in 1...3 {
-                try await cluster.wait("node \(node) to know that \(count) notices were sent", seconds: 60) {
+                try await cluster.wait("node \(node) to know that \(count) notices were sent") {
                     let body = try await cluster.call(.GET, node, "/v1/messages").body
                     let states = body.components(separatedBy: #""state":""#).dropFirst()
                     return states.count == count && states.allSatisfy { $0.hasPrefix("sent\"") }

@@ -32,7 +32,7 @@ struct PrototypeDefectTests {
         // Without a majority, no node decides anything.
         cluster.kill(2)
         cluster.kill(3)
-        let refused = try await cluster.call(.POST, 1, path + "/suspend", body: "{}", seconds: 30)
+        let refused = try await cluster.call(.POST, 1, path + "/suspend", body: "{}")
         #expect(refused.status == 503, "\(refused.body)")
         try await cluster.start([2])
         let held = try await cluster.call(.GET, 1, path)

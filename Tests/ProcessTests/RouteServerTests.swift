@@ -19,7 +19,7 @@ struct RouteServerTests {
         world.watched += ordered
         try await world.require("/v1/ocns/5274", #"{"routingNumber": "+19175550000"}"#, .PATCH)
         for number in ordered { try await world.require("/v1/numbers/\(number)/allocate", #"{"ocn": "9104"}"#) }
-        let order = #"{"ocn": "5274", "numbers": \#(ordered), "dueAt": "\#(RouteWorld.time(in: 66))"}"#
+        let order = #"{"ocn": "5274", "numbers": \#(ordered), "dueAt": "\#(RouteWorld.time(in: 75))"}"#
         try await world.require("/v1/port-orders/\(try await world.require("/v1/port-orders", order))/approve")
         let routed = try await world.placeRoutedOrder()
         // Two area codes that close and reopen: one with a number and a block, and one outside +1.

@@ -48,7 +48,8 @@ final class RouteWorld {
     @discardableResult
     func require(_ path: String, _ body: String = "{}", _ method: TestCluster.Method = .POST) async throws -> String {
         var answer: TestCluster.Answer?
-        try? await cluster.wait(path, seconds: 10) {
+        try? await cluster.wait(path) {
+            if let answer { print("Repeating \(path) after: \(answer.body)") }
             answer = try await cluster.call(method, liveNodes[0], path, body: body)
             return answer?.status ?? 500 < 300
         }

@@ -80,8 +80,7 @@ struct SecretsTests {
             path,
             body: body,
             request: request,
-            token: token,
-            seconds: 60
+            token: token
         )
         if let status { try #require(answer.status == status, "\(what): \(answer.body)") }
         await watch.note("the answer to: \(what)", answer.body)
@@ -97,7 +96,7 @@ struct SecretsTests {
         _ body: String? = nil,
         token: String? = nil
     ) async throws -> String {
-        let answer = try await cluster.call(.POST, node, path, body: body, token: token, seconds: 60)
+        let answer = try await cluster.call(.POST, node, path, body: body, token: token)
         let made = try #require(answer.json[member], "\(secret): \(answer.body)")
         await watch.add(secret, made)
         await watch.note("the answer that makes: \(secret)", answer.body, mayShow: secret)
@@ -285,7 +284,7 @@ struct SecretsTests {
         for node in 1...3 {
             for path in paths {
                 for token in [nil, key] {
-                    let answer = try await cluster.call(.GET, node, path, token: token, seconds: 30)
+                    let answer = try await cluster.call(.GET, node, path, token: token)
                     await watch.note("\(path) of node \(node)", answer.body)
                     if token == nil, !path.hasSuffix("/password"), !path.hasSuffix("/pin"), !path.hasSuffix("code") {
                         #expect(answer.status == 200, "\(path): \(answer.body)")

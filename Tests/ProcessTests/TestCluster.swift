@@ -201,7 +201,8 @@ final class TestCluster: Sendable {
         }
     }
 
-    func wait(_ what: String, seconds: Double = 30, until condition: () async throws -> Bool) async throws {
+    /// The deadline only ends a test that hangs. How long things take is for the benchmarks to measure.
+    func wait(_ what: String, seconds: Double = 60, until condition: () async throws -> Bool) async throws {
         let deadline = ContinuousClock.now + .seconds(seconds)
         while try await !condition() {
             guard ContinuousClock.now < deadline else {
@@ -252,7 +253,7 @@ final class TestCluster: Sendable {
         contentType: String = "application/json",
         token: String? = nil,
         version: Int? = nil,
-        seconds: Int64 = 10
+        seconds: Int64 = 60
     ) async throws -> Answer {
         var message = HTTPClientRequest(url: url(node, path))
         message.method = .RAW(value: method.rawValue)

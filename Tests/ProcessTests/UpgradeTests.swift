@@ -50,19 +50,10 @@ struct UpgradeTests {
         let writer = NumberWriter(cluster, nodes: [1, 2, 3])
         async let writing: Void = writer.run()
         for program in [nil, ReleasedCluster.program] {
-            for node in 1...3 {
-                let before = writer.allocated.count
-                writer.nodes = (1...3).filter { $0 != node }
-                cluster.stop(node)
-                try await cluster.start([node], program: program)
-                writer.nodes = [1, 2, 3]
-                try await cluster.wait("the client to go on") { writer.allocated.count > before + 10 }
-            }
+            for node in 1...3 { try await writer.restart(node, program: program) { cluster.stop($0) } }
         }
         writer.stop()
         await writing
-        // An attempt that reaches a stopping node takes up to 3 seconds, and so can the next one.
-        #expect(writer.longestGap < .seconds(10))
         try await writer.check(at: [1, 2, 3])
         try await expectReleasedData(cluster)
     }

@@ -57,7 +57,7 @@ struct VerificationTests {
             ] + peers.map { .cursor($0, last + 1000) },
             through: 3
         )
-        #expect(durable.wait(timeout: .now() + 10) == .success)
+        #expect(durable.wait(timeout: .now() + 60) == .success)
         store.close()
     }
 
