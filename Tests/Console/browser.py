@@ -44,7 +44,11 @@ class Demo:
             disk.mkdir()
             control.mkdir()
             library = subprocess.run([ROOT / "scripts/build-faults"], check=True, stdout=subprocess.PIPE, text=True).stdout
-            self.environment.update(LD_PRELOAD=library.strip(), E164_FAULTS_DISK=str(disk), E164_FAULTS_CONTROL=str(control))
+            # LD_PRELOAD splits a path at spaces.
+            folder, name = os.path.split(library.strip())
+            search = f"{folder}:{os.environ.get('LD_LIBRARY_PATH', '')}".rstrip(":")
+            self.environment.update(LD_PRELOAD=name, LD_LIBRARY_PATH=search,
+                                    E164_FAULTS_DISK=str(disk), E164_FAULTS_CONTROL=str(control))
             self.set_clocks(now)
         self.port = reserve_ports()
         self.log = open(self.folder.name + "/demo.log", "w")

@@ -104,10 +104,7 @@ struct BackupDiskTests {
         for folder in [disk, control] {
             try Self.files.createDirectory(atPath: folder, withIntermediateDirectories: true)
         }
-        let faults = [
-            "LD_PRELOAD": try #require(TestCluster.faultLibrary), "E164_FAULTS_DISK": disk,
-            "E164_FAULTS_CONTROL": control,
-        ]
+        let faults = TestCluster.preloading(try #require(TestCluster.faultLibrary), disk: disk, control: control)
         // Start with too little space to begin, then increase it until the restore succeeds.
         var rooms = [0, 100_000, 1_000_000] + (0..<30).map { 1_600_000 + $0 * 300_000 }
         rooms.reverse()

@@ -56,6 +56,16 @@ extension TestCluster {
         }
     }
 
+    /// The variables that load the library. Its folder goes on the search path, because `LD_PRELOAD` splits at spaces.
+    static func preloading(_ library: String, disk: String, control: String) -> [String: String] {
+        let file = URL(fileURLWithPath: library)
+        let inherited = ProcessInfo.processInfo.environment["LD_LIBRARY_PATH"].map { ":" + $0 } ?? ""
+        return [
+            "LD_PRELOAD": file.lastPathComponent, "LD_LIBRARY_PATH": file.deletingLastPathComponent().path + inherited,
+            "E164_FAULTS_DISK": disk, "E164_FAULTS_CONTROL": control,
+        ]
+    }
+
     /// The environment of a node's process.
     func environment(of node: Int) throws -> [String: String] {
         var variables = ProcessInfo.processInfo.environment
@@ -63,9 +73,7 @@ extension TestCluster {
             for folder in [control(node), disk(of: node)] {
                 try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
             }
-            variables["LD_PRELOAD"] = faults
-            variables["E164_FAULTS_DISK"] = disk(of: node)
-            variables["E164_FAULTS_CONTROL"] = control(node)
+            variables.merge(Self.preloading(faults, disk: disk(of: node), control: control(node))) { $1 }
         }
         return variables
     }
