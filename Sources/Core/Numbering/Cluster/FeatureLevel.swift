@@ -29,6 +29,7 @@ public struct FeatureLevel: Hashable, Comparable, Sendable {
         case .first: "cc6ae42"
         case .second: "1a2d542"
         case .third: "8af6fd6b"
+        case .fourth: "a2c0b825"
         default: nil
         }
     }
