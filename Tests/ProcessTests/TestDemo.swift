@@ -11,7 +11,7 @@ final class TestDemo: Sendable {
     /// Starts a demo with extra options. It resumes the demo `earlier`, if that is given.
     init(_ options: [String] = [], resuming earlier: TestDemo? = nil) throws {
         directory =
-            earlier?.directory ?? FileManager.default.temporaryDirectory.path + "/e164-guide-\(UUID().uuidString)"
+            earlier?.directory ?? FileManager.default.temporaryDirectory.path + "/e164 guide-\(UUID().uuidString)"
         try FileManager.default.createDirectory(atPath: directory, withIntermediateDirectories: true)
         basePort = try earlier?.basePort ?? TestPorts.reserve()
         let words = [TestCluster.binary, "demo", "--data", directory + "/e164-demo", "--base-port", "\(basePort)"]

@@ -66,7 +66,9 @@ struct ClusterCreate: ParsableCommand {
         do {
             let created = try ClusterFiles.create(in: directory, plan)
             Terminal.say("Cluster \(created.clusterID). Start each node on its machine:")
-            for configuration in created.configurations { Terminal.say("  e164 node --config \(configuration)") }
+            for configuration in created.configurations {
+                Terminal.say("  e164 node --config \(configuration.shellWord)")
+            }
             Terminal.say("The first system administrator's account, shown only once:")
             Terminal.say("  \(created.firstAccount.mail)   password \(created.firstAccount.password)")
             Terminal.say("API key, also shown only once:")

@@ -105,7 +105,9 @@ struct ClusterRestore: ParsableCommand {
             bar.end()
             ClusterRestore.say(summary)
             Terminal.say("Restored into cluster \(created.clusterID). Start each node on its machine:")
-            for configuration in created.configurations { Terminal.say("  e164 node --config \(configuration)") }
+            for configuration in created.configurations {
+                Terminal.say("  e164 node --config \(configuration.shellWord)")
+            }
             Terminal.say(
                 keptCA == nil
                     ? "The cluster has a new CA. Give \(directory)/ca.pem to every client, route server and monitor."

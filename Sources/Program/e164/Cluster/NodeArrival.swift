@@ -81,7 +81,7 @@ struct NodeArrival {
             try sayMissingSettings(of: predecessor, in: configuration)
         }
         Terminal.say("Node \(node.number) was added as a non-voting member. Start it on its machine:")
-        Terminal.say("  e164 node --config \(configuration)")
+        Terminal.say("  e164 node --config \(configuration.shellWord)")
         let folder = URL(fileURLWithPath: configuration).deletingLastPathComponent().relativePath
         Terminal.say("or, as a service: e164-install-node \(folder)")
         let promotion = "e164 cluster promote \(node.number)" + (replaced.map { " --replacing \($0)" } ?? "")

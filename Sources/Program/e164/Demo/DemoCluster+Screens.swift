@@ -39,7 +39,7 @@ extension DemoCluster {
         }
         lines += [
             "For API keys, passwords and commands to try, run:", "",
-            "  \(NodeProcess.executable) demo logins --data \(directory)", "",
+            "  \(NodeProcess.executable.shellWord) demo logins --data \(directory.shellWord)", "",
             "Ctrl-C stops everything. Your data is kept.",
         ]
         return lines.joined(separator: "\n")
@@ -78,8 +78,8 @@ extension DemoCluster {
             let (city, areaCode, number, next) = country.examples
             // Always pass `--demo`. Otherwise a saved login or a different working directory would select another
             // cluster.
-            let demo = " --demo \(directory)"
-            let data = " --data \(directory)"
+            let demo = " --demo \(directory.shellWord)"
+            let data = " --data \(directory.shellWord)"
             lines += [
                 "", "Commands to try:", "",
                 "  export PATH=\"\(URL(fileURLWithPath: program).deletingLastPathComponent().path):$PATH\"",

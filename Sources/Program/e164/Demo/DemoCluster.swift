@@ -219,7 +219,7 @@ final class DemoCluster: Sendable {
                     Terminal.say(
                         """
                         Node \(node) exited (\(end)). The other nodes keep running. Restart it with: \
-                        \(NodeProcess.executable) demo start-node \(node) --data \(self.directory)
+                        \(NodeProcess.executable.shellWord) demo start-node \(node) --data \(self.directory.shellWord)
                         """
                     )
                 }
