@@ -203,7 +203,11 @@ class Page:
 
     def press(self, label):
         """Clicks a button of this name, and answers the question that comes before what can't be taken back."""
-        found = [b for b in self.all("main button, main a.btn, dialog button") if b.is_displayed() and b.text.strip() == label]
+        # Each question about a button is a round trip to the browser, so leave out those that can't match.
+        likely = self.driver.execute_script(
+            "return [...document.querySelectorAll('main button, main a.btn, dialog button')]"
+            ".filter(b => b.textContent.toLowerCase().includes(arguments[0]))", label.split()[0].lower())
+        found = [b for b in likely if b.is_displayed() and b.text.strip() == label]
         assert found, f"no button {label!r} at {self.path}: {[b.text for b in self.all('main button')]}"
         return self.click(found[0])
 
