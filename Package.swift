@@ -1,51 +1,75 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-/// What to build: everything by default, or only a part with `E164_SCOPE`, to get the results of a few tests sooner.
-/// `core` has no dependencies. `registry` is the core, the registry's rules, and their tests.
-let scope: String? = Context.environment["E164_SCOPE"]
+/// `release` or `development` under `scripts/build`, and `nil` in a plain build or in a package that depends on this one.
+let build: String? = Context.environment["E164_BUILD"]
 
-/// With `E164_TESTS=NumberingTests,RegistryTests`, only those test targets are compiled.
+/// Only these tests are compiled, named by tier or by target: `E164_TESTS=deep` or `E164_TESTS=NodeTests,ServerTests`.
 let chosenTests: [String]? = Context.environment["E164_TESTS"]?.split(separator: ",").map(String.init)
 
-let settings: [SwiftSetting] = [
-    .enableUpcomingFeature("ExistentialAny"),
-    .enableUpcomingFeature("MemberImportVisibility"),
-    .enableUpcomingFeature("NonisolatedNonsendingByDefault"),
-]
+/// When a module is optimized, which triples its compile time. Debug builds optimize nothing.
+enum Optimization {
+    /// Also in the development build, because the demo or the first tier of tests would be slow without it.
+    case always
+    case inRelease
+    /// For code off the hot path. Its `@inlinable` parts are still optimized in the modules that call them.
+    case never
+}
 
-/// Tests are compiled without optimization, which takes a third of the time. The code under test is optimized.
-let testSettings: [SwiftSetting] = settings + [.unsafeFlags(["-Onone"])]
+/// The selections that `scripts/test` runs. `core` is the part of the first tier that `--quick` runs.
+enum Tier: String {
+    case first, core, system, deep
+}
 
-/// A module in the folder of its tier.
+@MainActor
+func settings(_ optimization: Optimization) -> [SwiftSetting] {
+    var settings: [SwiftSetting] = [
+        .enableUpcomingFeature("ExistentialAny"),
+        .enableUpcomingFeature("MemberImportVisibility"),
+        .enableUpcomingFeature("NonisolatedNonsendingByDefault"),
+    ]
+    if build == "development" { settings.append(.define("DEVELOPMENT")) }
+    if optimization == .never || optimization == .inRelease && build == "development" {
+        // Assertions stay off, so that the module behaves as it does when optimized.
+        settings.append(.unsafeFlags(["-Onone", "-assert-config", "Release"], .when(configuration: .release)))
+    }
+    return settings
+}
+
+/// A module in the folder of its layer.
+@MainActor
 func module(
     _ name: String,
-    in tier: String,
+    in layer: String,
+    optimized: Optimization = .inRelease,
     _ dependencies: [Target.Dependency] = [],
     exclude: [String] = []
 ) -> Target {
     .target(
         name: name,
         dependencies: dependencies,
-        path: "Sources/\(tier)/\(name)",
+        path: "Sources/\(layer)/\(name)",
         exclude: exclude,
-        swiftSettings: settings
+        swiftSettings: settings(optimized)
     )
 }
 
-/// The tests of a module. Set `isOptimized` for tests that do long computations themselves.
-func tests(_ name: String, isOptimized: Bool = false, _ dependencies: [Target.Dependency]) -> Target {
-    .testTarget(name: name, dependencies: dependencies, swiftSettings: isOptimized ? settings : testSettings)
+/// The tests of a module, or `nil` if they are not chosen. Optimize only tests that do long computations themselves.
+@MainActor
+func tests(
+    _ name: String,
+    in tiers: [Tier],
+    optimized: Optimization = .never,
+    _ dependencies: [Target.Dependency]
+) -> Target? {
+    guard chosenTests?.contains(where: ([name] + tiers.map(\.rawValue)).contains) ?? true else { return nil }
+    return .testTarget(name: name, dependencies: dependencies + ["CTestWidth"], swiftSettings: settings(optimized))
 }
 
-/// A module that only tests use. Set `isOptimized` if it does long computations.
-func testSupport(_ name: String, isOptimized: Bool = false, _ dependencies: [Target.Dependency]) -> Target {
-    .target(
-        name: name,
-        dependencies: dependencies,
-        path: "Tests/\(name)",
-        swiftSettings: isOptimized ? settings : testSettings
-    )
+/// A module that only tests use.
+@MainActor
+func testSupport(_ name: String, optimized: Optimization = .never, _ dependencies: [Target.Dependency]) -> Target {
+    .target(name: name, dependencies: dependencies, path: "Tests/\(name)", swiftSettings: settings(optimized))
 }
 
 /// A system library.
@@ -55,6 +79,12 @@ func library(_ name: String, pkgConfig: String? = nil, debian package: String) -
 
 // MARK: - Packages
 
+/// A package that the client library needs. Its users choose the version, and `scripts/build` takes the tested one.
+@MainActor
+func clientPackage(url: String, from oldest: Version, tested: Version) -> Package.Dependency {
+    build == nil ? .package(url: url, from: oldest) : .package(url: url, exact: tested)
+}
+
 /// Use at most one trait each: SwiftPM passes several in a varying order, which rebuilds the package.
 let packages: [Package.Dependency] = [
     .package(url: "https://github.com/apple/swift-argument-parser", exact: "1.8.2"),
@@ -63,15 +93,15 @@ let packages: [Package.Dependency] = [
     .package(url: "https://github.com/apple/swift-crypto", exact: "4.5.2"),
     .package(url: "https://github.com/apple/swift-http-types", exact: "1.8.0"),
     .package(url: "https://github.com/apple/swift-log", exact: "1.16.2"),
-    .package(url: "https://github.com/apple/swift-nio", exact: "2.101.2"),
+    clientPackage(url: "https://github.com/apple/swift-nio", from: "2.81.0", tested: "2.101.2"),
     .package(url: "https://github.com/apple/swift-nio-extras", exact: "1.35.2"),
-    .package(url: "https://github.com/apple/swift-nio-ssl", exact: "2.37.6"),
+    clientPackage(url: "https://github.com/apple/swift-nio-ssl", from: "2.30.0", tested: "2.37.6"),
     .package(url: "https://github.com/apple/swift-protobuf", exact: "1.39.0", traits: []),
     .package(url: "https://github.com/HdrHistogram/hdrhistogram-swift", exact: "0.2.0"),
     .package(url: "https://github.com/hummingbird-project/hummingbird", exact: "2.28.1", traits: ["FullFoundation"]),
     .package(url: "https://github.com/hummingbird-project/swift-mustache", exact: "2.1.1"),
     .package(url: "https://github.com/jpsim/Yams", exact: "6.2.2"),
-    .package(url: "https://github.com/swift-server/async-http-client", exact: "1.37.0"),
+    clientPackage(url: "https://github.com/swift-server/async-http-client", from: "1.26.0", tested: "1.37.0"),
     .package(url: "https://github.com/swift-server/swift-service-lifecycle", exact: "2.13.0"),
 ]
 let argumentParser: Target.Dependency = .product(name: "ArgumentParser", package: "swift-argument-parser")
@@ -103,54 +133,56 @@ let histogram: Target.Dependency = .product(name: "Histogram", package: "hdrhist
 
 // MARK: - Core: pure, standard library only
 
-let core: [Target] = [
-    module("Paxos", in: "Core"),
-    module("Replication", in: "Core", ["Paxos"]),
+let core: [Target?] = [
+    module("Paxos", in: "Core", optimized: .always),
+    module("Replication", in: "Core", optimized: .always, ["Paxos"]),
     module("Numbering", in: "Core"),
-    module("Formats", in: "Core"),
+    module("Formats", in: "Core", optimized: .always),
     module("NumberingLists", in: "Core", ["Formats", "Numbering"]),
     module("ENUM", in: "Core", ["Formats", "Numbering"]),
     module("RegistryContract", in: "Core", ["Formats", "Numbering"]),
     module("Routing", in: "Core", ["ENUM", "Formats", "Numbering"]),
-    module("Simulation", in: "Core", ["Paxos", "Replication", "Numbering"]),
-]
-let coreTests: [Target] = [
-    tests("PaxosTests", isOptimized: true, ["Paxos", "Replication", "Simulation"]),
-    tests("ReplicationTests", isOptimized: true, ["Paxos", "Replication", "Simulation"]),
-    tests("NumberingTests", ["Numbering", "Replication"]),
-    tests("FormatsTests", isOptimized: true, ["Formats", "Replication"]),
-    tests("NumberingListsTests", ["Formats", "Numbering", "NumberingLists"]),
-    tests("ENUMTests", ["ENUM", "Formats", "Numbering"]),
-    tests("RegistryContractTests", ["RegistryContract", "Formats", "Numbering"]),
-    tests("RoutingTests", ["ENUM", "Numbering", "Replication", "Routing"]),
-    testSupport("ExhaustiveChecker", isOptimized: true, ["Paxos", "Replication", "Simulation"]),
+    module("Simulation", in: "Core", optimized: .always, ["Paxos", "Replication", "Numbering"]),
+    .target(name: "CTestWidth", path: "Tests/CTestWidth", publicHeadersPath: "."),
+    testSupport("TestTiers", []),
+    tests("PaxosTests", in: [.first, .core], optimized: .inRelease, ["Paxos", "Replication", "Simulation"]),
+    tests("ReplicationTests", in: [.first, .core], optimized: .inRelease, ["Paxos", "Replication", "Simulation"]),
+    tests("NumberingTests", in: [.first, .core], ["Numbering", "Replication"]),
+    tests("FormatsTests", in: [.first, .core], optimized: .inRelease, ["Formats", "Replication"]),
+    tests("NumberingListsTests", in: [.first, .core], ["Formats", "Numbering", "NumberingLists"]),
+    tests("ENUMTests", in: [.first, .core], ["ENUM", "Formats", "Numbering"]),
+    tests("RegistryContractTests", in: [.first, .core], ["RegistryContract", "Formats", "Numbering"]),
+    tests("RoutingTests", in: [.first, .core], ["ENUM", "Numbering", "Replication", "Routing"]),
+    testSupport("ExhaustiveChecker", optimized: .always, ["Paxos", "Replication", "Simulation"]),
     tests(
         "SimulationTests",
-        isOptimized: true,
-        ["ExhaustiveChecker", "Paxos", "Replication", "Numbering", "Simulation"]
+        in: [.first, .core, .deep],
+        optimized: .inRelease,
+        ["ExhaustiveChecker", "Paxos", "Replication", "Numbering", "Simulation", "TestTiers"]
     ),
 ]
 
 // MARK: - Registry: permissions and decisions
 
-let registry: [Target] = [
+let registry: [Target?] = [
     module("Wire", in: "Adapters", ["Paxos", "Replication", "Numbering", crypto]),
     .target(
         name: "Registry",
         dependencies: ["Formats", "Paxos", "Replication", "Numbering", "Wire", crypto, cryptoExtras, logging],
-        swiftSettings: settings
+        swiftSettings: settings(.inRelease)
     ),
     // In-memory registers for the registry and API tests.
     testSupport("RegistryTestSupport", ["Paxos", "Replication", "Numbering", "Wire", "Registry", crypto, logging]),
     tests(
         "RegistryTests",
+        in: [.first],
         ["Paxos", "Replication", "Numbering", "Wire", "Registry", "RegistryTestSupport", logging]
     ),
 ]
 
 // MARK: - Adapters: one external system each
 
-let adapters: [Target] = [
+let adapters: [Target?] = [
     library("CRocksDB", debian: "librocksdb-dev"),
     library("CZlib", pkgConfig: "zlib", debian: "zlib1g-dev"),
     library("CExpat", debian: "libexpat1-dev"),
@@ -178,6 +210,7 @@ let adapters: [Target] = [
     module(
         "OpenIDConnect",
         in: "Adapters",
+        optimized: .never,
         ["Numbering", "Formats", "GuardedHTTP", asyncHTTPClient, crypto, cryptoExtras, nioCore, nioHTTP1]
     ),
     module("CPlaceData", in: "Adapters", exclude: ["codes.bin", "names.txt"]),
@@ -185,33 +218,46 @@ let adapters: [Target] = [
     module(
         "Notification",
         in: "Adapters",
+        optimized: .never,
         ["Formats", "Numbering", "GuardedHTTP", "CCurl", asyncHTTPClient, crypto, nioCore, nioHTTP1],
         exclude: ["DESIGN.md"]
     ),
-    module("NumberCertificates", in: "Adapters", ["Numbering", x509, swiftASN1, crypto, cryptoExtras]),
+    module(
+        "NumberCertificates",
+        in: "Adapters",
+        optimized: .never,
+        ["Numbering", x509, swiftASN1, crypto, cryptoExtras]
+    ),
     // A loopback server that returns the responses that a test specifies and records the requests.
     testSupport("HTTPTestSupport", [hummingbird, hummingbirdCore, httpTypes, logging, nioCore, serviceLifecycle]),
-    tests("WireTests", ["Wire", "Paxos", "Replication", "Numbering", protobuf]),
-    tests("CompressionTests", ["Compression"]),
-    tests("WorkbooksTests", ["Compression", "Formats", "Replication", "Workbooks"]),
-    tests("StorageTests", ["Storage"]),
+    tests("WireTests", in: [.system], ["Wire", "Paxos", "Replication", "Numbering", protobuf]),
+    tests("CompressionTests", in: [.system], ["Compression"]),
+    tests(
+        "WorkbooksTests",
+        in: [.system, .deep],
+        ["Compression", "Formats", "Replication", "TestTiers", "Workbooks"]
+    ),
+    tests("StorageTests", in: [.system], ["Storage"]),
     tests(
         "PeerTransportTests",
+        in: [.system],
         [
             "PeerTransport", "Paxos", "Replication", logging, nioCore, nioPosix, nioHTTP1, nioSSL, serviceLifecycle,
         ]
     ),
-    tests("PhoneNumbersTests", ["PhoneNumbers", "Replication"]),
-    tests("PlacesTests", ["Places", "Numbering", "HTTPTestSupport", asyncHTTPClient, httpTypes]),
+    tests("PhoneNumbersTests", in: [.system], ["PhoneNumbers", "Replication"]),
+    tests("PlacesTests", in: [.system], ["Places", "Numbering", "HTTPTestSupport", asyncHTTPClient, httpTypes]),
     tests(
         "NotificationTests",
+        in: [.system],
         [
-            "Notification", "Numbering", "GuardedHTTP", "HTTPTestSupport", asyncHTTPClient, httpTypes, nioCore, x509,
-            swiftASN1, crypto,
+            "Notification", "Numbering", "GuardedHTTP", "HTTPTestSupport", "TestTiers", asyncHTTPClient, httpTypes,
+            nioCore, x509, swiftASN1, crypto,
         ]
     ),
     tests(
         "OpenIDConnectTests",
+        in: [.system],
         [
             "OpenIDConnect", "GuardedHTTP", "Numbering", "Formats", "HTTPTestSupport", httpTypes, crypto, cryptoExtras,
             nioCore,
@@ -219,13 +265,14 @@ let adapters: [Target] = [
     ),
     tests(
         "NumberCertificatesTests",
+        in: [.system],
         ["NumberCertificates", "Numbering", "Replication", x509, swiftASN1, crypto, cryptoExtras]
     ),
 ]
 
 // MARK: - Edge: the interfaces for people and programs
 
-let edge: [Target] = [
+let edge: [Target?] = [
     module(
         "RegistryHTTP",
         in: "Edge",
@@ -248,6 +295,7 @@ let edge: [Target] = [
     module(
         "RegistryWeb",
         in: "Edge",
+        optimized: .never,
         [
             "RegistryContract",
             "Registry", "RegistryHTTP", "Formats", "Numbering", "NumberingLists", "Compression", "Paxos", "Replication",
@@ -266,6 +314,7 @@ let edge: [Target] = [
     ),
     tests(
         "RegistryAPITests",
+        in: [.first],
         [
             "RegistryContract",
             "Compression", "Formats", "NumberingLists", "Paxos", "Replication", "Numbering", "Registry", "RegistryAPI",
@@ -275,13 +324,16 @@ let edge: [Target] = [
     ),
     tests(
         "RegistryModelTests",
+        in: [.first, .deep],
         [
             "Compression", "Formats", "Notification", "Numbering", "Paxos", "Replication", "Registry", "RegistryAPI",
-            "RegistryHTTP", "RegistryTestSupport", "Wire", hummingbird, httpTypes, nioCore, nioEmbedded, logging,
+            "RegistryHTTP", "RegistryTestSupport", "TestTiers", "Wire", hummingbird, httpTypes, nioCore, nioEmbedded,
+            logging,
         ]
     ),
     tests(
         "RegistryWebTests",
+        in: [.first],
         [
             "Formats", "Paxos", "Replication", "Numbering", "Registry", "RegistryAPI", "RegistryWeb", "Workbooks",
             "RegistryHTTP", "RegistryTestSupport", hummingbird, hummingbirdTesting, httpTypes, nioCore, logging,
@@ -289,6 +341,7 @@ let edge: [Target] = [
     ),
     tests(
         "RegistryClientTests",
+        in: [.system],
         [
             "RegistryContract",
             "RegistryClient", "Formats", "Numbering", "NumberingLists", "Compression", hummingbird, httpTypes, nioCore,
@@ -299,7 +352,7 @@ let edge: [Target] = [
 
 // MARK: - Program
 
-let program: [Target] = [
+let program: [Target?] = [
     module(
         "Node",
         in: "Program",
@@ -326,6 +379,7 @@ let program: [Target] = [
     module(
         "Commands",
         in: "Program",
+        optimized: .never,
         [
             "RegistryContract",
             "RegistryClient", "Formats", "Numbering", "NumberingLists", "NumberCertificates", argumentParser, yams,
@@ -360,10 +414,11 @@ let program: [Target] = [
             argumentParser, logging,
         ],
         path: "Sources/Program/e164",
-        swiftSettings: settings
+        swiftSettings: settings(.never)
     ),
     tests(
         "NodeTests",
+        in: [.system],
         [
             "Node", "Numbering", "Paxos", "Registry", "Replication", httpTypes, hummingbirdCore, logging, nioCore,
             nioPosix, serviceLifecycle,
@@ -371,40 +426,34 @@ let program: [Target] = [
     ),
     tests(
         "ServerTests",
+        in: [.system],
         [
             "Server", "Node", "Paxos", "Registry", "RegistryAPI", "RegistryWeb", "RegistryTestSupport", "ENUM",
             "Numbering", "Formats", "Notification", "GuardedHTTP", "HTTPTestSupport", "Replication", "Wire", httpTypes,
             "RegistryHTTP", logging, nioCore, nioPosix,
         ]
     ),
-    tests("RouteServerTests", ["Numbering", "RouteServer", "Routing", nioCore]),
-    tests("BenchTests", ["Bench", "Formats", logging]),
+    tests("RouteServerTests", in: [.system], ["Numbering", "RouteServer", "Routing", nioCore]),
+    tests("BenchTests", in: [.system], ["Bench", "Formats", logging]),
     tests(
         "ProcessTests",
-        ["Compression", "Paxos", "Replication", "Storage", "Wire", asyncHTTPClient, nioCore, nioHTTP1]
+        in: [.first, .system],
+        ["Compression", "Paxos", "Replication", "Storage", "TestTiers", "Wire", asyncHTTPClient, nioCore, nioHTTP1]
     ),
-    tests("TidyTests", []),
-]
-
-let targets: [Target] =
-    switch scope {
-    case "core": core + coreTests
-    case "registry": core + registry
-    default: core + coreTests + registry + adapters + edge + program
-    }
-
-/// The program, and the libraries that other packages can use. A library's dependencies must not have unsafe flags,
-/// because SwiftPM rejects those in packages that others depend on.
-let products: [Product] = [
-    .executable(name: "e164", targets: ["e164"]),
-    // `RegistryContract` declares the requests and responses, `Numbering` their values, and `Formats` raw JSON.
-    .library(name: "RegistryClient", targets: ["RegistryClient", "RegistryContract", "Formats", "Numbering"]),
+    tests("TidyTests", in: [.first], []),
 ]
 
 let package = Package(
     name: "e164.space",
-    products: scope == nil ? products : [],
-    dependencies: scope == "core" ? [] : packages,
-    targets: targets.filter { !$0.isTest || chosenTests?.contains($0.name) ?? true },
+    // Only the client library is meant for macOS.
+    platforms: [.macOS(.v15)],
+    // SwiftPM adds the `e164` product by itself. If it were listed here, the client library's users would have to
+    // resolve the node's dependencies too.
+    products: [
+        // `RegistryContract` declares the requests and responses, `Numbering` their values, and `Formats` raw JSON.
+        .library(name: "RegistryClient", targets: ["RegistryClient", "RegistryContract", "Formats", "Numbering"])
+    ],
+    dependencies: packages,
+    targets: (core + registry + adapters + edge + program).compactMap(\.self),
     swiftLanguageModes: [.v6]
 )

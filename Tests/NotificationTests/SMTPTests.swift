@@ -1,9 +1,10 @@
 import Foundation
 import Notification
 import Numbering
+import TestTiers
 import Testing
 
-@Suite("Email over SMTP", .serialized)
+@Suite("Email over SMTP", .serialized, .system)
 struct SMTPTests {
     private func provider(
         _ port: Int,

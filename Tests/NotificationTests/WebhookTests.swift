@@ -6,6 +6,7 @@ import NIOCore
 import Notification
 import Numbering
 import Synchronization
+import TestTiers
 import Testing
 
 @Suite("Webhook delivery")
@@ -202,7 +203,7 @@ struct WebhookTests {
 
     // MARK: - Reference verifier
 
-    @Test("The Standard Webhooks library accepts our signatures and rejects others")
+    @Test("The Standard Webhooks library accepts our signatures and rejects others", .system)
     func verifier() async throws {
         let secret = Array("0123456789abcdef0123456789abcdef".utf8)
         let time = UInt64(Date().timeIntervalSince1970)

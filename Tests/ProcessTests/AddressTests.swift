@@ -1,8 +1,9 @@
 import Foundation
+import TestTiers
 import Testing
 
 /// Nodes on kinds of addresses that the other tests do not use.
-@Suite(.serialized, .needsProgram)
+@Suite(.serialized, .system)
 struct AddressTests {
     @Test("A cluster works on IPv6 alone, and a node can be added to it", .timeLimit(.minutes(3)))
     func ipv6() async throws {

@@ -1,8 +1,9 @@
 import Foundation
+import TestTiers
 import Testing
 
 /// Who can become a system administrator of a running cluster.
-@Suite(.serialized, .needsProgram)
+@Suite(.serialized, .system)
 struct AdministratorAccessTests {
     @Test(
         "An edited firstKey grants nothing, and only the cluster's own CA key recovers access",

@@ -1,8 +1,9 @@
 import Foundation
+import TestTiers
 import Testing
 
 /// Released commands and options that were renamed must keep working under their old names.
-@Suite(.needsProgram)
+@Suite(.system)
 struct AliasTests {
     /// A command line with `@` in place of the renamed word, and that word's old and new spelling.
     typealias Rename = (String, String, String)

@@ -1,8 +1,9 @@
 import Foundation
+import TestTiers
 import Testing
 
 /// A real node that comes back with yesterday's data directory.
-@Suite(.serialized, .needsProgram)
+@Suite(.serialized, .system)
 struct AmnesiaTests {
     @Test(
         "A node restored from a copy is quarantined and reports it, and the others keep working",

@@ -1,8 +1,9 @@
 import Foundation
+import TestTiers
 import Testing
 
 /// Backup and restore on full disks.
-@Suite(.serialized, .needsProgram, .needsFaults)
+@Suite(.serialized, .system, .system)
 struct BackupDiskTests {
     private static let files = FileManager.default
     /// A different file system from the one that the nodes use.
@@ -104,7 +105,7 @@ struct BackupDiskTests {
         for folder in [disk, control] {
             try Self.files.createDirectory(atPath: folder, withIntermediateDirectories: true)
         }
-        let faults = TestCluster.preloading(try #require(TestCluster.faultLibrary), disk: disk, control: control)
+        let faults = try TestCluster.preloading(TestCluster.faultLibrary, disk: disk, control: control)
         // Start with too little space to begin, then increase it until the restore succeeds.
         var rooms = [0, 100_000, 1_000_000] + (0..<30).map { 1_600_000 + $0 * 300_000 }
         rooms.reverse()

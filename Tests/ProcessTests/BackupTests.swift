@@ -1,8 +1,9 @@
 import Foundation
+import TestTiers
 import Testing
 
 /// A cluster is backed up while clients write, and is then destroyed and restored.
-@Suite(.serialized, .needsProgram)
+@Suite(.serialized, .system)
 struct BackupTests {
     private static func number(_ client: Int, _ index: Int) -> String { "+1212\(2_200_000 + client * 10_000 + index)" }
 

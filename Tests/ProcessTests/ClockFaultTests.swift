@@ -1,8 +1,9 @@
 import Foundation
+import TestTiers
 import Testing
 
 /// Real nodes with clocks that are wrong, jump, or pass their certificates' expiration.
-@Suite(.serialized, .needsProgram, .needsFaults)
+@Suite(.serialized, .system, .system)
 struct ClockFaultTests {
     private static func number(_ index: Int) -> String { "+1212\(2_300_000 + index)" }
 

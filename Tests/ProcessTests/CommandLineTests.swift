@@ -1,8 +1,9 @@
 import Foundation
+import TestTiers
 import Testing
 
 /// Behavior that all commands share.
-@Suite(.needsProgram)
+@Suite(.system)
 struct CommandLineTests {
     @Test("Each command's help has a usage example that uses only its real options")
     func examples() throws {

@@ -1,7 +1,8 @@
 import Foundation
+import TestTiers
 import Testing
 
-@Suite(.needsProgram)
+@Suite(.system)
 struct ConfirmationTests {
     /// Last words of commands that only read.
     private static let reading: Set<String> = [

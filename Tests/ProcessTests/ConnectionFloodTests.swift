@@ -1,9 +1,10 @@
 import Foundation
 import Glibc
+import TestTiers
 import Testing
 
 /// Nodes with 1,024 file descriptors, and clients that hold far more connections than that.
-@Suite(.serialized, .timeLimit(.minutes(2)), .needsProgram)
+@Suite(.serialized, .timeLimit(.minutes(2)), .system)
 struct ConnectionFloodTests {
     private static let slowStarts = [
         "", "GET /readyz HTTP/1.1\r\nHost: x\r\nSlow: ", "GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n",

@@ -1,10 +1,11 @@
 import Foundation
 import Replication
 import Synchronization
+import TestTiers
 import Testing
 
 /// Many clients claim the same numbers at real nodes, some of which are being killed.
-@Suite(.serialized, .needsProgram)
+@Suite(.serialized, .system)
 struct ContestTests {
     /// How a claim ended for its client.
     enum Ending: Sendable {

@@ -1,8 +1,9 @@
 import Synchronization
+import TestTiers
 import Testing
 
 /// An OCN is deactivated at real nodes that are allocating to it, while some of them are being killed.
-@Suite(.serialized, .needsProgram)
+@Suite(.serialized, .system)
 struct DeactivationTests {
     /// What clients did.
     final class Log: Sendable {

@@ -1,8 +1,9 @@
 import Foundation
+import TestTiers
 import Testing
 
 /// The container's start script, with 127.0.0.2 in place of the container's address.
-@Suite(.enabled(if: TestCluster.binary != nil, "E164_BINARY names no program: run scripts/test"))
+@Suite(.system)
 struct DemoContainerTests {
     @Test("The relay reaches the logins and routes, and a node on all addresses refuses the logins")
     func relay() throws {

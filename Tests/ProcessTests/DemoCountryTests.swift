@@ -1,7 +1,8 @@
 import Foundation
+import TestTiers
 import Testing
 
-@Suite(.needsProgram)
+@Suite(.system)
 struct DemoCountryTests {
     @Test(
         "The British demo routes a port, offers only fictional numbers and keeps its country",
@@ -15,7 +16,10 @@ struct DemoCountryTests {
         defer { shell.end() }
         #expect(demo.output.contains("1. Port a number with a PAC"), "\(demo.output)")
         let console = "curl -s http://127.0.0.1:\(demo.basePort)"
+        // The demo's path has a space.
+        let hint = try #require(demo.output.split(separator: "\n").first { $0.contains("demo logins") })
         for (command, expected) in [
+            (String(hint), "API keys:"),
             (console, "Get a PAC"),
             (console + "/demo/number", "+447700900200"),
             (console + "/v1/numbers/+447700900101/route", "+447612"),

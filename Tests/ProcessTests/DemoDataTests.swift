@@ -1,7 +1,8 @@
 import Foundation
+import TestTiers
 import Testing
 
-@Suite(.needsProgram)
+@Suite(.system)
 struct DemoDataTests {
     /// Prints what the samples consist of, as Verizon and Telnyx see them.
     private static let census = """

@@ -1,8 +1,9 @@
 import Foundation
+import TestTiers
 import Testing
 
 /// The help that a user sees before building anything.
-@Suite(.needsProgram)
+@Suite(.system)
 struct DemoHelpTests {
     @Test("scripts/demo --help prints the same as e164 demo --help, without a compiler", arguments: ["--help", "-h"])
     func same(flag: String) throws {

@@ -1,8 +1,9 @@
 import Foundation
 import Glibc
+import TestTiers
 import Testing
 
-@Suite(.needsProgram)
+@Suite(.system)
 struct DemoRouteServerTests {
     @Test("The demo starts a route server, offers a dig command that works, and stops it", .timeLimit(.minutes(5)))
     func routeServer() async throws {

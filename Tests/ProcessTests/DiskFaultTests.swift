@@ -1,8 +1,9 @@
 import Foundation
+import TestTiers
 import Testing
 
 /// Real nodes on disks that fail, fill up, lie, and lose what was not synced.
-@Suite(.serialized, .needsProgram, .needsFaults)
+@Suite(.serialized, .system, .system)
 struct DiskFaultTests {
     private static func number(_ client: Int, _ index: Int) -> String { "+1212\(2_200_000 + client * 10_000 + index)" }
 

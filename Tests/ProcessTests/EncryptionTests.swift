@@ -1,8 +1,9 @@
 import Foundation
+import TestTiers
 import Testing
 
 /// Clients that are not on loopback use HTTPS, and verify the nodes with the cluster's own CA.
-@Suite(.needsProgram)
+@Suite(.system)
 struct EncryptionTests {
     @Test("Over HTTPS, a client trusts the cluster's CA and no other", .timeLimit(.minutes(5)))
     func encryption() async throws {

@@ -2,10 +2,11 @@ import Foundation
 import Paxos
 import Replication
 import Storage
+import TestTiers
 import Testing
 
 /// Erased data leaves the rows and the files of real nodes.
-@Suite(.serialized, .needsProgram)
+@Suite(.serialized, .system)
 struct ErasureProcessTests {
     /// No part of it repeats, so compression leaves it as it is.
     private static let name = "QXZJVKWPYB"

@@ -1,7 +1,8 @@
+import TestTiers
 import Testing
 
 /// Checks that Tests/Manual/EVERY-COMMAND.md covers the commands. `ManualTests` runs its examples.
-@Suite(.needsProgram)
+@Suite(.system)
 struct EveryCommandTests {
     @Test("Every command is run on some page")
     func complete() throws {

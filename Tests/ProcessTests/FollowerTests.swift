@@ -1,9 +1,10 @@
 import Foundation
 import Glibc
+import TestTiers
 import Testing
 
 /// `e164 changes follow` and the event stream at real nodes that are cut off or frozen.
-@Suite(.needsProgram)
+@Suite(.system)
 struct FollowerTests {
     @Test(
         "A follower leaves a node that is cut off or frozen, and says when no node is current",

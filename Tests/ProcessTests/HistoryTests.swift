@@ -1,8 +1,9 @@
 import Foundation
+import TestTiers
 import Testing
 
 /// The history that a node serves after it was down.
-@Suite(.serialized, .needsProgram)
+@Suite(.serialized, .system)
 struct HistoryTests {
     static let number = "+12125550142"
 

@@ -1,7 +1,8 @@
 import Foundation
+import TestTiers
 import Testing
 
-@Suite(.needsProgram)
+@Suite(.system)
 struct ImportPromptTests {
     @Test("On a terminal, an import shows what it overwrites and asks. A script is not asked", .timeLimit(.minutes(2)))
     func asks() async throws {

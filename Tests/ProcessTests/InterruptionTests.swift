@@ -1,7 +1,8 @@
 import Foundation
+import TestTiers
 import Testing
 
-@Suite(.serialized, .needsProgram)
+@Suite(.serialized, .system)
 struct InterruptionTests {
     @Test("Ctrl-C during an import reports the progress and how to resume, and resuming works", .timeLimit(.minutes(2)))
     func importing() async throws {

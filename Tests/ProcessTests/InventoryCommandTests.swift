@@ -1,6 +1,7 @@
+import TestTiers
 import Testing
 
-@Suite(.needsProgram)
+@Suite(.system)
 struct InventoryCommandTests {
     @Test("Runs are ordered, single tags are changed and selected, and columns are chosen", .timeLimit(.minutes(2)))
     func inventory() async throws {

@@ -1,8 +1,9 @@
 import Foundation
+import TestTiers
 import Testing
 
 /// Large orders on nodes that die.
-@Suite(.serialized, .needsProgram)
+@Suite(.serialized, .system)
 struct JobTests {
     @Test("A large order survives the death of its node, and allocates every number once", .timeLimit(.minutes(5)))
     func survivesRestart() async throws {

@@ -1,6 +1,7 @@
+import TestTiers
 import Testing
 
-@Suite(.needsProgram)
+@Suite(.system)
 struct KeyCommandTests {
     @Test(
         "A dry run of `key revoke` lists the keys that it affects, and --keep-keys keeps them",

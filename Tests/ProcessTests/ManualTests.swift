@@ -1,8 +1,9 @@
 import Foundation
+import TestTiers
 import Testing
 
 /// Runs the commands in the README and the docs, and checks their output. `PageCommands` describes the notation.
-@Suite(.serialized, .needsProgram)
+@Suite(.serialized, .system)
 struct ManualTests {
     struct Page: CustomTestStringConvertible, Sendable {
         let file: String

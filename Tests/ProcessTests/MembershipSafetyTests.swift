@@ -1,8 +1,9 @@
 import Foundation
+import TestTiers
 import Testing
 
 /// Membership commands that an operator may run by mistake.
-@Suite(.serialized, .needsProgram)
+@Suite(.serialized, .system)
 struct MembershipSafetyTests {
     @Test(
         "A change that leaves no majority is refused, and others are previewed and confirmed",

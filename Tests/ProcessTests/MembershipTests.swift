@@ -1,8 +1,9 @@
 import Foundation
+import TestTiers
 import Testing
 
 /// Real nodes that come and go while clients write.
-@Suite(.serialized, .needsProgram)
+@Suite(.serialized, .system)
 struct MembershipTests {
     /// Returns the command's output.
     @discardableResult

@@ -1,8 +1,9 @@
 import Foundation
+import TestTiers
 import Testing
 
 /// A carrier merger on nodes that die. `E164_TEST_MERGER_NUMBERS` lowers the count for a debug build.
-@Suite(.serialized, .needsProgram)
+@Suite(.serialized, .system)
 struct MergerTests {
     private let count = ProcessInfo.processInfo.environment["E164_TEST_MERGER_NUMBERS"].flatMap { Int($0) } ?? 100_000
 

@@ -1,7 +1,8 @@
 import Foundation
+import TestTiers
 import Testing
 
-@Suite(.needsProgram)
+@Suite(.system)
 struct MetricsTests {
     @Test(
         "A node reports metrics for its disk, store, memory, version, quarantine, and certificates",

@@ -1,7 +1,8 @@
 import Foundation
+import TestTiers
 import Testing
 
-@Suite(.serialized, .needsProgram)
+@Suite(.serialized, .system)
 struct PolicyTests {
     @Test("A replaced node applies the cluster's policy, and so does a restored cluster", .timeLimit(.minutes(5)))
     func replacedNode() async throws {

@@ -1,8 +1,9 @@
 import Foundation
+import TestTiers
 import Testing
 
 /// Ports at real nodes, some of which are being killed.
-@Suite(.serialized, .needsProgram)
+@Suite(.serialized, .system)
 struct PortingTests {
     private static func allocate(_ cluster: TestCluster, _ number: String) async throws {
         let answer = try await cluster.call(.POST, 1, "/v1/numbers/\(number)/allocate", body: #"{"ocn": "9104"}"#)

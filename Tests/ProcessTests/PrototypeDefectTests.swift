@@ -1,8 +1,9 @@
 import Foundation
+import TestTiers
 import Testing
 
 /// The defects of the 2015 prototype (`docs/internals/TESTING.md`, "The prototype") that take several nodes to show.
-@Suite(.serialized, .needsProgram)
+@Suite(.serialized, .system)
 struct PrototypeDefectTests {
     @Test("P3: a majority decides each change to a number, and every node shows it", .timeLimit(.minutes(3)))
     func everywhere() async throws {

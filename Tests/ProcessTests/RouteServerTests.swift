@@ -1,9 +1,10 @@
 import Foundation
 import Glibc
+import TestTiers
 import Testing
 
 /// A real route server that follows real nodes.
-@Suite(.serialized, .needsProgram)
+@Suite(.serialized, .system)
 struct RouteServerTests {
     /// Set `E164_SEED` to try other sequences.
     private static let seed = ProcessInfo.processInfo.environment["E164_SEED"].flatMap { UInt64($0) } ?? 1

@@ -1,9 +1,10 @@
 import Foundation
 import Replication
+import TestTiers
 import Testing
 
 /// The word index of real nodes, which is written behind their logs.
-@Suite(.serialized, .needsProgram)
+@Suite(.serialized, .system)
 struct SearchIndexTests {
     private static let names = ["ANNA SMITH", "ANDY NYLAND", "OMAR SMALL", "USA BANK"]
     private static let zipCodes = ["10025", "10128", "19104", "75204"]

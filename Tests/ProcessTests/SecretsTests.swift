@@ -1,9 +1,10 @@
 import Foundation
+import TestTiers
 import Testing
 
 /// A secret must appear only in the response that is meant to show it. This test uses passwords, codes, PINs, and
 /// tokens in every way that people do, on three real nodes that log everything, and then searches all of the output.
-@Suite(.serialized, .needsProgram)
+@Suite(.serialized, .system)
 struct SecretsTests {
     private static let manager = "manager@carrier-a.example"
     private static let contact = "jane.doe@mailbox.example"

@@ -1,7 +1,8 @@
+import TestTiers
 import Testing
 
 /// Passwords and sessions at real nodes.
-@Suite(.serialized, .needsProgram)
+@Suite(.serialized, .system)
 struct SessionTests {
     static let mail = "jane@carrier.example"
 

@@ -40,4 +40,17 @@ struct SmokeTests {
             return route["ocn"] == gaining && route["lrn"] == lrn
         }
     }
+
+    @Test(
+        "A program says so if it is not optimized",
+        arguments: [["--version"], ["bench", "store", "--no-such-option"]]
+    )
+    func buildKind(arguments: [String]) throws {
+        let text = try ProgramHelp.run(arguments).text
+        #if DEBUG || DEVELOPMENT
+        #expect(text.contains("not optimized"))
+        #else
+        #expect(!text.contains("not optimized"))
+        #endif
+    }
 }

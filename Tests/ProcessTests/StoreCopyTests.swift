@@ -1,8 +1,9 @@
 import Foundation
+import TestTiers
 import Testing
 
 /// Real nodes that start from a copy of a peer's store.
-@Suite(.serialized, .needsProgram)
+@Suite(.serialized, .system)
 struct StoreCopyTests {
     private static let path = "/v1/numbers/+12125550142"
 

@@ -1,6 +1,7 @@
+import TestTiers
 import Testing
 
-@Suite(.needsProgram)
+@Suite(.system)
 struct TerminalTests {
     @Test("A message that quotes a file's name can't control the terminal")
     func controlCharacters() throws {

@@ -14,10 +14,9 @@ extension TestCluster {
         case clock
     }
 
-    /// The library, or `nil` if it has not been built, in which case the tests are skipped.
-    static var faultLibrary: String? {
-        let path = ProcessInfo.processInfo.environment["E164_FAULTS"] ?? ""
-        return FileManager.default.isReadableFile(atPath: path) ? path : nil
+    /// The library's path. The first use builds it.
+    static var faultLibrary: String {
+        get throws { try ChildProcess.output(of: [RepositoryFile.path("scripts/build-faults")]) }
     }
 
     /// The folder on a node's faulty disk.

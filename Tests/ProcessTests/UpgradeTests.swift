@@ -1,10 +1,11 @@
 import Foundation
 import Replication
 import Storage
+import TestTiers
 import Testing
 
 /// Upgrades from a release to the program under test, and downgrades, as OPERATIONS describes.
-@Suite(.serialized, .needsProgram)
+@Suite(.serialized, .system)
 struct UpgradeTests {
     /// `scripts/skips` recognizes this reason.
     private static var needsRelease: ConditionTrait {

@@ -1,8 +1,9 @@
 import Foundation
+import TestTiers
 import Testing
 
 /// A node's automatic maintenance (scheduled backups and a machine-readable log), and what `e164 doctor` reports.
-@Suite(.serialized, .needsProgram)
+@Suite(.serialized, .system)
 struct UpkeepTests {
     private static let password = "hunter2-of-the-mail-server"
 

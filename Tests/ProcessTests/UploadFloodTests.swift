@@ -3,10 +3,11 @@ import Compression
 import Foundation
 import NIOCore
 import NIOHTTP1
+import TestTiers
 import Testing
 
 /// Small workbooks that expand to huge XML.
-@Suite(.serialized, .timeLimit(.minutes(2)), .needsProgram)
+@Suite(.serialized, .timeLimit(.minutes(2)), .system)
 struct UploadFloodTests {
     private actor Counter {
         private(set) var count = 0

@@ -3,11 +3,12 @@ import Paxos
 import Replication
 import Storage
 import Synchronization
+import TestTiers
 import Testing
 import Wire
 
 /// Anti-entropy between nodes, with differences that the test plants on a stopped node's disk.
-@Suite(.serialized, .needsProgram)
+@Suite(.serialized, .system)
 struct VerificationTests {
     private static let released = "+12125560001"
     private static let damaged = "+12125560002"

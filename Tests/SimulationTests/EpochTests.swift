@@ -1,5 +1,6 @@
 import ExhaustiveChecker
 import Simulation
+import TestTiers
 import Testing
 
 /// Seal, merge and activate in every order.
@@ -66,12 +67,10 @@ struct EpochTests {
         Case(name: "M3", voters: replaced, claims: [1, 1, 2, 2], bug: .oldAgreementTrusted),
     ]
 
-    #if !DEBUG
-    @Test("Each shortcut gives a number two holders", arguments: mutations)
+    @Test("Each shortcut gives a number two holders", .deep, arguments: mutations)
     func isFound(mutation: Case) {
         var check = mutation.check
         let report = check.run(limit: 200_000)
         #expect(report.counterexample != nil, "not found in \(report.states) states")
     }
-    #endif
 }

@@ -1,5 +1,6 @@
 import ExhaustiveChecker
 import Simulation
+import TestTiers
 import Testing
 
 extension ExhaustiveTests {

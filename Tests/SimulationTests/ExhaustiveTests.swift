@@ -1,5 +1,6 @@
 import ExhaustiveChecker
 import Simulation
+import TestTiers
 import Testing
 
 /// Explicit-state searches over the production step functions. They run one at a time because they use a lot of memory.

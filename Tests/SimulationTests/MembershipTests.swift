@@ -1,11 +1,12 @@
 import Replication
 import Simulation
+import TestTiers
 import Testing
 
 /// Operators add and remove nodes, sometimes two at once, while all other faults are active.
 @Suite("Membership in simulated worlds")
 struct MembershipTests {
-    @Test("Invariants hold while nodes come and go", arguments: 0..<Budget.seeds.upperBound / 4 as Range<UInt64>)
+    @Test("Invariants hold while nodes come and go", arguments: Budget.seeds(brief: 2, deep: 25))
     func rulesHold(seed: UInt64) {
         var options = SimulationOptions(seed: 1_000 + seed)
         options.duration = Budget.duration
@@ -15,10 +16,10 @@ struct MembershipTests {
         #expect(report.passed, "\(report)")
     }
 
-    @Test("Invariants hold while new nodes start from copies of their peers' stores")
+    @Test("Invariants hold while new nodes start from copies of their peers' stores", .deep)
     func copiedStores() {
         var copies = 0
-        for seed in 0..<Budget.seeds.upperBound / 4 {
+        for seed in Budget.seeds(brief: 0, deep: 25) {
             var options = SimulationOptions(seed: 2_000 + seed)
             options.duration = Budget.duration
             options.startsAlone = seed.isMultiple(of: 3)
@@ -28,7 +29,7 @@ struct MembershipTests {
             #expect(report.passed, "\(report)")
             copies += report.copiedStores
         }
-        #expect(copies > 10)
+        if Budget.chosenSeeds == nil { #expect(copies > 10) }
     }
 
     @Test("A cluster grows from one node to five and shrinks again, with few unknown outcomes")

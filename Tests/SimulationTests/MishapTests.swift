@@ -1,5 +1,6 @@
 import Replication
 import Simulation
+import TestTiers
 import Testing
 
 /// Injects one kind of fault at a time into an otherwise healthy cluster. Each must occur and cause no more disruption
@@ -146,8 +147,7 @@ struct MishapTests {
         #expect(report.versions > 100)
     }
 
-    #if !DEBUG
-    @Test("Every kind of fault occurs within the first seeds")
+    @Test("Every kind of fault occurs within the first seeds", .deep)
     func everyKindStrikes() {
         var faults = FaultCounts()
         for seed in UInt64(0)..<60 {
@@ -158,5 +158,4 @@ struct MishapTests {
         }
         for kind in FaultKind.allCases { #expect(faults[kind] > 0, "\(kind)") }
     }
-    #endif
 }

@@ -1,5 +1,6 @@
 import Replication
 import Simulation
+import TestTiers
 import Testing
 
 /// Tests the simulator itself: each planted bug must be found within a budget of seeds.
@@ -109,8 +110,7 @@ struct PlantedBugTests {
         Plant(.lostWriteNotMended, seeds: 20, rule: "I15", prepare: brokenDisks),
     ]
 
-    #if !DEBUG
-    @Test("A planted bug is found within its budget", arguments: plants)
+    @Test("A planted bug is found within its budget", .deep, arguments: plants)
     func isFound(plant: Plant) {
         let soonest = Budget.effort == 1 ? [plant.soonest].compactMap { $0 } : []
         for seed in soonest + Array(0..<plant.seeds) {
@@ -123,7 +123,7 @@ struct PlantedBugTests {
     }
 
     /// A control, to show that the checks detect the planted bug and not the rogue proposer itself.
-    @Test("A rogue proposer with no bug violates no invariant", arguments: 0..<20 as Range<UInt64>)
+    @Test("A rogue proposer with no bug violates no invariant", .deep, arguments: 0..<20 as Range<UInt64>)
     func rogueIsClean(seed: UInt64) {
         var options = SimulationOptions(seed: seed)
         options.duration = Budget.duration
@@ -131,7 +131,6 @@ struct PlantedBugTests {
         let report = Simulator.run(options)
         #expect(report.passed, "\(report)")
     }
-    #endif
 
     @Test("Every bug is planted in the simulator, the exhaustive check, or both")
     func tableIsComplete() {

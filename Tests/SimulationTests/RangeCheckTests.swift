@@ -1,5 +1,6 @@
 import ExhaustiveChecker
 import Simulation
+import TestTiers
 import Testing
 
 /// Explores every order of range promises and single-register promises.
@@ -22,15 +23,13 @@ struct RangeCheckTests {
         Case(claims: [.range, .alone(0), .alone(0)], states: 92_413),
     ]
 
-    #if !DEBUG
-    @Test("No order of events gives a number in a range two holders", arguments: clean)
+    @Test("No order of events gives a number in a range two holders", .deep, arguments: clean)
     func isSafe(one: Case) {
         var check = RangeCheck(RangeModel(claims: one.claims))
         let report = check.run(limit: one.states * 2)
         #expect(report.counterexample == nil, "\(report.counterexample ?? [])")
         #expect(report.states == one.states)
     }
-    #endif
 
     static let mutations = [
         Case(claims: [.alone(0), .range], bug: .rangeExceptionsForgotten),

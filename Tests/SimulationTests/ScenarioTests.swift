@@ -4,7 +4,7 @@ import Testing
 
 /// Runs the scripted scenarios in `Tests/Scenarios` and compares each with its checked-in transcript.
 ///
-/// `E164_REWRITE_SCENARIOS=1 swift test --filter ScenarioTests` regenerates the transcripts. Review the diff afterward.
+/// `E164_REWRITE_SCENARIOS=1 scripts/test --filter ScenarioTests` regenerates the transcripts. Review the diff afterward.
 @Suite("Scenarios")
 struct ScenarioTests {
     static let folder = URL(fileURLWithPath: #filePath)
@@ -31,7 +31,7 @@ struct ScenarioTests {
             \(name) differs from its transcript, starting here:
             expected \(first.map { String($0.1) } ?? "\(old.count) lines")
             played   \(first.map { String($0.0) } ?? "\(new.count) lines")
-            To regenerate it, run E164_REWRITE_SCENARIOS=1 swift test --filter ScenarioTests
+            To regenerate it, run E164_REWRITE_SCENARIOS=1 scripts/test --filter ScenarioTests
             """
         )
     }

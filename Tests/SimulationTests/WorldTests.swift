@@ -1,12 +1,13 @@
 import Replication
 import Simulation
+import TestTiers
 import Testing
 
 @Suite("Simulated worlds")
 struct WorldTests {
     /// Each seed builds a different cluster with different faults and runs all checkers. The faults then end, and the
     /// cluster must become idle. Some seeds run twice to verify that runs are reproducible.
-    @Test("Invariants hold for every seed, and runs are deterministic", arguments: Budget.seeds)
+    @Test("Invariants hold for every seed, and runs are deterministic", arguments: Budget.worlds)
     func rulesHold(seed: UInt64) {
         var options = SimulationOptions(seed: seed)
         options.duration = Budget.duration
@@ -18,7 +19,7 @@ struct WorldTests {
 
     @Test(
         "I13: ports, PINs and locks are never lost, and a port requires the right PIN",
-        arguments: Budget.seeds
+        arguments: Budget.worlds
     )
     func ports(seed: UInt64) {
         var options = SimulationOptions(seed: seed)

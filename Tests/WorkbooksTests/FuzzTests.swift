@@ -2,6 +2,7 @@ import Compression
 import Formats
 import Foundation
 import Replication
+import TestTiers
 import Testing
 import Workbooks
 
@@ -25,10 +26,8 @@ private struct Fuzzer {
     /// The processor time for one input. A debug build is many times slower.
     #if DEBUG
     private static let secondsCap: rlim_t = 20
-    private static let seedCount: UInt64 = 40
     #else
     private static let secondsCap: rlim_t = 3
-    private static let seedCount: UInt64 = 400
     #endif
 
     private static let words = [
@@ -40,11 +39,8 @@ private struct Fuzzer {
     private var random: SplitMix64
 
     static func run(_ format: String) {
-        let environment = ProcessInfo.processInfo.environment
-        let effort = max(1, environment["E164_TEST_EFFORT"].flatMap { UInt64($0) } ?? 1)
-        let seeds = environment["E164_TEST_SEED"].flatMap { UInt64($0) }.map { $0...$0 } ?? 1...(seedCount * effort)
         cap(RLIMIT_DATA, at: memoryCap)
-        for seed in seeds {
+        for seed in Budget.seeds(brief: 40, deep: 401) {
             FileHandle.standardError.write(Data("E164_TEST_SEED=\(seed)\n".utf8))
             cap(RLIMIT_CPU, at: rlim_t(clock() / 1_000_000) + 1 + secondsCap)
             var fuzzer = Fuzzer(random: SplitMix64(seed: seed))

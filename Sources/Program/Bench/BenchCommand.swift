@@ -1,4 +1,5 @@
 import ArgumentParser
+import Commands
 
 /// `e164 bench`.
 ///
@@ -16,4 +17,10 @@ package struct BenchCommand: AsyncParsableCommand {
     )
 
     package init() {}
+
+    /// The parser calls this before it runs any subcommand.
+    package func validate() {
+        guard !BuildKind.isOptimized else { return }
+        Terminal.complain("Warning: this program is not optimized. For benchmarks, build one with scripts/build.")
+    }
 }

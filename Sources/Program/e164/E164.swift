@@ -16,7 +16,7 @@ struct E164: AsyncParsableCommand {
             Exit status: 0 success; 1 rejected or not found; 2 outcome unknown (retry with the same --request-id); 64 \
             invalid usage; 69 no node available; 70 internal error; 77 permission denied.
             """,
-        version: NodeService.version,
+        version: NodeService.version + (BuildKind.isOptimized ? "" : " (not optimized)"),
         groupedSubcommands: [CommandGroup(name: "Getting started", subcommands: [Demo.self, SimulateCommand.self])]
             + ClientCommands.groups
             + [

@@ -1,4 +1,5 @@
 import Foundation
+import TestTiers
 
 /// A rule that the registry must keep. Associated values separate faults that probably have different causes.
 enum Rule: Hashable, CustomStringConvertible {
@@ -57,14 +58,14 @@ struct Violation: CustomStringConvertible {
     init(_ finding: Finding, seed: UInt64, trace: [String]) {
         rule = finding.rule
         // A run of a single seed is for debugging, and shows the steps that are usually left out.
-        let showsAll = ProcessInfo.processInfo.environment["E164_TEST_SEED"] != nil
+        let showsAll = Budget.chosenSeeds?.count == 1
         let related = trace.dropLast().filter { step in
             let isChange = !step.contains(": GET ") && !step.contains(" -> 4")
             return (showsAll || isChange) && finding.subjects.contains { step.contains($0) }
         }
         description = """
             \(rule) \(finding.detail)
-            To reproduce: E164_TEST_SEED=\(seed) swift test --filter randomWorlds
+            To reproduce: E164_TEST_SEED=\(seed) scripts/test --filter randomWorlds
             \(((showsAll ? related : related.suffix(20)) + trace.suffix(1)).joined(separator: "\n"))
             """
     }

@@ -51,7 +51,7 @@ struct Explorer {
             Issue.record(
                 """
                 \(breach)
-                To reproduce: E164_TEST_SEQUENCE='\(situation.sequence)' swift test --filter OwnershipTests/chosenSequence
+                To reproduce: E164_TEST_SEQUENCE='\(situation.sequence)' scripts/test --filter chosenSequence
                 \(situation.trace.joined(separator: "\n"))
                 """
             )

@@ -1,5 +1,6 @@
 import Foundation
 import Replication
+import TestTiers
 import Testing
 
 /// Combines the operations that change who has a number, and checks `Invariant` after each of them.
@@ -8,11 +9,8 @@ import Testing
 @Suite("Ownership operations in combination")
 struct OwnershipTests {
     private static let environment = ProcessInfo.processInfo.environment
-    private static let effort = max(1, environment["E164_TEST_EFFORT"].flatMap { UInt64($0) } ?? 1)
-    private static let depth = environment["E164_TEST_DEPTH"].flatMap { Int($0) } ?? 3
+    private static let depth = environment["E164_TEST_DEPTH"].flatMap { Int($0) } ?? (Budget.isDeep ? 3 : 2)
     private static let sequence = environment["E164_TEST_SEQUENCE"]
-    private static let seeds =
-        environment["E164_TEST_SEED"].flatMap { UInt64($0) }.map { [$0] } ?? Array(0..<40 * effort)
 
     /// The operations that a test starts with: all of them, or those in `E164_TEST_FIRST`.
     private static func first(of operations: [OwnershipOperation]) -> [OwnershipOperation] {
@@ -29,7 +27,11 @@ struct OwnershipTests {
         explorer.report()
     }
 
-    @Test("Every operation on a node that has missed the one before", arguments: first(of: OwnershipOperation.allCases))
+    @Test(
+        "Every operation on a node that has missed the one before",
+        .deep,
+        arguments: first(of: OwnershipOperation.allCases)
+    )
     func lagging(first: OwnershipOperation) async throws {
         var explorer = Explorer()
         for start in try await starts() {
@@ -43,6 +45,7 @@ struct OwnershipTests {
 
     @Test(
         "Every operation before the background work of the one before",
+        .deep,
         arguments: first(of: OwnershipOperation.allCases)
     )
     func hurried(first: OwnershipOperation) async throws {
@@ -54,14 +57,14 @@ struct OwnershipTests {
         explorer.report()
     }
 
-    @Test("Every two operations at once on two nodes", arguments: first(of: OwnershipOperation.allCases))
+    @Test("Every two operations at once on two nodes", .deep, arguments: first(of: OwnershipOperation.allCases))
     func races(first: OwnershipOperation) async throws {
         guard !first.takesHours else { return }
         var explorer = Explorer()
         for start in try await starts() {
             for (index, second) in OwnershipOperation.allCases.drop(while: { $0 != first }).enumerated()
             where !second.takesHours {
-                for seed in [0] + (0..<Self.effort).map({ $0 * 100 + UInt64(index) + 1 }) {
+                for seed in [0] + (0..<Budget.effort).map({ $0 * 100 + UInt64(index) + 1 }) {
                     try await explorer.take(Step(first, .with(second, seed: seed)), from: start)
                 }
             }
@@ -71,6 +74,7 @@ struct OwnershipTests {
 
     @Test(
         "A node dies after each write of a job",
+        .deep,
         arguments: [
             ("", .merger), ("", .partialMerger), ("openOrder", .merger), ("openOrder", .rivalMerger), ("", .openOrder),
             ("routedOrder", .rivalMerger), ("port", .rivalMerger), ("port", .reversal),
@@ -97,7 +101,7 @@ struct OwnershipTests {
     @Test("Random walks with lagging nodes, races and deaths")
     func walks() async throws {
         var explorer = Explorer()
-        for seed in Self.seeds {
+        for seed in Budget.seeds(brief: 2, deep: 40) {
             var random = SplitMix64(seed: SplitMix64.mixed(seed))
             func pick<Element>(_ all: [Element]) -> Element { all[Int(random.next() % UInt64(all.count))] }
             // Little can happen to a number that is out of service, so ports and reversals are more frequent.

@@ -12,7 +12,7 @@ public struct SiteResponder: HTTPResponder {
     let pages: RouterResponder<APIRequestContext>
     package let site: Site
 
-    /// Every API request passes through this method. The method is inlinable because `scripts/build` does not optimize
+    /// Every API request passes through this method. The method is inlinable because the manifest does not optimize
     /// this module.
     @inlinable
     public func respond(to http: Request, context: APIRequestContext) async throws -> Response {

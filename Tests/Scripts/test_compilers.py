@@ -24,14 +24,17 @@ PREFIXES = """\
 
 class ClangTests(unittest.TestCase):
     def setUp(self):
-        self.root = Path(tempfile.mkdtemp())
+        self.root = Path(tempfile.mkdtemp(prefix="My Projects "))
         self.addCleanup(shutil.rmtree, self.root)
+
+    def scratch(self, name):
+        return self.root / name / f".build-{name}"
 
     def clone(self, name):
         """Lays out a one-file BoringSSL as SwiftPM does."""
-        crypto = self.root / name / ".build/checkouts/part/CBoringSSL/crypto"
+        crypto = self.scratch(name) / "checkouts/part/CBoringSSL/crypto"
         (crypto / "x509").mkdir(parents=True)
-        (self.root / name / ".build/release/CBoringSSL.build").mkdir(parents=True)
+        (self.scratch(name) / "triple/release/CBoringSSL.build").mkdir(parents=True)
         (crypto / "internal.h").write_text(PREFIXES)
         (crypto / "mem_internal.h").write_text("")
         (crypto / "x509/internal.h").write_text("")
@@ -41,9 +44,10 @@ class ClangTests(unittest.TestCase):
     def compile(self, name, cache="off"):
         """Compiles that file with the settings of scripts/cache/enable, and returns its symbols."""
         clone = self.root / name
-        shutil.copytree(SCRIPTS, clone / "scripts/cache", dirs_exist_ok=True)
-        source = clone / ".build/checkouts/part/CBoringSSL/crypto/digest.cc"
-        output = clone / ".build/release/CBoringSSL.build/digest.cc.o"
+        shutil.copytree(SCRIPTS.parent, clone / "scripts", dirs_exist_ok=True)
+        shutil.copy(SCRIPTS.parents[1] / ".swift-version", clone)
+        source = self.scratch(name) / "checkouts/part/CBoringSSL/crypto/digest.cc"
+        output = self.scratch(name) / "triple/release/CBoringSSL.build/digest.cc.o"
         command = ["bash", "-c", 'source scripts/cache/enable && exec "$CC" "$@"', "bash", "-O2", "-w"]
         command += ["-MD", "-MT", "dependencies", "-MF", f"{output}.d", "-c", source, "-o", output]
         settings = os.environ | {"E164_BUILD_CACHE": cache}
@@ -73,13 +77,20 @@ class ClangTests(unittest.TestCase):
             self.compile("first")
         self.assertIn(b"planted", caught.exception.stderr)
 
-    @unittest.skipUnless(shutil.which("ccache"), "ccache is not installed")
+    def test_a_broken_cache_is_left_out(self):
+        self.clone("first")
+        (self.root / "cache/c").mkdir(parents=True)
+        (self.root / "cache/c/ccache.conf").write_text("damaged")
+        self.assertEqual(self.compile("first", str(self.root / "cache")), ["Prefix_digest"])
+
     def test_another_clone_reuses_the_object_unless_a_header_differs(self):
         cache = str(self.root / "cache")
         for name in ("first", "second"):
             self.clone(name)
             self.assertEqual(self.compile(name, cache), ["Prefix_digest"])
         self.assertFalse(self.precompiled("second"))
+        header = str(self.scratch("second") / "checkouts/part/CBoringSSL/crypto/internal.h").replace(" ", "\\ ")
+        self.assertIn(header, next(self.scratch("second").rglob("*.d")).read_text())
         (self.clone("third") / "internal.h").write_text(PREFIXES.replace("Prefix", "Other"))
         self.assertEqual(self.compile("third", cache), ["Other_digest"])
 
@@ -94,6 +105,6 @@ class OptimizationTests(unittest.TestCase):
         self.assertEqual(self.flags("X509", "-O"), ["-O", "-c", "-Onone", "-assert-config", "Release"])
 
     def test_the_hot_path_and_debug_builds_keep_their_flags(self):
-        for module in ("NIOCore", "NIOSSL", "Crypto", "Hummingbird", "Registry", "RegistryClient", "Bench"):
+        for module in ("NIOCore", "NIOSSL", "Crypto", "Hummingbird", "Registry", "RegistryWeb", "Commands"):
             self.assertEqual(self.flags(module, "-O"), ["-O", "-c"])
         self.assertEqual(self.flags("X509", "-Onone"), ["-Onone", "-c"])

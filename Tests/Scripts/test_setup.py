@@ -1,0 +1,113 @@
+"""Tests the scripts on other people's machines: a source archive in a path with a space, and stand-ins for their tools."""
+
+import json
+import shutil
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+TOOLCHAIN = subprocess.check_output(["bash", "-c", 'source scripts/toolchain; printf %s "$toolchain"'], cwd=ROOT, text=True)
+
+# As swiftly's proxies do, this refuses a nested call, and a version that it has not installed.
+PROXY = f"""
+[ ! -e "$HOME/missing" ] || {{ echo 'You can install it with `swiftly install`.'; exit 1; }}
+[ -z "$SWIFTLY_PROXY_IN_PROGRESS" ] || {{ echo "Circular swiftly proxy invocation"; exit 1; }}
+SWIFTLY_PROXY_IN_PROGRESS=1 PATH="{TOOLCHAIN}/bin:$PATH" exec "{TOOLCHAIN}/bin/${{0##*/}}" "$@"
+"""
+
+
+class SetupTests(unittest.TestCase):
+    def setUp(self):
+        self.home = Path(tempfile.mkdtemp(prefix="My Projects "))
+        self.addCleanup(shutil.rmtree, self.home)
+        for folder in ("scripts", ".ci"):
+            shutil.copytree(ROOT / folder, self.home / folder)
+        shutil.copy(ROOT / ".swift-version", self.home)
+        (self.home / "bin").mkdir()
+        for tool in Path("/usr/bin").iterdir():
+            if not tool.name.startswith(("apt", "dpkg", "sudo")):
+                (self.home / "bin" / tool.name).symlink_to(tool)
+        for name in ("swift", "swiftc", "clang"):
+            self.write(f"bin/{name}", PROXY)
+
+    def write(self, name, script):
+        file = self.home / name
+        file.unlink(missing_ok=True)
+        file.write_text(f"#!/bin/bash\n{script}\n")
+        file.chmod(0o755)
+
+    def shell(self, command, status=0):
+        settings = {"HOME": str(self.home), "PATH": f"{self.home}/bin"}
+        result = subprocess.run(
+            ["bash", "-ec", command], cwd=self.home, env=settings, text=True, capture_output=True, check=False
+        )
+        self.assertEqual(result.returncode, status, result.stdout + result.stderr)
+        return result.stdout + result.stderr
+
+    def pretend_swift(self, version):
+        self.write("bin/swiftc", f"""echo '"compilerVersion": "Swift version {version} (swift-{version}-RELEASE)"'""")
+
+    def builds(self):
+        (self.home / "Package.swift").write_text(
+            "// swift-tools-version: 6.2\nimport PackageDescription\n"
+            'let package = Package(name: "e164", targets: [.executableTarget(name: "e164")])'
+        )
+        (self.home / "Sources").mkdir()
+        (self.home / "Sources/main.swift").write_text('print("Started:", CommandLine.arguments[1])')
+        output = self.shell("scripts/demo")
+        self.assertIn("Started: demo", output)
+        return output
+
+    def test_the_demo_builds_behind_swiftly_and_without_dpkg(self):
+        self.assertNotIn("plain build", self.builds())
+
+    def test_a_shortcut_that_does_not_run_gives_a_plain_build(self):
+        (self.home / "scripts/cache/clang").chmod(0o644)
+        self.assertIn("plain build", self.builds())
+
+    def test_swiftly_installs_the_pinned_version(self):
+        (self.home / "missing").touch()
+        self.write("bin/swiftly", '[ "$*" = "install $(<.swift-version)" ] && rm "$HOME/missing"')
+        self.assertIn("Installing Swift", self.shell("scripts/install-dependencies"))
+
+    def test_a_newer_swift_gets_no_shortcuts(self):
+        self.pretend_swift("6.10.1")
+        self.assertIn("plain build", self.shell('source scripts/cache/enable; [ -z "$SWIFT_EXEC$CC" ]'))
+
+    def test_an_older_swift_and_a_mac_are_told_the_remedy(self):
+        self.pretend_swift("6.1.2")
+        self.assertIn("Swift 6.1 is too old.\nInstall Swift", self.shell("scripts/demo", status=1))
+        self.write("bin/uname", "echo Darwin")
+        self.assertIn("DOCKER.md", self.shell("scripts/test", status=1))
+
+    def test_an_old_rocksdb_is_named(self):
+        (self.home / "rocksdb").mkdir()
+        (self.home / "rocksdb/version.h").write_text("#define ROCKSDB_MAJOR 6\n#define ROCKSDB_MINOR 11\n")
+        self.assertIn("RocksDB 7.8 or later", self.shell("CPATH=$HOME scripts/demo", status=1))
+
+    def test_a_mistyped_argument_is_refused(self):
+        for arguments in ("--sytem", "--deep 9-3", "--deep 1..5", "--filter", "--system --deep"):
+            self.shell(f"scripts/test {arguments}", status=64)
+
+    def test_ci_reports_every_failed_step_of_every_tier(self):
+        steps = """
+            tier=$1; broken() { false; true; }; beside() { step "one$tier" broken; step fine true; }
+            side_by_side true beside; prepare "two$tier" false; step never false
+        """
+        self.write("scripts/test", f"set -e; source scripts/steps; {steps}")
+        summary = self.shell(".ci/run 2>/dev/null", status=1)
+        for tier in ("", "--system", "--deep"):
+            self.assertIn(f"Failed: one{tier}\nFailed: two{tier}\nFailed: scripts/test", summary)
+
+    def test_a_user_of_the_client_library_chooses_the_versions(self):
+        manifest = subprocess.check_output(["swift", "package", "dump-package", "--scratch-path", self.home / "s"], cwd=ROOT)
+        package = json.loads(manifest)
+        targets = {target["name"]: target["dependencies"] for target in package["targets"]}
+        names, needed = [name for product in package["products"] for name in product["targets"]], set()
+        for name in names:
+            names += [each["byName"][0] for each in targets[name] if "byName" in each]
+            needed |= {each["product"][1] for each in targets[name] if "product" in each}
+        sources = [each["sourceControl"][0] for each in package["dependencies"]]
+        self.assertEqual(needed, {source["identity"] for source in sources if "range" in source["requirement"]})

@@ -1,0 +1,33 @@
+import Foundation
+import Testing
+
+/// Checks the tiers that the manifest gives to the test targets.
+struct TierTests {
+    /// Each test file, with the tiers of its target.
+    private func files() throws -> [(path: String, tiers: Substring)] {
+        let targets = try Tree.text("Package.swift").matches(of: /tests\(\s*"(\w+)",\s*in: \[(.+?)\]/)
+        let folders = try FileManager.default.contentsOfDirectory(atPath: Tree.root.path + "/Tests")
+        #expect(Set(targets.map { String($0.1) }) == Set(folders.filter { $0.hasSuffix("Tests") }))
+        return targets.flatMap { target in Tree.files("Tests/\(target.1)", ending: ".swift").map { ($0, target.2) } }
+    }
+
+    @Test("A test that waits for a tier is in a target that the tier runs")
+    func everyTestRuns() throws {
+        for (path, tiers) in try files() where try Tree.imports(path).contains("TestTiers") {
+            for use in try Tree.text(path).matches(of: /[(,]\s*(\.deep|\.system)\s*[,)]|Budget\./) {
+                #expect(tiers.contains(use.1 ?? ".deep"), "\(path)")
+            }
+        }
+    }
+
+    @Test("The first tier uses no sockets or child processes before its run of the real program")
+    func firstTierIsInMemory() throws {
+        for (path, tiers) in try files() where tiers.contains(".first") && !path.contains("/ProcessTests/") {
+            #expect(
+                try Tree.imports(path).isDisjoint(with: ["AsyncHTTPClient", "HTTPTestSupport", "NIOPosix"]),
+                "\(path)"
+            )
+            #expect(try !Tree.text(path).contains(" Process" + "()"), "\(path)")
+        }
+    }
+}
