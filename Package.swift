@@ -145,10 +145,10 @@ let core: [Target?] = [
     module("Simulation", in: "Core", optimized: .always, ["Paxos", "Replication", "Numbering"]),
     .target(name: "CTestWidth", path: "Tests/CTestWidth", publicHeadersPath: "."),
     testSupport("TestTiers", []),
-    tests("PaxosTests", in: [.first, .core], optimized: .inRelease, ["Paxos", "Replication", "Simulation"]),
-    tests("ReplicationTests", in: [.first, .core], optimized: .inRelease, ["Paxos", "Replication", "Simulation"]),
+    tests("PaxosTests", in: [.first, .core], ["Paxos", "Replication", "Simulation"]),
+    tests("ReplicationTests", in: [.first, .core], ["Paxos", "Replication", "Simulation"]),
     tests("NumberingTests", in: [.first, .core], ["Numbering", "Replication"]),
-    tests("FormatsTests", in: [.first, .core], optimized: .inRelease, ["Formats", "Replication"]),
+    tests("FormatsTests", in: [.first, .core], ["Formats", "Replication"]),
     tests("NumberingListsTests", in: [.first, .core], ["Formats", "Numbering", "NumberingLists"]),
     tests("ENUMTests", in: [.first, .core], ["ENUM", "Formats", "Numbering"]),
     tests("RegistryContractTests", in: [.first, .core], ["RegistryContract", "Formats", "Numbering"]),
@@ -333,10 +333,11 @@ let edge: [Target?] = [
     ),
     tests(
         "RegistryWebTests",
-        in: [.first],
+        in: [.first, .deep],
         [
             "Formats", "Paxos", "Replication", "Numbering", "Registry", "RegistryAPI", "RegistryWeb", "Workbooks",
-            "RegistryHTTP", "RegistryTestSupport", hummingbird, hummingbirdTesting, httpTypes, nioCore, logging,
+            "RegistryHTTP", "RegistryTestSupport", "TestTiers", hummingbird, hummingbirdTesting, httpTypes, nioCore,
+            logging,
         ]
     ),
     tests(

@@ -81,11 +81,11 @@ struct CSVTests {
         #expect(records.map(\.line) == [1, 2])
     }
 
-    @Test("Many misplaced quotation marks do not slow down parsing", .timeLimit(.minutes(1)))
+    @Test("Many misplaced quotation marks do not slow down parsing", .timeLimit(.minutes(20)))
     func manyQuotes() {
-        // Each line ends within quotation marks, if those after a mistake count.
-        let text = String(repeating: "a\"b,\"c\n", count: 20_000)
-        #expect(CSVTests.records(text, piece: 65_536).count == 20_000)
+        // Each line ends within quotation marks, if those after a mistake count. Quadratic parsing would hang.
+        let text = String(repeating: "a\"b,\"c\n", count: 200_000)
+        #expect(CSVTests.records(text, piece: 65_536).count == 200_000)
     }
 
     @Test("Invalid byte sequences make a row malformed")

@@ -3,7 +3,7 @@ import TestTiers
 import Testing
 
 /// Backup and restore on full disks.
-@Suite(.serialized, .system, .system)
+@Suite(.serialized, .system)
 struct BackupDiskTests {
     private static let files = FileManager.default
     /// A different file system from the one that the nodes use.

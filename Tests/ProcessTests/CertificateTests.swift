@@ -4,7 +4,7 @@ import Testing
 
 /// Certificates that expire while nodes run and are renewed without downtime. All clocks move together, including the
 /// command's.
-@Suite(.serialized, .system, .system)
+@Suite(.serialized, .system)
 struct CertificateTests {
     /// Sets all node clocks to the given number of days after the cluster was created.
     private static func begin(day: Int, _ cluster: TestCluster) throws {

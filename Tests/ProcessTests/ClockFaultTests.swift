@@ -3,7 +3,7 @@ import TestTiers
 import Testing
 
 /// Real nodes with clocks that are wrong, jump, or pass their certificates' expiration.
-@Suite(.serialized, .system, .system)
+@Suite(.serialized, .system)
 struct ClockFaultTests {
     private static func number(_ index: Int) -> String { "+1212\(2_300_000 + index)" }
 

@@ -3,7 +3,7 @@ import TestTiers
 import Testing
 
 /// Real nodes on disks that fail, fill up, lie, and lose what was not synced.
-@Suite(.serialized, .system, .system)
+@Suite(.serialized, .system)
 struct DiskFaultTests {
     private static func number(_ client: Int, _ index: Int) -> String { "+1212\(2_200_000 + client * 10_000 + index)" }
 

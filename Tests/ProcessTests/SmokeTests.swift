@@ -46,7 +46,7 @@ struct SmokeTests {
         arguments: [["--version"], ["bench", "store", "--no-such-option"]]
     )
     func buildKind(arguments: [String]) throws {
-        let text = try ProgramHelp.run(arguments).text
+        let text = try ProgramHelp.run(arguments).output
         #if DEBUG || DEVELOPMENT
         #expect(text.contains("not optimized"))
         #else

@@ -3,6 +3,7 @@ import Numbering
 import Registry
 import RegistryTestSupport
 import RegistryWeb
+import TestTiers
 import Testing
 
 @Suite("A crawl of all pages")
@@ -11,6 +12,7 @@ struct CrawlTests {
     private static let weight = 200_000
     /// Pages of one visitor.
     private static let limit = 220
+    static let visitors: [WebFixture.Visitor] = Budget.isDeep ? WebFixture.Visitor.allCases : [.carrier]
 
     /// The forms that the crawl must reach, by the suffixes of their actions.
     private static let expected: [WebFixture.Visitor: [String]] = [
@@ -92,7 +94,7 @@ struct CrawlTests {
         return pages
     }
 
-    @Test("No page has a broken link or is too large", arguments: WebFixture.Visitor.allCases)
+    @Test("No page has a broken link or is too large", arguments: visitors)
     func links(visitor: WebFixture.Visitor) async throws {
         let web = try await filled()
         let pages = try await crawl(web, as: visitor)
@@ -111,7 +113,7 @@ struct CrawlTests {
 
     @Test(
         "Every text field of every form shows hostile text as text, or refuses it with a reason",
-        arguments: WebFixture.Visitor.allCases
+        arguments: visitors
     )
     func fields(visitor: WebFixture.Visitor) async throws {
         let web = try await filled()
@@ -144,7 +146,7 @@ struct CrawlTests {
 
     @Test(
         "A rejected form keeps what was typed and marks the invalid field",
-        arguments: WebFixture.Visitor.allCases
+        arguments: visitors
     )
     func refusals(visitor: WebFixture.Visitor) async throws {
         let web = try await filled()

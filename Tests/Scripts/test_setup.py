@@ -69,6 +69,8 @@ class SetupTests(unittest.TestCase):
 
     def test_swiftly_installs_the_pinned_version(self):
         (self.home / "missing").touch()
+        version = self.home / ".swift-version"
+        version.write_text(version.read_text().strip() + ".1")
         self.write("bin/swiftly", '[ "$*" = "install $(<.swift-version)" ] && rm "$HOME/missing"')
         self.assertIn("Installing Swift", self.shell("scripts/install-dependencies"))
 

@@ -57,7 +57,7 @@ struct CitationTests {
     @Test("Every Swift file that a page names exists")
     func filesExist() throws {
         let files = Tree.files("Sources", ending: ".swift") + Tree.files("Tests", ending: ".swift")
-        let names = Set(files.map { ($0 as NSString).lastPathComponent })
+        let names = Set(files.map { ($0 as NSString).lastPathComponent } + ["Package.swift"])
         for page in Tree.pages {
             for match in try CitationTests.matches(of: #"([\w+.]+\.swift)`"#, in: Tree.text(page)) {
                 let isThere = names.contains(match[1])

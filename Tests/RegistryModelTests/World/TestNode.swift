@@ -39,7 +39,7 @@ final class TestNode {
     /// Does the node's background work that is due, and returns everything that happened since the last call.
     func settle(since start: Timestamp) async throws -> Effects {
         let (registry, registers) = (fixture.registry, fixture.registers)
-        let deadline = ContinuousClock.now + .seconds(30)
+        let deadline = ContinuousClock.now + Hang.limit
         while await !registers.scanIndex(prefix: Self.unfinishedJobs, after: nil, limit: 1).isEmpty
             || !registry.orders.isIdle
         {

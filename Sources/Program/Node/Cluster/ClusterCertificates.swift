@@ -129,7 +129,7 @@ public struct ClusterCertificates {
             throw ConfigurationError(
                 """
                 \(keyFile) can't be read, and this command needs the CA key. If the key is lost, create a new CA: \
-                e164 cluster certificate renew \(directory) --root-ca --new-key
+                e164 cluster certificate renew \(directory.shellWord) --root-ca --new-key
                 """
             )
         }

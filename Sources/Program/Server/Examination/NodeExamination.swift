@@ -27,7 +27,11 @@ public struct NodeExamination: Sendable {
             node = try NodeConfiguration.loadForServer(path)
         } catch {
             findings.append(
-                .wrong("configuration", "\(error)", "Fix the configuration, then run `e164 node --check \(path)`.")
+                .wrong(
+                    "configuration",
+                    "\(error)",
+                    "Fix the configuration, then run `e164 node --check \(path.shellWord)`."
+                )
             )
             return
         }

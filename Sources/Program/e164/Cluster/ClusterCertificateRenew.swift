@@ -85,7 +85,7 @@ struct ClusterCertificateRenew: AsyncParsableCommand {
                 let advice = [
                     "Copy ca.pem to every node and client. When they all have the new file, renew the nodes' "
                         + "certificates:",
-                    "  e164 cluster certificate renew \(directory)",
+                    "  e164 cluster certificate renew \(directory.shellWord)",
                 ]
                 return [(lines(try certificates.replaceAuthority(now: now), now), advice)]
             }

@@ -83,7 +83,7 @@ struct NodeArrival {
         Terminal.say("Node \(node.number) was added as a non-voting member. Start it on its machine:")
         Terminal.say("  e164 node --config \(configuration.shellWord)")
         let folder = URL(fileURLWithPath: configuration).deletingLastPathComponent().relativePath
-        Terminal.say("or, as a service: e164-install-node \(folder)")
+        Terminal.say("or, as a service: e164-install-node \(folder.shellWord)")
         let promotion = "e164 cluster promote \(node.number)" + (replaced.map { " --replacing \($0)" } ?? "")
         guard !options.noWait else { return Terminal.say("When it has caught up, run: \(promotion)") }
         try await waitUntilInStep(node.number, advising: promotion)
