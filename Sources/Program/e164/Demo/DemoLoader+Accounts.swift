@@ -47,12 +47,14 @@ extension DemoLoader {
             case .number(let number): try await client.v1.accounts.inviteSubscriber(number)
             }
         guard let code = invitation.code else {
-            // The response to a retried request has no code, but a new invitation does.
-            if attempt < DemoLoader.secretAttempts {
+            do {
+                // The code is withheld for an account that has a password, which an interrupted run may have set.
+                return try await checkPassword(password, of: name)
+            } catch {
+                // The response to a retried request has no code either, but a new invitation does.
+                guard attempt < DemoLoader.secretAttempts else { throw error }
                 return try await setPassword(password, of: name, attempt: attempt + 1)
             }
-            // The code is withheld for an account that has a password, which an interrupted run may have set.
-            return try await checkPassword(password, of: name)
         }
         do throws(ClientError) {
             let reset = Model<API.PasswordReset> {

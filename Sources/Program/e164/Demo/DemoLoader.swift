@@ -10,7 +10,7 @@ struct DemoLoader {
     /// The maximum number of concurrent requests.
     private static let width = 32
     /// How many times to ask for a token or a code, which a node returns only to the first attempt of a request.
-    static let secretAttempts = 3
+    static let secretAttempts = 2
 
     let client: RegistryClient
     private let nodes: [String]
