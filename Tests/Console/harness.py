@@ -12,20 +12,28 @@ WORDS = sys.argv[3:]
 # Bytes of a page with everything it needs but the map, as they are sent.
 WEIGHT = 300_000
 failures = []
+# The open browsers. Those that a test opens end with it, because dozens of idle ones slow down the later tests.
+drivers = []
 
 
 def test(name):
     def run(body):
         if WORDS and not any(word in name for word in WORDS):
             return
-        start = time.monotonic()
+        start, shared = time.monotonic(), len(drivers)
         try:
             body()
             print(f"ok    {name} ({time.monotonic() - start:.1f} s)", flush=True)
         except Exception:
             failures.append(name)
             print(f"FAIL  {name}\n{traceback.format_exc(limit=4)}", flush=True)
+        close_browsers(keep=shared)
     return run
+
+
+def close_browsers(keep=0):
+    while len(drivers) > keep:
+        drivers.pop().quit()
 
 
 def complaints(driver, allowed=()):

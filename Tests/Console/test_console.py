@@ -17,7 +17,7 @@ from customers import customer_tests
 from desk import desk_tests
 from drafts import draft_tests
 from forms import form_tests
-from harness import check_page, failures, links, some_of_each_kind, test
+from harness import check_page, close_browsers, drivers, failures, links, some_of_each_kind, test
 from mergers import merger_tests
 from passkey_recovery import passkey_recovery_tests
 from imports import import_tests
@@ -57,7 +57,6 @@ PRIVATE = {
 
 def main():
     demo = Demo(sys.argv[1])
-    drivers = []
 
     def person(role=None, node=1, account=None, **options):
         """Somebody before a browser; with a role or an account, logged in."""
@@ -70,8 +69,7 @@ def main():
     try:
         tests(demo, person)
     finally:
-        for driver in drivers:
-            driver.quit()
+        close_browsers()
         demo.stop()
     story_tests()
     if failures:
