@@ -49,7 +49,7 @@ package final class Site: Sendable {
         orders = registry.orders
         changes = registry.changes
         self.configuration = configuration
-        templates = try TemplateLibrary.make()
+        templates = try TemplateLibrary.parsed.get()
         assets = AssetStore(folders: configuration.assetFolders)
         streams = StreamGuard(sessions: registry.sessions, configuration: configuration.api)
         for missing in assets.missing {

@@ -2,17 +2,14 @@ import Mustache
 
 /// The templates, parsed once at startup.
 enum TemplateLibrary {
-    private static let files = WebFiles.templates.map {
-        WebFiles.File(name: $0.name, text: Confirmation.addingFields(to: $0.text))
-    }
-
-    /// Every template, keyed by its file name without the extension.
-    static func make() throws -> MustacheLibrary {
+    /// Every template, keyed by its file name without the extension. Tests share it among hundreds of sites.
+    static let parsed: Result<MustacheLibrary, any Error> = Result {
         MustacheContentTypes.register(PageText(), named: PageText.name)
         var library = MustacheLibrary()
-        for file in files {
+        for file in WebFiles.templates {
+            let text = Confirmation.addingFields(to: file.text)
             do {
-                try library.register("{{% CONTENT_TYPE:\(PageText.name)}}" + file.text, named: file.name)
+                try library.register("{{% CONTENT_TYPE:\(PageText.name)}}" + text, named: file.name)
             } catch {
                 throw WebFilesError(description: "the template \(file.name) cannot be read: \(error)")
             }
