@@ -119,15 +119,21 @@ class Demo:
 
 def browser(width=1280, height=900, dark=False, script=True):
     options = Options()
-    for argument in ["--headless=new", "--no-sandbox", "--disable-gpu", "--hide-scrollbars", "--disable-dev-shm-usage",
-                     "--force-prefers-reduced-motion", f"--window-size={width},{height}"]:
+    # Chromium without its window starts in a fifth of the time. Debian's wrapper in /usr/bin would leave it running.
+    options.binary_location = "/usr/lib/chromium/chromium-headless-shell"
+    for argument in ["--no-sandbox", "--disable-gpu", "--hide-scrollbars", "--disable-dev-shm-usage",
+                     "--force-prefers-reduced-motion", f"--window-size={width},{height}",
+                     # These keep one renderer from page to page.
+                     "--disable-site-isolation-trials", "--disable-features=RenderDocument"]:
         options.add_argument(argument)
-    if not script:
-        options.add_experimental_option("prefs", {"profile.managed_default_content_settings.javascript": 2})
     options.set_capability("goog:loggingPrefs", {"browser": "ALL"})
     driver = webdriver.Chrome(service=Service("/usr/bin/chromedriver"), options=options)
     driver.set_page_load_timeout(PATIENCE)
     driver.set_script_timeout(PATIENCE)
+    # A browser with a window lets a Copy button do this without asking.
+    driver.execute_cdp_cmd("Browser.grantPermissions", {"permissions": ["clipboardSanitizedWrite"]})
+    if not script:
+        driver.execute_cdp_cmd("Emulation.setScriptExecutionDisabled", {"value": True})
     if dark:
         driver.execute_cdp_cmd("Emulation.setEmulatedMedia",
                                {"features": [{"name": "prefers-color-scheme", "value": "dark"}]})

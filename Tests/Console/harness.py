@@ -43,8 +43,8 @@ def complaints(driver, allowed=()):
 
 
 def links(page):
-    return {link.get_attribute("href").split("#")[0] for link in page.all("a[href]")
-            if link.get_attribute("href").startswith(page.base)}
+    found = page.driver.execute_script("return [...document.links].map(link => link.href)")
+    return {link.split("#")[0] for link in found if link.startswith(page.base)}
 
 
 def some_of_each_kind(links):
