@@ -1,4 +1,4 @@
-"""A demo cluster and browsers for the console's tests and screenshots. Debian's chromium, chromium-driver, python3-selenium."""
+"""A demo cluster and browsers for the console's tests and screenshots. scripts/test-console installs the tools."""
 
 import json
 import os
