@@ -230,6 +230,7 @@ let adapters: [Target?] = [
     ),
     // A loopback server that returns the responses that a test specifies and records the requests.
     testSupport("HTTPTestSupport", [hummingbird, hummingbirdCore, httpTypes, logging, nioCore, serviceLifecycle]),
+    testSupport("ProcessTestSupport", []),
     tests("WireTests", in: [.system], ["Wire", "Paxos", "Replication", "Numbering", protobuf]),
     tests("CompressionTests", in: [.system], ["Compression"]),
     tests(
@@ -242,7 +243,8 @@ let adapters: [Target?] = [
         "PeerTransportTests",
         in: [.system],
         [
-            "PeerTransport", "Paxos", "Replication", logging, nioCore, nioPosix, nioHTTP1, nioSSL, serviceLifecycle,
+            "PeerTransport", "Paxos", "ProcessTestSupport", "Replication", logging, nioCore, nioPosix, nioHTTP1, nioSSL,
+            serviceLifecycle,
         ]
     ),
     tests("PhoneNumbersTests", in: [.system], ["PhoneNumbers", "Replication"]),
@@ -439,7 +441,10 @@ let program: [Target?] = [
     tests(
         "ProcessTests",
         in: [.first, .system],
-        ["Compression", "Paxos", "Replication", "Storage", "TestTiers", "Wire", asyncHTTPClient, nioCore, nioHTTP1]
+        [
+            "Compression", "Paxos", "ProcessTestSupport", "Replication", "Storage", "TestTiers", "Wire",
+            asyncHTTPClient, nioCore, nioHTTP1,
+        ]
     ),
     tests("TidyTests", in: [.first], []),
 ]

@@ -2,6 +2,7 @@ import NIOCore
 import NIOPosix
 import Paxos
 import PeerTransport
+import ProcessTestSupport
 import Replication
 import Testing
 
@@ -14,8 +15,9 @@ struct FailureTests {
     func restart() async throws {
         let cluster = try TestCluster()
         let one = try TestNode(NodeID(1), of: cluster, peers: [NodeID(2)])
-        let two = try TestNode(NodeID(2), of: cluster, peers: [NodeID(1)])
-        let port = try await two.transport.bind()
+        let port = try TestPorts.reserve()
+        let two = try TestNode(NodeID(2), of: cluster, port: port, peers: [NodeID(1)])
+        try await two.transport.bind()
         one.dial(NodeID(2), port: port)
         try await one.running {
             try await two.running {

@@ -1,4 +1,5 @@
 import Foundation
+import ProcessTestSupport
 import TestTiers
 import Testing
 
@@ -103,6 +104,7 @@ struct ManualTests {
                     Issue.record("\(page.file):\(command.line): \(difference)\n$ \(command.text)\n\(output)")
                     return
                 }
+                print("\(page.file):\(command.line): waiting, because \(difference)")
                 try await Task.sleep(for: .milliseconds(200))
             }
         }

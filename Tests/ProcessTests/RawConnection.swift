@@ -1,5 +1,6 @@
 import Foundation
 import Glibc
+import ProcessTestSupport
 
 /// A TCP connection to a node on loopback that sends and reads only when a test says so.
 final class RawConnection {

@@ -1,4 +1,5 @@
 import Foundation
+import ProcessTestSupport
 
 /// Three stopped nodes that a released program wrote. `scripts/generate-released-cluster` creates the archive.
 struct ReleasedCluster {

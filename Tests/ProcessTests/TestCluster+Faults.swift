@@ -1,4 +1,5 @@
 import Foundation
+import ProcessTestSupport
 
 /// Disk and clock faults for a node, injected by the library that `scripts/build-faults` builds from
 /// `Tests/Faults/faults.c`.

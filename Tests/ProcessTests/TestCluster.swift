@@ -3,6 +3,7 @@ import Foundation
 import Glibc
 import NIOCore
 import NIOHTTP1
+import ProcessTestSupport
 import Synchronization
 
 /// Real nodes that run as processes of the built program on loopback. Stops every process that it started.

@@ -1,5 +1,6 @@
 import Foundation
 import Glibc
+import ProcessTestSupport
 
 /// A demo of three nodes in a directory of its own.
 final class TestDemo: Sendable {
@@ -40,13 +41,5 @@ final class TestDemo: Sendable {
     func stopAndRemove() {
         stop()
         try? FileManager.default.removeItem(atPath: directory)
-    }
-}
-
-/// Files of the repository that tests read.
-enum RepositoryFile {
-    static func path(_ relative: String) -> String {
-        let tests = URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-        return tests.deletingLastPathComponent().path + "/" + relative
     }
 }

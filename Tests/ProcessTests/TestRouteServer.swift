@@ -3,6 +3,7 @@ import Foundation
 import Glibc
 import NIOCore
 import NIOHTTP1
+import ProcessTestSupport
 
 /// A route server that runs as a process of the built program on loopback, and follows a test cluster.
 final class TestRouteServer {

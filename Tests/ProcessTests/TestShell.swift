@@ -1,5 +1,6 @@
 import Foundation
 import Glibc
+import ProcessTestSupport
 import Testing
 
 /// A shell in its own directory, which runs a page's commands one after another as a reader would.
@@ -27,6 +28,7 @@ final class TestShell {
         let program = URL(fileURLWithPath: TestCluster.binary).deletingLastPathComponent().path
         var environment = ProcessInfo.processInfo.environment
         environment["PATH"] = program + ":" + (environment["PATH"] ?? "/usr/bin:/bin")
+        environment["SCRIPTS"] = RepositoryFile.path("scripts")
         environment["HOME"] = directory
         for name in ["E164_API_KEY", "E164_NODES", "XDG_CONFIG_HOME"] { environment[name] = nil }
         process.executableURL = URL(fileURLWithPath: "/bin/bash")

@@ -24,7 +24,9 @@ struct TierTests {
     func firstTierIsInMemory() throws {
         for (path, tiers) in try files() where tiers.contains(".first") && !path.contains("/ProcessTests/") {
             #expect(
-                try Tree.imports(path).isDisjoint(with: ["AsyncHTTPClient", "HTTPTestSupport", "NIOPosix"]),
+                try Tree.imports(path).isDisjoint(with: [
+                    "AsyncHTTPClient", "HTTPTestSupport", "NIOPosix", "ProcessTestSupport",
+                ]),
                 "\(path)"
             )
             #expect(try !Tree.text(path).contains(" Process" + "()"), "\(path)")

@@ -1,16 +1,16 @@
 import Glibc
-import Testing
 
 /// Hands out loopback ports to tests that run in several processes at once.
-enum TestPorts {
+package enum TestPorts {
     /// Returns the first of 20 ports that belong to this process until it ends, as do the 20 that are 1,000 higher.
-    static func reserve() throws -> Int {
-        let port = try ChildProcess.output(of: [RepositoryFile.path("scripts/reserve-ports"), "\(getpid())"])
-        return try #require(Int(port))
+    package static func reserve() throws -> Int {
+        let output = try ChildProcess.output(of: [RepositoryFile.path("scripts/reserve-ports"), "\(getpid())"])
+        guard let port = Int(output) else { throw ChildProcess.Failure(description: "'\(output)' is not a port") }
+        return port
     }
 
     /// Calls a socket function with a loopback address.
-    static func withLoopback(port: Int, _ body: (UnsafePointer<sockaddr>, socklen_t) -> Int32) -> Int32 {
+    package static func withLoopback(port: Int, _ body: (UnsafePointer<sockaddr>, socklen_t) -> Int32) -> Int32 {
         var address = sockaddr_in()
         address.sin_family = sa_family_t(AF_INET)
         address.sin_port = UInt16(port).bigEndian

@@ -2,11 +2,17 @@ import Foundation
 import Glibc
 
 /// A process that a test started and that runs in the background, with its output in a file.
-struct ChildProcess: Sendable {
+package struct ChildProcess: Sendable {
+    struct Failure: Error, CustomStringConvertible {
+        let description: String
+    }
+
     private let pid: pid_t
 
     /// Starts a program with no standard input. `words` begins with the program's path.
-    init(_ words: [String], log: String, environment: [String: String] = ProcessInfo.processInfo.environment) throws {
+    package init(_ words: [String], log: String, environment: [String: String] = ProcessInfo.processInfo.environment)
+        throws
+    {
         var actions = posix_spawn_file_actions_t()
         posix_spawn_file_actions_init(&actions)
         defer { posix_spawn_file_actions_destroy(&actions) }
@@ -18,13 +24,13 @@ struct ChildProcess: Sendable {
         defer { for text in arguments + variables { free(text) } }
         var pid: pid_t = 0
         guard posix_spawn(&pid, words[0], &actions, nil, arguments, variables) == 0 else {
-            throw TestCluster.Failure(description: "can't start \(words.prefix(2).joined(separator: " "))")
+            throw Failure(description: "can't start \(words.prefix(2).joined(separator: " "))")
         }
         self.pid = pid
     }
 
     /// Runs a program that must succeed and prints little, and returns its standard output.
-    static func output(of words: [String]) throws -> String {
+    package static func output(of words: [String]) throws -> String {
         let (process, output, errors) = (Process(), Pipe(), Pipe())
         process.executableURL = URL(fileURLWithPath: words[0])
         process.arguments = Array(words.dropFirst())
@@ -35,22 +41,22 @@ struct ChildProcess: Sendable {
         process.waitUntilExit()
         guard process.terminationStatus == 0 else {
             let reason = String(decoding: errors.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
-            throw TestCluster.Failure(description: "\(words.joined(separator: " ")) failed: \(reason)")
+            throw Failure(description: "\(words.joined(separator: " ")) failed: \(reason)")
         }
         return String(decoding: data, as: UTF8.self).trimmingCharacters(in: .whitespacesAndNewlines)
     }
 
-    func signal(_ signal: Int32) { kill(pid, signal) }
+    package func signal(_ signal: Int32) { kill(pid, signal) }
 
     /// Sends a signal, waits until the process is gone, and returns its exit status, or -1 if a signal ended it.
     @discardableResult
-    func end(_ signal: Int32) -> Int {
+    package func end(_ signal: Int32) -> Int {
         kill(pid, signal)
         return status(options: 0) ?? -1
     }
 
     /// The exit status, or `nil` while the process is running. Unlike `end`, this leaves the process to be reaped.
-    var exitStatus: Int? { status(options: WNOHANG | WNOWAIT) }
+    package var exitStatus: Int? { status(options: WNOHANG | WNOWAIT) }
 
     private func status(options: Int32) -> Int? {
         var info = siginfo_t()
