@@ -83,11 +83,11 @@ struct ConnectionTests {
     @Test("A body that keeps the minimum rate may take longer than the timeout")
     func steadyBody() async throws {
         var limits = Self.table().limits
-        limits.transfer = .seconds(2)
+        limits.transfer = .seconds(10)
         let text = try await serving(ok, connections: ConnectionTable(limits: limits)) { listener in
             let client = try await Client(listener, sending: Self.post(length: 50_000))
             for _ in 0..<25 {
-                try await Task.sleep(for: .milliseconds(100))
+                try await Task.sleep(for: .milliseconds(450))
                 try await client.send(String(repeating: "x", count: 2_000))
             }
             try await client.channel.close(mode: .output)

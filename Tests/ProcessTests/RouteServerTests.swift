@@ -20,7 +20,7 @@ struct RouteServerTests {
         world.watched += ordered
         try await world.require("/v1/ocns/5274", #"{"routingNumber": "+19175550000"}"#, .PATCH)
         for number in ordered { try await world.require("/v1/numbers/\(number)/allocate", #"{"ocn": "9104"}"#) }
-        let order = #"{"ocn": "5274", "numbers": \#(ordered), "dueAt": "\#(RouteWorld.time(in: 75))"}"#
+        let order = #"{"ocn": "5274", "numbers": \#(ordered), "dueAt": "\#(RouteWorld.orderDueTime)"}"#
         try await world.require("/v1/port-orders/\(try await world.require("/v1/port-orders", order))/approve")
         let routed = try await world.placeRoutedOrder()
         // Two area codes that close and reopen: one with a number and a block, and one outside +1.
@@ -47,10 +47,10 @@ struct RouteServerTests {
             try await cluster.waitUntilCaughtUp()
             world.failedNode = nil
         }
-        try await cluster.wait("the port order to be due", seconds: 90) {
+        try await cluster.wait("the port order to be due", seconds: 120) {
             server.rules(of: ordered[0]) == ["tel:\(ordered[0]);npdi;rn=+19175550000"]
         }
-        try await cluster.wait("the port order with routing to be due", seconds: 90) {
+        try await cluster.wait("the port order with routing to be due", seconds: 120) {
             routed.keys.allSatisfy { server.rules(of: $0)?.contains { $0.contains(";rn=+1917") } == true }
         }
         for (number, rules) in routed { #expect(Set(server.rules(of: number) ?? []) == rules) }

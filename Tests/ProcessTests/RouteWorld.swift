@@ -40,21 +40,19 @@ final class RouteWorld {
         Date(timeIntervalSinceNow: seconds).formatted(Date.ISO8601FormatStyle(includingFractionalSeconds: true))
     }
 
+    /// An order closes a minute before it is due. The rest is the time to place, approve and change it.
+    static var orderDueTime: String { time(in: 90) }
+
     func pick<Value>(_ values: [Value]) -> Value { values[Int.random(in: values.indices, using: &random)] }
 
     private var liveNodes: [Int] { (1...cluster.count).filter { $0 != failedNode } }
 
-    /// Sends a change that must succeed, and repeats it while a node does not know an earlier change yet.
+    /// Sends a change that must succeed.
     @discardableResult
     func require(_ path: String, _ body: String = "{}", _ method: TestCluster.Method = .POST) async throws -> String {
-        var answer: TestCluster.Answer?
-        try? await cluster.wait(path) {
-            if let answer { print("Repeating \(path) after: \(answer.body)") }
-            answer = try await cluster.call(method, liveNodes[0], path, body: body)
-            return answer?.status ?? 500 < 300
-        }
-        try #require(answer?.status ?? 500 < 300, "\(path): \(answer?.body ?? "")")
-        return answer?.json["id"] ?? answer?.json["order.id"] ?? ""
+        let answer = try await cluster.call(method, liveNodes[0], path, body: body)
+        try #require(answer.status < 300, "\(path): \(answer.body)")
+        return answer.json["id"] ?? answer.json["order.id"] ?? ""
     }
 
     /// Tries a random change on a random node. The registry refuses many of them.
@@ -108,9 +106,8 @@ final class RouteWorld {
         let numbers = (1...4).map { "+1212739100\($0)" }
         watched += numbers
         for number in numbers { try await require("/v1/numbers/\(number)/allocate", #"{"ocn": "9104"}"#) }
-        // The routing can change until a minute before the order is due.
         let order = """
-            {"ocn": "5274", "numbers": \(numbers), "dueAt": "\(Self.time(in: 75))",
+            {"ocn": "5274", "numbers": \(numbers), "dueAt": "\(Self.orderDueTime)",
              "routing": {"routingNumber": "+19175550001", "reachability": "sip:all@c.example"},
              "numberRouting": [{"numbers": ["\(numbers[1])"], "reachability": "sip:\(numbers[1])@c.example"},
                                {"numbers": ["\(numbers[2])"], "routingNumber": "+19175550003"}]}

@@ -199,16 +199,10 @@ struct SecretsTests {
         let verify = path + "/contact/verify"
         _ = try await ask("?", .POST, 1, verify, #"{"code": "\#(wrong)"}"#, token: subscriber, expecting: 403)
         _ = try await ask("!", .POST, 3, verify, #"{"code": "\#(code)"}"#, token: subscriber, expecting: 200)
-        // Codes are limited to one per minute, and the invitation may be more recent, so this may have to wait.
-        var reset: String?
-        try await cluster.wait("a code in place of a forgotten password", seconds: 120) {
-            _ = try await ask("forgotten", .POST, 1, path + "/reset", #"{"to": "mail"}"#, expecting: 202)
-            reset = try? await self.code("code for a forgotten password", "passwordReset", 1)
-            if reset == nil { try await Task.sleep(for: .seconds(7)) }
-            return reset != nil
-        }
+        _ = try await ask("forgotten", .POST, 1, path + "/reset", #"{"to": "mail"}"#, expecting: 202)
+        let reset = try await self.code("code for a forgotten password", "passwordReset", 1)
         let password = await password("subscriber's new password", "eight horses in a barn")
-        let body = #"{"code": "\#(reset ?? "")", "password": "\#(password)"}"#
+        let body = #"{"code": "\#(reset)", "password": "\#(password)"}"#
         _ = try await ask("a new password", .POST, 3, path + "/reset", body, expecting: 200)
     }
 

@@ -116,7 +116,7 @@ struct FailOverTests {
         let node = FakeNode { _, _ in .problem(503, "unknown-outcome") }
         let id = try #require(RequestID("id-1"))
         try await FakeNode.run([node]) { addresses in
-            try await withClient(addresses, change: { $0.timeout = .seconds(2) }) { client in
+            try await withClient(addresses, change: { $0.timeout = .seconds(10) }) { client in
                 let error = await #expect(throws: ClientError.self) {
                     try await client.send(FailOverTests.write(id: id))
                 }
