@@ -96,8 +96,7 @@ import Testing
         let mask = umask(0)
         defer { umask(mask) }
         try SecretFile.create("secret\n", at: path)
-        var status = stat()
-        #expect(stat(path, &status) == 0 && status.st_mode & 0o777 == 0o600)
+        #expect(try FileManager.default.attributesOfItem(atPath: path)[.posixPermissions] as? UInt == 0o600)
         let refusal = PeerTransportError(.fileExists, "\(path) already exists")
         #expect(throws: refusal) { try SecretFile.create("other\n", at: path) }
         #expect(try String(contentsOfFile: path, encoding: .utf8) == "secret\n")
