@@ -70,6 +70,9 @@ struct RouteServerTests {
         let world = try await RouteWorld(cluster, seed: 1)
         let (server, number) = (world.server, "+12127371001")
         try await world.require("/v1/blocks", #"{"block": "1212737", "ocn": "9104"}"#)
+        try await cluster.wait("the grant to finish") {
+            try await cluster.call(.GET, 1, "/v1/blocks/1212737").json["status"] == "settled"
+        }
         try await world.require("/v1/ocns/073H", #"{"routingNumber": "+13125550000"}"#, .PATCH)
         try await world.require("/v1/numbers/\(number)/allocate", #"{"ocn": "9104"}"#)
         try await world.require("/v1/numbers/\(number)/port", #"{"ocn": "073H"}"#)
