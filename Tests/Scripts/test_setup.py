@@ -92,6 +92,25 @@ class SetupTests(unittest.TestCase):
     def test_a_mistyped_argument_is_refused(self):
         for arguments in ("--sytem", "--deep 9-3", "--deep 1..5", "--filter", "--system --deep"):
             self.shell(f"scripts/test {arguments}", status=64)
+        self.assertIn("E164_TEST_SEED", self.shell("E164_TEST_SEED=abc scripts/test --quick", status=64))
+
+    def test_a_run_in_which_every_test_is_skipped_fails(self):
+        self.write("scripts/build", "true")
+        (self.home / ".build-dev/release").mkdir(parents=True)
+        runner = ".build-dev/release/e164.spacePackageTests.xctest"
+        skipped = """
+            echo '➜ Test "Long" skipped: "Run scripts/test --deep"'
+            echo '✔ Test run with 1 test in 1 suite passed after 0.001 seconds.'
+        """
+        self.write(runner, skipped)
+        self.assertIn("No test ran", self.shell("scripts/test --quick", status=1))
+        self.write(runner, skipped + "echo '✔ Test brief() passed after 0.001 seconds.'")
+        self.shell("scripts/test --quick")
+
+    def test_a_build_that_waits_for_another_says_so(self):
+        self.pretend_swift("6.10.1")
+        self.write("bin/swift", "printf Waiting...; timeout 30 sh -c 'until grep -q Waiting log; do sleep 0.1; done'")
+        self.shell("scripts/build --dev >log 2>&1")
 
     def test_ci_reports_every_failed_step_of_every_tier(self):
         steps = """
