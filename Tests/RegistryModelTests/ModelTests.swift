@@ -20,7 +20,8 @@ struct ModelTests {
         for seed in Self.seeds.lowerBound..<Self.seedLimit where Self.seeds.contains(seed) || !coverage.gaps.isEmpty {
             let world = try await World(seed: seed)
             do {
-                try await world.run(steps: Self.steps)
+                try await world.run(World.allActions, steps: Self.steps)
+                try await world.readEverything()
             } catch {
                 Issue.record(error, "The world with E164_TEST_SEED=\(seed) stopped early.")
             }
@@ -28,12 +29,27 @@ struct ModelTests {
             violations.merge(world.violations) { first, _ in first }
         }
 
-        // One example for each broken rule, so that a frequent fault does not hide a rare one.
-        for violation in violations.values.sorted(by: { $0.rule.description < $1.rule.description }) {
-            Issue.record("\(violation)")
-        }
+        report(violations)
         if Self.checksCoverage {
             for gap in coverage.gaps { Issue.record("\(gap)") }
+        }
+    }
+
+    @Test("A number in service keeps its route, customer and state until somebody asks to change them")
+    func numbersInService() async throws {
+        var violations: [Rule: Violation] = [:]
+        for seed in Budget.seeds(brief: 2, deep: 40) {
+            let world = try await World(seed: seed)
+            try await world.run(World.serviceActions, steps: 200)
+            violations.merge(world.violations) { first, _ in first }
+        }
+        report(violations)
+    }
+
+    /// Gives one example for each broken rule, so that a frequent fault does not hide a rare one.
+    private func report(_ violations: [Rule: Violation]) {
+        for violation in violations.values.sorted(by: { $0.rule.description < $1.rule.description }) {
+            Issue.record("\(violation)")
         }
     }
 }

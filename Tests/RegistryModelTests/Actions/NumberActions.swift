@@ -1,7 +1,7 @@
 import Formats
 
 extension World {
-    /// The life of a number, one at a time and in bulk.
+    /// The life of a number.
     static var numberActions: [Action] {
         [
             Action(14) { try await $0.putIntoService() },
@@ -11,8 +11,7 @@ extension World {
             Action(3) { try await $0.changeLock("lock") },
             Action(8) { try await $0.changeLock("unlock") },
             Action(6) { try await $0.changeState() },
-            Action(8) { try await $0.orderInBulk() },
-            Action(2) { try await $0.followJob() },
+
             Action(4) { try await $0.importNumbers() },
             Action(1) { try await $0.addCertificate() },
         ]
@@ -95,34 +94,6 @@ extension World {
             let number = verb == "reserve" && chance(40) ? number() : "+1212737000\(pick(Array(0...9)))"
             try await send(Request(route, number), as: verb == "quarantine" ? administrator : staff(of: pick(carriers)))
         }
-    }
-
-    private func orderInBulk() async throws {
-        let chosen = someNumbers()
-        let operation = pick([
-            "allocate", "update", "update", "update", "lock", "unlock", "unlock", "resume", "release",
-        ])
-        let carrier = operation == "allocate" ? pick(carriers) : oracle.carrier(of: chosen[0])
-        var body: Fields = ["operation": operation]
-        if operation == "allocate" || operation == "update" { body["fields"] = numberFields(at: carrier) }
-        if chance(70) {
-            body["numbers"] = operation == "release" ? [chosen[0]] : chosen
-        } else if operation == "allocate" {
-            body["matching"] = ["areaCode": "907", "count": 1] as Fields
-        } else if operation == "release" || chance(50) {
-            body["range"] = ["first": chosen[0], "count": 2] as Fields
-            body["job"] = true
-        } else {
-            body["where"] = ["areaCode": isBritish(chosen[0]) ? "44-20" : "212"]
-        }
-        let client = operation.hasSuffix("lock") ? ownerOrHolder(of: chosen[0]) : staff(of: carrier)
-        try await send(Request("POST /v1/orders", body: body), as: client)
-    }
-
-    private func followJob() async throws {
-        guard let job = recent(memory.jobs) else { return }
-        let route = pick(["GET /v1/orders/{id}", "DELETE /v1/orders/{id}"])
-        try await send(Request(route, job.id), as: usually { $0.party == job.client.party })
     }
 
     private func importNumbers() async throws {

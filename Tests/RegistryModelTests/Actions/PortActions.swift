@@ -68,7 +68,7 @@ extension World {
         let gaining = rival(for: number)
         var body = fields
         body["ocn"] = gaining
-        if chance(40) { body["routing"] = routing(at: gaining) }
+        if chance(40) { body["routing"] = routing(of: number, at: gaining) }
         try await send(
             Request("POST /v1/numbers/{number}/port", number, body: body),
             as: chance(15) ? owner(of: number) : staff(of: gaining)
@@ -106,7 +106,7 @@ extension World {
         case "reject", "dispute": body["cause"] = pick(["not-authorised", "account-number-mismatch", "general"])
         case "resubmit":
             (body, client) = (chance(50) ? portDetails() : [:], staff(of: port?.gaining))
-            if chance(30) { body["routing"] = routing(at: port?.gaining) }
+            if chance(30) { body["routing"] = routing(of: number, at: port?.gaining) }
         default: client = chance(50) ? owner(of: number) : staff(of: port?.gaining)
         }
         // The gaining carrier is the one with a motive to answer in somebody else's place.

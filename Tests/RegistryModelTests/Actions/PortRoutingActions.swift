@@ -7,9 +7,9 @@ extension World {
     }
 
     /// Sets some fields and clears others.
-    func routing(at carrier: String?) -> Fields {
+    func routing(of number: String, at carrier: String?) -> Fields {
         var fields: Fields = [:]
-        if chance(70) { fields["routingNumber"] = pick(["+12127380000", "+12127390000", "+44512345"]) }
+        if chance(70) { fields["routingNumber"] = lrn(of: carrier, british: isBritish(number)) }
         // Once the port has happened, a SIP address is as visible as a caller name.
         if chance(50) { fields["reachability"] = "sip:\(mark(.callerName))@sbc.example.net" }
         if chance(50) { fields["cnam"] = mark(.callerName) }
@@ -20,9 +20,9 @@ extension World {
 
     /// Routing for a whole order, and for one of its numbers.
     func orderRouting(of numbers: [String], at carrier: String) -> Fields {
-        var fields: Fields = ["routing": routing(at: carrier)]
+        var fields: Fields = ["routing": routing(of: numbers[0], at: carrier)]
         guard chance(60) else { return fields }
-        var own = routing(at: carrier)
+        var own = routing(of: numbers[0], at: carrier)
         own["numbers"] = [pick(numbers)]
         fields["numberRouting"] = [own]
         return fields
@@ -33,7 +33,7 @@ extension World {
         let number = porting.isEmpty || chance(10) ? number() : pick(porting)
         let gaining = oracle.numbers[number]?.port?.gaining
         try await send(
-            Request("POST /v1/numbers/{number}/port/routing", number, body: routing(at: gaining)),
+            Request("POST /v1/numbers/{number}/port/routing", number, body: routing(of: number, at: gaining)),
             as: chance(80) ? staff(of: gaining) : ownerOrHolder(of: number)
         )
     }

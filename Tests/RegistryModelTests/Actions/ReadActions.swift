@@ -32,6 +32,8 @@ extension World {
             let requests = numbers.flatMap(reads(ofNumber:)) + feeds + reads(ofCarrier: pick(carriers))
             for request in requests { try await send(request, as: reader) }
         }
+        oracle.checkStore(await node.storedBytes(), for: oracle.erasedValues)
+        collectViolations()
     }
 
     /// Every role is equally likely, however many clients it has.

@@ -19,15 +19,22 @@ extension Oracle {
         else { return }
         if exchange.party != .administrator { report(.unauthorizedChange(route: exchange.request.route), "") }
         merger = (from, to)
+        service.sellers[to, default: []].formUnion(service.sellers[from, default: []].union([from]))
         let blocks = exchange.reply.json?["blocks"]?.elements?.compactMap(\.string) ?? []
         for (number, model) in numbers where model.losers.contains(from) {
             let isIncluded = blocks.isEmpty || blocks.contains { Self.isNumber(number, in: $0) }
             if isIncluded { numbers[number]?.losers.insert(to) }
         }
+        for (number, model) in numbers where model.port?.gaining == from {
+            guard blocks.isEmpty || blocks.contains(where: { Self.isNumber(number, in: $0) }) else { continue }
+            numbers[number]?.port?.routing.inherited.formUnion(
+                service.switches(of: from).union([service.plannedLRNs[number] ?? ""])
+            )
+        }
     }
 
     /// A block is a prefix under +1, and its first and last number elsewhere.
-    private static func isNumber(_ number: String, in block: String) -> Bool {
+    static func isNumber(_ number: String, in block: String) -> Bool {
         guard !block.hasPrefix("1") else { return number.hasPrefix("+" + block.filter(\.isNumber)) }
         let ends = block.split(separator: "-").map { "+\($0)" }
         return ends[0] <= number && number <= ends[1]

@@ -6,6 +6,8 @@ struct RoutingModel {
     var own: [String: String] = [:]
     /// Whether the port was not pending for a while, in which its customer could be removed.
     var wasInterrupted = false
+    /// The LRNs that the number could have inherited from a gaining carrier that was then merged.
+    var inherited: Set<String> = []
 
     subscript(field: String) -> String? { own[field] ?? ofOrder[field] }
 }
@@ -73,7 +75,12 @@ extension Oracle {
             facts.customer?.dropFirst(4) == (isLocked ? nil : routing["customer"]?.dropFirst(4))
             || facts.customer == nil && routing.wasInterrupted
         let results = [
-            ("LRN", facts.routingNumber == routing["routingNumber"]),
+            (
+                "LRN",
+                facts.routingNumber == routing["routingNumber"]
+                    || routing.own["routingNumber"] == nil
+                        && facts.routingNumber.map(routing.inherited.contains) == true
+            ),
             ("SIP address", facts.addresses.first == routing["reachability"]),
             ("caller name", facts.fields[0] == (isLocked ? nil : routing["cnam"]) ?? model.facts.fields[0]),
             ("customer", hasCustomer),

@@ -10,6 +10,8 @@ struct Exchange {
     let effects: Effects
     /// The session or API key that the answer handed out.
     var newClient: Client?
+    /// How many numbers that stayed in service got another route, and how many lost theirs.
+    var rerouted = (changed: 0, lost: 0)
 
     /// Whether the request took effect, as opposed to a refusal, a dry run or an idempotent replay.
     var tookEffect: Bool { reply.isSuccess && effects.wrote && !request.isDryRun }
@@ -48,6 +50,7 @@ final class Oracle {
     /// The first answer to each write that can be retried.
     var firstAnswers: [Attempt: FirstAnswer] = [:]
 
+    var service = ServiceModel()
     private var findings: [Finding] = []
 
     init(now: Timestamp) {
@@ -81,6 +84,9 @@ final class Oracle {
             learnDirectory(exchange)
             placeMarks(exchange)
         }
+        exchange.rerouted = rerouted(by: effects)
+        checkOutcome(exchange, before: before)
+        checkService(effects, exchange, before: before)
         learnErasure(exchange)
         checkSearch(exchange)
         checkAnswer(exchange)
@@ -94,6 +100,7 @@ final class Oracle {
         let before = numbers
         effects.merged.forEach(observe)
         for facts in effects.numbers { observe(facts, during: nil) }
+        checkService(effects, nil, before: before)
         checkMessages(effects, nil, before: before)
     }
 

@@ -18,6 +18,10 @@ enum Rule: Hashable, CustomStringConvertible {
     case merger(String)
     case reversal(String)
     case routing(String)
+    case unaskedChange(of: String, by: String)
+    case wrongSwitch(String)
+    case leftBehind(String)
+    case repetition(route: String)
     case serverError(route: String)
 
     var description: String {
@@ -37,6 +41,10 @@ enum Rule: Hashable, CustomStringConvertible {
         case .merger(let what): "A merger \(what)."
         case .reversal(let what): "A port reversal \(what)."
         case .routing(let field): "A port gave a number another \(field) than its gaining carrier had asked for."
+        case .unaskedChange(let what, let cause): "A number in service changed its \(what) through \(cause), unasked."
+        case .wrongSwitch(let whose): "A number's calls go to a switch of \(whose)."
+        case .leftBehind(let what): "A refused or failed request left behind \(what)."
+        case .repetition(let route): "Repeating \(route) changed what it had done."
         case .serverError(let route): "\(route) answered with an internal error."
         }
     }
@@ -65,7 +73,7 @@ struct Violation: CustomStringConvertible {
         }
         description = """
             \(rule) \(finding.detail)
-            To reproduce: E164_TEST_SEED=\(seed) scripts/test --filter randomWorlds
+            To reproduce: E164_TEST_SEED=\(seed) scripts/test --filter ModelTests
             \(((showsAll ? related : related.suffix(20)) + trace.suffix(1)).joined(separator: "\n"))
             """
     }

@@ -46,6 +46,17 @@ struct Explorer {
         }
     }
 
+    /// Leaves out every step that an example does not need.
+    mutating func shorten() async throws {
+        for breach in examples.keys {
+            for index in (examples[breach]?.steps ?? []).indices.reversed() {
+                guard var steps = examples[breach]?.steps, index < steps.count else { continue }
+                steps.remove(at: index)
+                try await finish(follow(steps))
+            }
+        }
+    }
+
     func report() {
         for (breach, situation) in examples.sorted(by: { "\($0.key)" < "\($1.key)" }) {
             Issue.record(

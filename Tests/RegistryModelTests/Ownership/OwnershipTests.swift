@@ -117,6 +117,7 @@ struct OwnershipTests {
             }
             try await explorer.finish(situation)
         }
+        try await explorer.shorten()
         explorer.report()
     }
 

@@ -56,6 +56,8 @@ struct Request {
         var request = self
         if route == "POST /v1/orders" || route == "POST /v1/port-orders" {
             request.body = body?.setting("dryRun", true)
+            // Such a dry run is a request of its own.
+            request.idempotencyKey = nil
         } else {
             request.query.append("dryRun=true")
         }

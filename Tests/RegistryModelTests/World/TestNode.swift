@@ -39,20 +39,23 @@ final class TestNode {
     /// Does the node's background work that is due, and returns everything that happened since the last call.
     func settle(since start: Timestamp) async throws -> Effects {
         let (registry, registers) = (fixture.registry, fixture.registers)
+        await registry.orders.waitForJobs()
         let deadline = ContinuousClock.now + Hang.limit
-        while await !registers.scanIndex(prefix: Self.unfinishedJobs, after: nil, limit: 1).isEmpty
-            || !registry.orders.isIdle
-        {
-            try #require(ContinuousClock.now < deadline, "A bulk job never finished.")
-            await registry.orders.resumeJobs()
-            // Jobs and their summaries are written by tasks of their own, and nothing signals their end.
-            try await Task.sleep(for: .milliseconds(1))
+        while !registry.orders.isIdle {
+            try #require(ContinuousClock.now < deadline, "An order's summary was never written.")
+            await Task.yield()
         }
-        await server.runDueWork()
+        // One piece of work can make another due, which must not be blamed on the next request.
+        var position: UInt64
+        repeat {
+            position = registers.store.lastPosition
+            await server.runDueWork()
+        } while position != registers.store.lastPosition
 
         let page = await registers.changes(after: feedPosition, limit: 10_000)
         feedPosition = page.next
-        var effects = Effects(wrote: !page.entries.isEmpty)
+        var effects = Effects(keys: page.entries.map(\.register.key.text))
+        effects.hasWaitingJob = await !registers.scanIndex(prefix: Self.unfinishedJobs, after: nil, limit: 1).isEmpty
         for register in page.entries.map(\.register) {
             guard let kind = RegisterKeys.kind(of: register.key), [.number, .customer, .account].contains(kind) else {
                 continue
@@ -68,8 +71,23 @@ final class TestNode {
                 }
             }
         }
-        if effects.wrote { effects.messages = try await newMessages(since: start) }
+        guard effects.wrote else { return effects }
+        effects.messages = try await newMessages(since: start)
+        for number in seenVersions.keys.compactMap(RegisterKeys.number) {
+            effects.routes["\(number)"] = ServedRoute(registry.routes.entry(of: number))
+            effects.plannedLRNs["\(number)"] = try plannedLRN(of: number)
+        }
         return effects
+    }
+
+    private func plannedLRN(of number: TelephoneNumber) throws -> String? {
+        func content(_ key: RegisterKey) -> [UInt8] { fixture.registers.local(key)?.version.content ?? [] }
+        var record = try RecordCodec.decodeNumber(content(RegisterKeys.key(number)))
+        guard let port = record.port, port.isOpen else { return nil }
+        let order = try port.order.map { try RecordCodec.decodePortOrder(content(RegisterKeys.key(portOrder: $0))) }
+        record.routingNumber = (order?.routing.routing(of: number) ?? port.routing).routingNumber
+        (record.ocn, record.port) = (order?.gaining ?? port.gaining, nil)
+        return fixture.registry.routes.route(of: record).lrn?.description
     }
 
     private func newMessages(since start: Timestamp) async throws -> [SentMessage] {
@@ -109,12 +127,34 @@ struct StoredRow {
 
 /// What the node did because of a request, or because time passed.
 struct Effects {
-    /// Whether any record changed.
-    let wrote: Bool
+    /// The keys of the records that changed.
+    let keys: [String]
+    var hasWaitingJob = false
+    /// If a record changed, what a switch is now told about each number in service.
+    var routes: [String: ServedRoute] = [:]
+    /// The LRN that each number will have if its pending port completes.
+    var plannedLRNs: [String: String] = [:]
     /// Each new version of a number, oldest first.
     var numbers: [NumberFacts] = []
     var merged: [MergedRecord] = []
     var messages: [SentMessage] = []
+
+    var wrote: Bool { !keys.isEmpty }
+}
+
+/// A node's answer to a switch.
+struct ServedRoute: Equatable {
+    let lrn: String?
+    let addresses: [String]
+    /// Without an LRN or a SIP address, the dialed digits lead to the block's holder.
+    let isReachable: Bool
+
+    init?(_ entry: Routes.Entry) {
+        guard entry.route.ocn != nil else { return nil }
+        lrn = entry.route.lrn?.description
+        addresses = entry.reachability.map(\.uri)
+        isReachable = lrn != nil || !addresses.isEmpty || !entry.route.isPorted
+    }
 }
 
 /// What one stored version says about who has a number. The oracle decides whether that is legitimate.

@@ -31,6 +31,10 @@ extension World {
         let blockHolder = pick(carriers)
         try await prepare(britishPlan(agingDays: 30), as: root)
         try await prepare(Request("POST /v1/blocks", body: ["block": britishBlock, "ocn": blockHolder]), as: root)
+        try await prepare(Request("POST /v1/blocks", body: ["block": Self.smallBlock, "ocn": carriers[0]]), as: root)
+        try await prepare(routing(ofBlock: britishBlock, heldBy: blockHolder), as: root)
+        // The last carrier starts without a default route.
+        for carrier in carriers.dropLast() { try await prepare(defaultRouting(of: carrier), as: root) }
         for number in numbers {
             let carrier = isBritish(number) ? blockHolder : pick(carriers)
             let request = Request("POST /v1/numbers/{number}/allocate", number, body: numberFields(at: carrier))

@@ -67,20 +67,26 @@ final class World {
         isSettingUp = false
     }
 
-    func run(steps: Int) async throws {
-        let actions = [
-            Self.numberActions, Self.portActions, Self.portOrderActions, Self.peopleActions, Self.carrierActions,
-            Self.registryActions, Self.erasureActions, Self.readActions, Self.retryActions, Self.clockActions,
-            Self.mirrorActions, Self.mergerActions, Self.portRoutingActions, Self.countryActions,
-        ].joined().flatMap { Array(repeating: $0, count: $0.weight) }
+    /// Everything that anybody can do.
+    static var allActions: [Action] {
+        serviceActions + peopleActions + carrierActions + erasureActions + readActions + mirrorActions
+    }
+
+    /// What can change where a number's calls go, or whether it is in service.
+    static var serviceActions: [Action] {
+        [
+            numberActions, orderActions, routeActions, portActions, portOrderActions, portRoutingActions, mergerActions,
+            registryActions, countryActions, retryActions, clockActions,
+        ].flatMap(\.self)
+    }
+
+    func run(_ choices: [Action], steps: Int) async throws {
+        let actions = choices.flatMap { Array(repeating: $0, count: $0.weight) }
         for _ in 0..<steps {
             if chance(5) { focus = pick(Array(numbers.indices)) }
             try await wait(Int64(pick([0, 1, 5, 30, 70])) * 1_000)
             try await pick(actions).run(self)
         }
-        try await readEverything()
-        oracle.checkStore(await node.storedBytes(), for: oracle.erasedValues)
-        collectViolations()
     }
 
     // MARK: - Steps
@@ -94,13 +100,17 @@ final class World {
             // Clients that count from 1 use the same keys as other clients.
             request.idempotencyKey = chance(20) ? pick(["1", "2"]) : "request\(trace.count)"
         }
+        let isKeyUsed = memory.writes.contains { $0.request.idempotencyKey == request.idempotencyKey }
         if request.idempotencyKey != nil, client.token != nil { memory.writes.append((request, client)) }
         var dryRuns: [Exchange] = []
-        if client.token != nil, chance(15) {
+        if client.token != nil, chance(25) {
             for trial in [request.asDryRun, request.asPreview] { dryRuns.append(try await exchange(trial, client)) }
         }
         let real = try await exchange(request, client)
-        for dryRun in dryRuns { oracle.compare(dryRun: dryRun, with: real) }
+        for dryRun in dryRuns {
+            oracle.compare(dryRun: dryRun, with: real)
+            if !isKeyUsed || dryRun.request.idempotencyKey != nil { oracle.checkPrediction(dryRun, of: real) }
+        }
         collectViolations()
         return real.reply
     }
