@@ -99,6 +99,7 @@ public final class Registry: Sendable {
         records: Records,
         scheduler: Scheduler,
         blockHolders: BlockHolders,
+        quota: PoolQuota? = nil,
         audit: any ClusterAudit,
         backup: any ClusterBackup,
         certificates: any NumberCertificateChecking,
@@ -115,11 +116,13 @@ public final class Registry: Sendable {
         secrets = Secrets(records: records, hasher: hasher)
         let ended = EndedCertificates(records: records, checker: certificates)
         self.certificates = Certificates(records: records, ended: ended, checker: certificates, signer: revocation)
+        let quota = quota ?? PoolQuota(records: records)
         orderBook = OrderBook(records: records)
         customers = Customers(records: records)
         numbers = Numbers(
             orderBook: orderBook,
             customers: customers,
+            quota: quota,
             places: places,
             certificates: certificates,
             endedCertificates: ended
@@ -165,6 +168,7 @@ public final class Registry: Sendable {
             dryRunNumbers: Numbers(
                 orderBook: OrderBook(records: Records(forDryRunsOf: records)),
                 customers: customers,
+                quota: quota,
                 places: places,
                 certificates: certificates,
                 endedCertificates: ended
@@ -187,6 +191,7 @@ public final class Registry: Sendable {
             records: Records(forDryRunsOf: records),
             scheduler: Scheduler(),
             blockHolders: blockHolders,
+            quota: numbers.quota,
             audit: NoAudit(),
             backup: NoBackup(),
             certificates: numbers.certificates,

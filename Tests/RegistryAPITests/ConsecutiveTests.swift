@@ -111,9 +111,9 @@ struct ConsecutiveTests {
     /// The order checks its numbers in ascending order and waits at 1024, so it has checked 1021 and not yet 1027.
     @Test(
         "An order that loses a race takes another run",
-        arguments: [(1021, 1029, "aging"), (1027, 1028, "available")]
+        arguments: [(1021, 1029), (1027, 1028)]
     )
-    func race(lost: Int, start: Int, leftBehind: String) async throws {
+    func race(lost: Int, start: Int) async throws {
         let key = RegisterKeys.key(RegistryFixture.number("+12122201024"))
         api.core.registers.pause(key)
         async let placed = order()
@@ -122,7 +122,7 @@ struct ConsecutiveTests {
         api.core.registers.resume(key)
         let report = try await placed
         #expect(lines(report["results"]) == Array(start..<start + 10) && report["counts"]?["done"] == .number("10"))
-        #expect(try await state(1019) == leftBehind)
+        #expect(try await state(1019) == "available")
         #expect(lines(try await order()["results"]) == Array(start..<start + 10))
     }
 }

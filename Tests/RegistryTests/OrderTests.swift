@@ -68,8 +68,8 @@ struct OrderTests {
         else { throw Unexpected() }
     }
 
-    @Test("The retry of an all-or-nothing order doesn't report the numbers that it gave up as allocated")
-    func retryAfterRollback() async throws {
+    @Test("An all-or-nothing order with an undecided number takes nothing back, and its retry completes it")
+    func retryAfterOutage() async throws {
         let fixture = try await RegistryFixture()
         let numbers = ["+12122200100", "+12122200101"].map(RegistryFixture.number)
         let (registers, keys) = (fixture.registers, numbers.map { RegisterKeys.key($0) })
@@ -77,15 +77,15 @@ struct OrderTests {
         let request = RegistryFixture.request("o", fixture.verizonCaller)
         // Both numbers pass the check, and then the allocation of the first one fails.
         registers.pause(keys[1])
-        async let first = fixture.registry.orders.place(order, request)
+        let first = Task { try await fixture.registry.orders.place(order, request) }
         await registers.arrival(keys[1])
         registers.pause(keys[0])
         registers.resume(keys[1])
         await registers.arrival(keys[0])
         registers.prepare(.refused(.noQuorum))
         registers.resume(keys[0])
-        #expect(try await first.state == .undone)
-        #expect(try await fixture.registry.orders.place(order, request).state == .undone)
+        await #expect(throws: OrderError.unknown) { try await first.value }
+        #expect(try await fixture.registry.orders.place(order, request).results.map(\.isDone) == [true, true])
     }
 
     @Test("Numbers that the registry picks are the same when the request is repeated")

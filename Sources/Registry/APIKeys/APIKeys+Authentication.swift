@@ -18,30 +18,8 @@ extension APIKeys {
         guard let token = APIKeyToken(token), let known = records.tables.knownAPIKey(token.id),
             token.matches(known.key.record)
         else { throw .unknownToken }
-        guard known.key.record.revokedAt == nil else { throw .revoked }
         let now = records.now
-        guard known.key.record.isUsable(at: now) else { throw .expired }
-        // A parent API key whose record has not replicated to this node yet counts as valid. An owner's account that
-        // has not replicated yet also counts as valid.
-        var hasRevokedMaker = false
-        for id in known.key.record.makers {
-            guard let end = records.tables.end(ofAPIKey: id) else { continue }
-            if end.revokedAt != nil { hasRevokedMaker = true }
-            guard end.expiresAt.map({ now < $0 }) ?? true else { throw .expired }
-        }
-        var caller = known.caller
-        if hasRevokedMaker {
-            let settled = known.key.record.settled(under: records.tables.end(ofAPIKey:))
-            guard settled.revokedAt == nil else { throw .revoked }
-            caller = settled.caller
-        }
-        if let owner = known.key.record.owner {
-            // The owner's account may not have replicated to this node yet. A missing account is accepted, because the
-            // API key's record shows that the key was created legitimately.
-            guard records.tables.account(owner).map({ known.key.record.isBacked(by: $0.record) }) ?? true else {
-                throw .revoked
-            }
-        }
+        let caller = try records.tables.caller(of: known, at: now)
         uses.note(known.key, by: caller, at: now)
         return caller
     }
@@ -65,5 +43,35 @@ extension APIKeys {
     /// Authenticates an API key token that is passed as a `String`.
     public func authenticate(_ token: String) throws(AuthenticationError) -> Caller {
         try authenticate(token[...])
+    }
+}
+
+extension ReferenceData {
+    /// Returns whom an API key acts for, if it is still valid.
+    func caller(of known: KnownAPIKey, at now: Timestamp) throws(AuthenticationError) -> Caller {
+        guard known.key.record.revokedAt == nil else { throw .revoked }
+        guard known.key.record.isUsable(at: now) else { throw .expired }
+        // A parent API key whose record has not replicated to this node yet counts as valid. An owner's account that
+        // has not replicated yet also counts as valid.
+        var hasRevokedMaker = false
+        for id in known.key.record.makers {
+            guard let end = end(ofAPIKey: id) else { continue }
+            if end.revokedAt != nil { hasRevokedMaker = true }
+            guard end.expiresAt.map({ now < $0 }) ?? true else { throw .expired }
+        }
+        var caller = known.caller
+        if hasRevokedMaker {
+            let settled = known.key.record.settled(under: end(ofAPIKey:))
+            guard settled.revokedAt == nil else { throw .revoked }
+            caller = settled.caller
+        }
+        if let owner = known.key.record.owner {
+            // The owner's account may not have replicated to this node yet. A missing account is accepted, because the
+            // API key's record shows that the key was created legitimately.
+            guard account(owner).map({ known.key.record.isBacked(by: $0.record) }) ?? true else {
+                throw .revoked
+            }
+        }
+        return caller
     }
 }

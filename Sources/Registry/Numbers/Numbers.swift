@@ -20,6 +20,7 @@ public final class Numbers: Sendable {
     init(
         orderBook: OrderBook,
         customers: Customers,
+        quota: PoolQuota,
         places: any PlaceDirectory,
         certificates: any NumberCertificateChecking,
         endedCertificates: EndedCertificates
@@ -27,8 +28,7 @@ public final class Numbers: Sendable {
         records = orderBook.records
         self.orderBook = orderBook
         self.customers = customers
-        // A dry run does not use up any quota.
-        quota = PoolQuota(records: records)
+        self.quota = quota
         self.places = places
         self.certificates = certificates
         self.endedCertificates = endedCertificates
@@ -71,7 +71,7 @@ public final class Numbers: Sendable {
             allocate.contact = contact
             allocate.password = password
             if let refusal = earlyRefusal(allocate) { return .rejected(refusal) }
-            let counted = quotaHolder(number, ocn, allocate.facts, request.caller)
+            let counted = quotaHolder(number, ocn, allocate.facts, allocate.context)
             return await run(Self.command(allocate), countedFor: counted)
         }
     }

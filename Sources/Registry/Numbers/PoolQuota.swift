@@ -15,7 +15,7 @@ actor PoolQuota {
 
     private let records: Records
     /// The quota in numbers per month, or `nil` for no limit.
-    nonisolated var limit: Int? { records.isDryRun ? nil : records.tables.policy.numbering.monthlyFromPool }
+    nonisolated var limit: Int? { records.tables.policy.numbering.monthlyFromPool }
     private var leases: [OCN: Lease] = [:]
     /// The requests for a quota lease that are in progress. Callers that need a lease for the same carrier wait for the
     /// existing request, which ends within the command timeout.
@@ -25,8 +25,7 @@ actor PoolQuota {
         self.records = records
     }
 
-    /// Deducts up to `count` numbers from a carrier's quota and returns how many were deducted. If nothing can be
-    /// deducted, the result gives the reason.
+    /// Deducts up to `count` numbers from a carrier's quota and returns how many were deducted.
     func take(_ count: Int, for ocn: OCN) async -> Answer<Int> {
         guard let limit, count > 0 else { return .done(count, isReplay: false) }
         // What is left of a lease could exceed a quota that has since been lowered.
@@ -45,7 +44,7 @@ actor PoolQuota {
             switch await task.value {
             case .done: continue
             // If only part of the requested quota is available, return that part instead of failing.
-            case .rejected where taken > 0: return .done(taken, isReplay: false)
+            case .rejected(.poolLimit): return .done(taken, isReplay: false)
             case let other:
                 giveBack(taken, for: ocn)
                 return other
@@ -53,9 +52,25 @@ actor PoolQuota {
         }
     }
 
+    /// Returns what `take` would after `spent` other numbers, and deducts nothing.
+    func room(for count: Int, after spent: Int, of ocn: OCN) async -> Answer<Int> {
+        guard let limit else { return .done(count, isReplay: false) }
+        let latest: Answer<Versioned<OCNRecord>> = await records.existing(RegisterKeys.key(ocn))
+        let month = PoolUse.month(of: records.now)
+        let own = leases[ocn].map { $0.month >= month && $0.limit <= limit ? $0.left : 0 } ?? 0
+        return latest.map { entry in
+            let leased = entry.record.poolUse.map { $0.month >= month ? Int($0.leased) : 0 } ?? 0
+            return max(0, min(count, own + max(0, limit - leased) - spent))
+        }
+    }
+
+    /// The refusal for the numbers that exceed the quota.
+    nonisolated var refusal: Refusal { .poolLimit(limit ?? 0, until: PoolUse.end(of: PoolUse.month(of: records.now))) }
+
     /// Refunds quota that was not used.
     func giveBack(_ count: Int, for ocn: OCN) {
-        leases[ocn]?.left += count
+        guard let limit else { return }
+        leases[ocn, default: Lease(month: PoolUse.month(of: records.now), left: 0, limit: limit)].left += count
     }
 
     private func lease(_ count: Int, for ocn: OCN, _ limit: Int) -> Task<Answer<Int>, Never> {
@@ -81,28 +96,43 @@ extension Numbers {
     ///
     /// Allocations by the registry are not counted. A number that the carrier has reserved is not counted either,
     /// because it was counted at the time of the reservation.
-    func quotaHolder(_ number: TelephoneNumber, _ ocn: OCN, _ facts: CodeFacts, _ caller: Caller) -> OCN? {
-        guard facts.blockHolder == nil, caller.role != .systemAdministrator, quota.limit != nil else { return nil }
+    func quotaHolder(_ number: TelephoneNumber, _ ocn: OCN, _ facts: CodeFacts, _ context: CommandContext) -> OCN? {
+        guard usesQuota(facts, context.caller) else { return nil }
         let record = records.local(RegisterKeys.key(number), as: NumberRecord.self)?.record
         // A stale record can make the quota off by one for this number, but never decides who gets the number.
-        guard let record, !record.isAvailable(at: records.now) else { return ocn }
-        return nil
+        guard let record else { return ocn }
+        let isRetry = record.requests.entry(for: context.requestID, of: context.requester) != nil
+        return record.isAvailable(at: records.now) && !isRetry ? ocn : nil
+    }
+
+    func usesQuota(_ facts: CodeFacts, _ caller: Caller) -> Bool {
+        facts.blockHolder == nil && caller.role != .systemAdministrator && quota.limit != nil
+    }
+
+    /// Returns how many of `count` numbers the quota allows, and deducts them unless this is a dry run or a trial.
+    func charge(_ count: Int, to ocn: OCN, inTrialAfter spent: Int? = nil) async -> Answer<Int> {
+        guard records.isDryRun || spent != nil else { return await quota.take(count, for: ocn) }
+        return await quota.room(for: count, after: spent ?? 0, of: ocn)
+    }
+
+    func refund(_ count: Int, to ocn: OCN) async {
+        if !records.isDryRun, count > 0 { await quota.giveBack(count, for: ocn) }
     }
 
     /// Runs an allocating command unless the carrier has exhausted its open pool quota.
     func run(_ command: Command<NumberRecord>, countedFor ocn: OCN?) async -> Answer<Versioned<NumberRecord>> {
         guard let ocn else { return await records.run(command) }
-        switch await quota.take(1, for: ocn) {
-        case .done: break
-        case .rejected(let refusal):
+        switch await charge(1, to: ocn) {
+        case .done(1, _): break
+        case .done:
             // An idempotent retry has already allocated its number, so the retry must not be refused.
-            guard let refusal = earlyRefusal(refusal, of: command) else { return await records.run(command) }
+            guard let refusal = earlyRefusal(quota.refusal, of: command) else { return await records.run(command) }
             return .rejected(refusal)
         case let other: return other.withoutValue() ?? .unavailable(.noQuorum)
         }
         let answer = await records.run(command)
         switch answer {
-        case .rejected, .done(_, isReplay: true): await quota.giveBack(1, for: ocn)
+        case .rejected, .done(_, isReplay: true): await refund(1, to: ocn)
         case .done, .unknown, .unavailable, .unreadable: break
         }
         return answer

@@ -11,7 +11,6 @@ struct JobRunner {
     /// The number of times to try to save a part's counts. Repeating the part instead would not count the numbers that a
     /// rollback has already released.
     private static let attempts = 30
-    private static let unfinishedPart = Setback.temporary("some numbers could not be changed yet")
 
     func run() async throws {
         // The local replica may have missed the heartbeats of another node.
@@ -38,7 +37,7 @@ struct JobRunner {
         let change = Change(remembered: nil) { base in
             guard let base, let current = OrderJob(content: base.content), current.isAt(before) else { return nil }
             var next = job
-            next.isCancelled = current.isCancelled
+            (next.isCancelled, next.problem) = (job.isCancelled || current.isCancelled, job.problem ?? current.problem)
             return next.content
         }
         for _ in 0..<Self.attempts {
@@ -62,112 +61,101 @@ struct JobRunner {
     /// Processes the job's next part and returns the updated job.
     private func advanced(_ job: OrderJob) async throws -> OrderJob {
         var next = job
-        next.node = records.node
-        if job.isCancelled, job.step != .undoing {
-            // The job was still listing its numbers, so no number has been changed yet.
-            if job.step == .listing { (next.position, next.total) = (0, 0) }
-            turn(&next, to: job.isUndone && job.step == .working && job.position > 0 ? .undoing : .cancelled)
-            next.updatedAt = records.now
-            return next
+        if job.step != .undoing, !job.isCancelled, await !isAuthorized(job) {
+            next.problem = "The account or API key that placed the job no longer has the right to it."
         }
-        if case .holdings(let query) = job.selection, job.step == .listing { return try await listed(job, query) }
-        guard job.position < job.total else {
-            finishStep(&next)
-            next.updatedAt = records.now
-            return next
-        }
-        guard let results = await results(of: job) else { throw Self.unfinishedPart }
-        for result in results {
-            switch result.outcome {
-            case .unknown, .unavailable: throw Self.unfinishedPart
-            case .done, .rejected, .released, .skipped: break
+        do throws(OrderError) {
+            if job.step == .undoing || !job.isCancelled && next.problem == nil { try await advance(&next) }
+        } catch {
+            guard case .refused(let refusal) = error else {
+                throw Setback.temporary("some numbers could not be changed yet")
             }
+            // Trying again would let the job act much later, when its words may mean something else.
+            let reason =
+                if case .field(let error) = refusal { "its \(error.field) \(error.rule)" } else { refusal.code }
+            next.problem = "The job was refused: \(reason)."
         }
-        take(results, &next)
-        next.updatedAt = records.now
+        if job.step != .undoing, job.isCancelled || next.problem != nil {
+            next.isCancelled = true
+            // No number has been changed yet.
+            if job.step == .listing { next.total = 0 }
+            if job.step != .working { next.position = 0 }
+            turn(&next, to: job.isUndone && next.position > 0 ? .undoing : .cancelled)
+        }
+        (next.node, next.updatedAt) = (records.node, records.now)
         return next
     }
 
-    /// Stores the next batch of numbers that match the job's query and returns the updated job.
-    private func listed(_ job: OrderJob, _ query: HoldingsQuery) async throws -> OrderJob {
-        guard let numbers = try? await orders.listedPart(job.position / OrderJob.partSize, of: job, query) else {
-            throw Setback.temporary("the job's numbers could not be listed yet")
-        }
-        var next = job
-        next.node = records.node
-        next.position += numbers.count
-        if numbers.count < OrderJob.partSize || next.position >= job.total {
-            next.total = next.position
-            turn(&next, to: OrderJob.firstStep(job.isDryRun || job.isAllOrNothing))
-        }
-        next.updatedAt = records.now
-        return next
+    /// Whether the job's author could still place it.
+    private func isAuthorized(_ job: OrderJob) async -> Bool {
+        guard let author = await records.present(job.caller) else { return false }
+        return author.principal == job.caller.principal && orders.denial(of: job.carriedOut, to: author) == nil
     }
 
-    private func results(of job: OrderJob) async -> [OrderReport.Result]? {
+    private func advance(_ job: inout OrderJob) async throws(OrderError) {
+        if case .holdings(let query) = job.selection, job.step == .listing {
+            let count = try await orders.listedPart(job.position / OrderJob.partSize, of: job, query).count
+            job.position += count
+            guard count < OrderJob.partSize || job.position >= job.total else { return }
+            job.total = job.position
+            return turn(&job, to: OrderJob.firstStep(job.isDryRun || job.isAllOrNothing))
+        }
+        guard job.position < job.total else { return finishStep(&job) }
+        if case .matching(let query) = job.selection, job.step == .checking { return try await check(query, of: &job) }
+
+        let results = try await results(of: &job)
+        guard !results.contains(where: \.outcome.isTemporary) else { throw .unavailable }
+        try await orders.store(results, of: job)
+        take(results, &job)
+    }
+
+    /// The numbers are not known until they are picked, so the whole order is checked at once, in the local replica.
+    private func check(_ search: AvailableQuery, of job: inout OrderJob) async throws(OrderError) {
+        let query = AvailableQuery(
+            place: search.place,
+            pattern: search.pattern,
+            ocn: job.ocn ?? job.caller.ocn,
+            limit: job.total
+        )
+        for part in await orders.pick(query, count: job.total, besides: []).parts(of: OrderJob.partSize) {
+            let items = await orders.counted(
+                try await orders.items(job.order(.numbers([])), Array(part), job.request),
+                inTrialAfter: job.quota
+            )
+            guard !items.contains(where: \.isUnavailable) else { throw .unavailable }
+            job.quota += items.count(where: \.usesQuota)
+            job.counts.possible += items.count { $0.refusal == nil }
+        }
+        (job.counts.rejected, job.position) = (job.total - job.counts.possible, job.total)
+    }
+
+    private func results(of job: inout OrderJob) async throws(OrderError) -> [OrderReport.Result] {
         let generation = records.inFlight.enter()
         defer { records.inFlight.leave(generation) }
         let count = min(OrderJob.partSize, job.total - job.position)
-        let part = job.position / OrderJob.partSize
-        switch (job.selection, job.step) {
-        case (.matching(let query), .working):
-            var order = job.order(.matching(query, count: count))
-            order.isAllOrNothing = false
-            return try? await orders.orderMatching(order, query, count: count, job.request, part: part + 1).results
-        case (.matching(let query), .checking):
-            // The numbers are not known until they are picked, so check the whole order at once.
-            let query = AvailableQuery(place: query.place, pattern: query.pattern, ocn: holder(job), limit: job.total)
-            let found = await orders.pick(query, count: job.total, besides: [])
-            return found.map { .init(number: $0, outcome: .done(version: 0)) }
-        case (.matching, .undoing):
-            do {
-                let planned = try await orders.writtenPart(part, of: job)
-                return await undone(job, planned ?? [])
-            } catch {
-                return nil
-            }
-        case (.range, .undoing):
-            return await undone(job, job.numbers(from: job.position, count: count))
-        case (.range, .checking), (.range, .working), (.holdings, .checking), (.holdings, .working):
-            guard let numbers = await givenNumbers(of: job, part: part, count: count) else { return nil }
-            let order = job.order(.numbers([]))
-            await orders.inform(about: order, numbers, job.request)
-            do throws(OrderError) {
-                let items = try await orders.items(order, numbers, job.request)
-                return job.step == .checking ? await orders.dryRun(of: items) : await orders.decide(items)
-            } catch {
-                // A refusal ends the job permanently, for example if the customer was removed after the job began.
-                guard case .refused(let refusal) = error else { return nil }
-                return numbers.map { .init(number: $0, outcome: .rejected(refusal)) }
-            }
-        // Only allocations are undone.
-        case (.holdings, .undoing), (_, .listing), (_, .done), (_, .notDone), (_, .undone), (_, .cancelled):
-            return nil
+        let (part, order) = (job.position / OrderJob.partSize, job.order(.numbers([])))
+        let numbers: [TelephoneNumber]
+        switch job.selection {
+        case .matching(let query) where job.step == .working:
+            return try await orders.orderMatching(order, query, count: count, job.request, part: part + 1).results
+        case .matching, .holdings: numbers = try await orders.writtenPart(part, of: job) ?? []
+        case .range: numbers = job.numbers(from: job.position, count: count)
         }
-    }
+        if job.step == .undoing {
+            let outcomes = await orders.rollBack(numbers, of: order, notBefore: .epoch, job.request)
+            return numbers.compactMap { number in outcomes[number].map { .init(number: number, outcome: $0) } }
+        }
 
-    /// Returns the numbers in one part of the job, or `nil` if this node cannot get the numbers right now.
-    private func givenNumbers(of job: OrderJob, part: Int, count: Int) async -> [TelephoneNumber]? {
-        guard case .holdings = job.selection else { return job.numbers(from: job.position, count: count) }
-        return try? await orders.writtenPart(part, of: job)
-    }
-
-    private func holder(_ job: OrderJob) -> OCN? { job.ocn ?? job.caller.ocn }
-
-    /// Releases the numbers that the job allocated and leaves the job's other numbers unchanged.
-    private func undone(_ job: OrderJob, _ numbers: [TelephoneNumber]) async -> [OrderReport.Result]? {
-        guard let items = try? await orders.items(job.order(.numbers([])), numbers, job.request) else { return nil }
-        // Ask a quorum, because this node may have taken over the job before it received the job's allocations.
-        var taken: [Orders.Item] = []
-        for (item, answer) in zip(items, await records.dryRun(items.map(\.command))) {
-            switch answer {
-            case .done(_, isReplay: true): taken.append(item)
-            case .done, .rejected, .unreadable: break
-            case .unknown, .unavailable: return nil
+        await orders.inform(about: order, numbers, job.request)
+        var items = try await orders.items(order, numbers, job.request)
+        if case .holdings(let query) = job.selection {
+            for index in items.indices {
+                items[index].command = items[index].command.whileHeld(as: job.resolved(query), at: records.now)
             }
         }
-        let results = taken.map { OrderReport.Result(number: $0.number, outcome: .done(version: 0)) }
-        return await orders.undone(results, job.request)
+        guard job.step == .checking else { return await orders.decide(items) }
+        defer { job.quota += items.count(where: \.usesQuota) }
+        return await orders.dryRun(of: items, spent: job.quota)
     }
 
     private func take(_ results: [OrderReport.Result], _ job: inout OrderJob) {
@@ -180,17 +168,11 @@ struct JobRunner {
             job.counts.released += released
             job.counts.done -= released
         }
-        switch (job.selection, job.step) {
-        case (.matching, .checking):
-            job.counts.rejected = job.total - results.count
-            job.position = job.total
-        case (.matching, .working):
-            job.position += wanted
+        job.position += wanted
+        if case .matching = job.selection, job.step == .working {
             let hits = results.count { !$0.outcome.isRejected }
             // No more numbers match the query.
             if hits < wanted { job.total = job.position - wanted + hits }
-        default:
-            job.position += wanted
         }
         let isShort = job.step == .working && job.counts.done < min(job.position, job.total)
         let isExhausted = job.position > job.total
@@ -215,5 +197,28 @@ struct JobRunner {
         if step == .undoing { job.total = job.position }
         job.step = step
         if !step.isEnd { job.position = 0 }
+    }
+}
+
+extension OrderReport.Outcome {
+    /// Whether the outcome says more about this node than about the number.
+    fileprivate var isTemporary: Bool {
+        switch self {
+        case .unknown, .unavailable, .rejected(.clockOff), .rejected(.portOrderUnread): true
+        case .done, .rejected, .released, .skipped: false
+        }
+    }
+}
+
+extension Command<NumberRecord> {
+    /// A variant of this command that leaves a number alone if it has left the carrier or customer that it was listed for.
+    fileprivate func whileHeld(as query: HoldingsQuery, at now: Timestamp) -> Command {
+        refusing { current, _ in
+            let record = current?.settled(at: now)
+            let isSame =
+                query.ocn ?? record?.ocn == record?.ocn
+                && (query.customer == nil || query.customer == record?.customer.map(CustomerName.id))
+            return isSame ? nil : .notHolder
+        }
     }
 }

@@ -90,22 +90,26 @@ public struct OrderReport: Sendable {
         public var number: TelephoneNumber
         public var outcome: Outcome
 
-        public var isDone: Bool {
-            if case .done = outcome { true } else { false }
-        }
+        public var isDone: Bool { outcome.isDone }
+
+        /// The result to report when the order could not be filled completely.
+        var skipped: Result { isDone ? Result(number: number, outcome: .skipped) : self }
     }
 
-    public enum Outcome: Sendable {
+    public enum Outcome: Hashable, Sendable {
         /// The change was written as this version, which is 0 in a dry run.
         case done(version: UInt64)
         case rejected(Refusal)
-        /// The number was allocated and then released, so it is now aging.
+        /// The allocation was taken back, so the number is free again.
         case released
         /// The number was available, but the all-or-nothing order failed.
         case skipped
         /// The outcome is unknown. Retry with the same request ID to learn the outcome.
         case unknown
         case unavailable
+
+        var isDone: Bool { if case .done = self { true } else { false } }
+        var isRejected: Bool { if case .rejected = self { true } else { false } }
     }
 
     /// Counts the numbers whose outcome satisfies a predicate.

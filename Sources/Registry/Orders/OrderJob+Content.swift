@@ -43,6 +43,10 @@ extension OrderJob {
         ]
         lines.add("counts", numbers.map { "\($0)" }.joined(separator: ","))
         if isCancelled { lines.add("cancelled") }
+        if let problem { lines.add("problem", problem) }
+        if quota > 0 { lines.add("quota", "\(quota)") }
+        if let selectedCustomer { lines.add("selected-customer", selectedCustomer.description) }
+        if let newCustomer { lines.add("new-customer", newCustomer.description) }
         lines.add("node", "\(node)", "\(updatedAt)")
         return Array((Self.tag + "\n" + lines.text).utf8)
     }
@@ -86,6 +90,10 @@ extension OrderJob {
             unavailable: counts[5]
         )
         isCancelled = lines["cancelled"] != nil
+        problem = lines["problem"]?.first
+        quota = lines["quota"]?.first.flatMap { Int($0) } ?? 0
+        selectedCustomer = lines["selected-customer"]?.first.flatMap { CustomerID($0) }
+        newCustomer = lines["new-customer"]?.first.flatMap { CustomerID($0) }
     }
 
     private static func caller(_ lines: JobLines) -> Caller? {

@@ -1,9 +1,10 @@
 import Numbering
+import Replication
 
 /// An order that runs in the background. A job has its own record, so any node can continue the job.
 ///
 /// If two nodes repeat the same work, the work takes effect only once, because each number's record stores the request
-/// ID. The job therefore stores only its progress, not each number's result.
+/// ID. The job stores its progress, and `JobResults` what became of each number.
 public struct OrderJob: Equatable, Sendable {
     /// An order's progress.
     public enum Step: String, CaseIterable, Sendable {
@@ -23,6 +24,9 @@ public struct OrderJob: Equatable, Sendable {
         case undone
         /// The job was canceled. Work completed before the cancellation is kept.
         case cancelled
+
+        /// Whether the results say what would happen.
+        package var isTrial: Bool { self == .checking || self == .notDone }
 
         public var isEnd: Bool {
             switch self {
@@ -62,16 +66,21 @@ public struct OrderJob: Equatable, Sendable {
 
     // MARK: What was ordered
 
-    public let requestID: RequestID
+    public private(set) var requestID: RequestID
     let caller: Caller
     public let operation: Order.Operation
     let selection: Selection
     let ocn: OCN?
-    let changes: NumberChanges
+    private(set) var changes: NumberChanges
     let locks: NumberLocks?
     public let isDryRun: Bool
     public let isAllOrNothing: Bool
     public let createdAt: Timestamp
+    /// The customers that the filter and the fields named when the job was placed. A reference can pass to another.
+    var selectedCustomer: CustomerID?
+    var newCustomer: CustomerID?
+    /// Whether this is an administrator's view of somebody else's job, which shows only its progress.
+    package private(set) var isForeign = false
 
     // MARK: Progress
 
@@ -83,6 +92,10 @@ public struct OrderJob: Equatable, Sendable {
     public internal(set) var position = 0
     public internal(set) var counts = Counts()
     public internal(set) var isCancelled = false
+    /// Why the job stopped by itself, if it did.
+    package internal(set) var problem: String?
+    /// How much of the open pool quota the numbers that were checked would use.
+    var quota = 0
     /// The node that is running the job, and the time of that node's last heartbeat.
     public internal(set) var node: UInt16
     public internal(set) var updatedAt: Timestamp
@@ -151,9 +164,27 @@ public struct OrderJob: Equatable, Sendable {
 
     /// Returns the order for a subset of the job's numbers.
     func order(_ selection: Order.Selection) -> Order {
-        var order = Order(operation: operation, selection: selection, ocn: ocn, changes: changes)
+        var order = Order(
+            operation: operation,
+            selection: selection,
+            ocn: ocn,
+            changes: newCustomer.map(changes.naming) ?? changes
+        )
         order.locks = locks
         return order
+    }
+
+    func resolved(_ query: HoldingsQuery) -> HoldingsQuery {
+        var query = query
+        if let selectedCustomer { query.customer = .id(selectedCustomer) }
+        return query
+    }
+
+    /// Returns the job for an administrator who doesn't own it. Owners choose their IDs, so only the key is unique.
+    func foreign(_ key: RegisterKey) -> OrderJob {
+        var job = self
+        (job.requestID, job.changes, job.isForeign) = (RequestID(key.text) ?? requestID, .none, true)
+        return job
     }
 
     /// A copy of the job's order with the dry-run option turned off, for use after a successful dry run.
@@ -162,7 +193,7 @@ public struct OrderJob: Equatable, Sendable {
             switch selection {
             case .range(let first): order(.range(first: first, count: total))
             case .matching(let query): order(.matching(query, count: total))
-            case .holdings(let query): order(.holdings(query))
+            case .holdings(let query): order(.holdings(resolved(query)))
             }
         order.isAllOrNothing = isAllOrNothing
         return order
@@ -171,7 +202,7 @@ public struct OrderJob: Equatable, Sendable {
     /// Whether this is the same job at the same position, ignoring any cancellation request.
     func isAt(_ other: OrderJob) -> Bool {
         var own = self
-        own.isCancelled = other.isCancelled
+        (own.isCancelled, own.problem) = (other.isCancelled, other.problem)
         return own == other
     }
 

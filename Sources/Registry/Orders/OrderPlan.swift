@@ -26,7 +26,7 @@ struct OrderPlan: Equatable {
         key("\(request.caller.principal) \(request.id)")
     }
 
-    private static func key(_ name: String) -> RegisterKey {
+    static func key(_ name: String) -> RegisterKey {
         RegisterKey("q" + Hexadecimal.encode(Array(SHA256.hash(data: Array("order \(name)".utf8)).prefix(16))))
     }
 

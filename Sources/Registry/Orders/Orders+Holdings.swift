@@ -14,17 +14,17 @@ extension Orders {
         _ query: HoldingsQuery
     ) async throws(OrderError) -> [TelephoneNumber] {
         if let written = try await writtenPart(part, of: job) { return written }
-        var query = query
+        var query = job.resolved(query)
         if part > 0 {
             guard let last = try await writtenPart(part - 1, of: job)?.last else { throw .unavailable }
             query.after = HoldingsCursor(number: last)
         }
-        // The filters are applied to the local replica, and not again when a number is changed. The job acts on the
-        // numbers that matched when they were listed, and each command still checks the caller's rights.
+        // The filters are applied to the local replica. Each command checks again whose number it is.
         var found: [TelephoneNumber] = []
         while found.count < OrderJob.partSize {
             query.limit = OrderJob.partSize - found.count
-            guard case .done(let page, _) = await numbers.list(query, caller: job.caller) else { throw .unavailable }
+            let answer = await numbers.list(query, caller: job.caller)
+            guard case .done(let page, _) = answer else { throw answer.refusal.map(OrderError.refused) ?? .unavailable }
             found += page.items.map(\.record.number)
             guard let next = page.next else { break }
             query.after = next

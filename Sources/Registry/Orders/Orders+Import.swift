@@ -96,7 +96,7 @@ extension Orders {
                     command: Self.importCommand(allocate, row, noting: overwrites),
                     // A row whose allocation is refused must not use any quota, especially not another carrier's quota.
                     countedFor: refusal == nil
-                        ? numbers.quotaHolder(row.number, ocn, allocate.facts, request.caller) : nil
+                        ? numbers.quotaHolder(row.number, ocn, allocate.facts, context) : nil
                 )
             )
         }
@@ -113,7 +113,7 @@ extension Orders {
                 report.cleared += found.clearedCount
                 if listsOverwrites { report.overwrites.append(found) }
             }
-            if case .other(.rejected) = answer, let ocn = row.1.countedFor { await numbers.quota.giveBack(1, for: ocn) }
+            if case .other(.rejected) = answer, let ocn = row.1.countedFor { await numbers.refund(1, to: ocn) }
         }
         report.problems.sort { $0.line < $1.line }
         return .done(report, isReplay: false)

@@ -17,6 +17,8 @@ extension Orders {
         /// All items of an order share the same `PortOrderExit`.
         var exit: PortOrderExit?
 
+        var usesQuota: Bool { refusal == nil && countedFor != nil }
+
         /// The outcome of an item whose command is not run.
         var earlyOutcome: OrderReport.Outcome? {
             refusal.map { .rejected($0) } ?? (isUnavailable ? .unavailable : nil)
@@ -25,23 +27,16 @@ extension Orders {
 
     /// Returns the items, marking those that exceed their carrier's open pool quota as refused. The calling code must
     /// refund the quota for items that are counted but not allocated.
-    func counted(_ items: [Item]) async -> [Item] {
+    func counted(_ items: [Item], inTrialAfter spent: Int? = nil) async -> [Item] {
         guard numbers.quota.limit != nil else { return items }
-        let wanted = items.indices.filter { items[$0].refusal == nil && items[$0].countedFor != nil }
+        let wanted = items.indices.filter { items[$0].usesQuota }
         guard let first = wanted.first, let ocn = items[first].countedFor else { return items }
         var items = items
-        var taken = 0
-        var refusal = Refusal.notFound
-        switch await numbers.quota.take(wanted.count, for: ocn) {
-        case .done(let count, _): taken = count
-        case .rejected(let reason): refusal = reason
-        case .unknown, .unavailable, .unreadable:
+        guard case .done(let taken, _) = await numbers.charge(wanted.count, to: ocn, inTrialAfter: spent) else {
             for place in wanted { (items[place].isUnavailable, items[place].countedFor) = (true, nil) }
             return items
         }
-        if taken < wanted.count, taken > 0, case .rejected(let reason) = await numbers.quota.take(1, for: ocn) {
-            refusal = reason
-        }
+        let refusal = numbers.quota.refusal
         for place in wanted.dropFirst(taken) {
             items[place].refusal = numbers.earlyRefusal(refusal, of: items[place].command)
             items[place].countedFor = nil
@@ -55,7 +50,7 @@ extension Orders {
         for (item, result) in zip(items, results) where result.outcome.isRejected {
             if let ocn = item.countedFor { counts[ocn, default: 0] += 1 }
         }
-        for (ocn, count) in counts { await numbers.quota.giveBack(count, for: ocn) }
+        for (ocn, count) in counts { await numbers.refund(count, to: ocn) }
     }
 
     /// If this node's reference data would cause the order to be refused, refreshes that data with a quorum read.
@@ -66,6 +61,20 @@ extension Orders {
         await self.numbers.inform(about: claims.lazy.map { ($0, ocn) }, others)
     }
 
+    /// Returns an order's fields, with its postal code located and its customer resolved.
+    func changes(of order: Order, _ list: [TelephoneNumber], _ request: RegistryRequest) async throws(OrderError)
+        -> NumberChanges
+    {
+        let (changes, ocn) = (
+            await numbers.located(order.changes, for: list), request.caller.customerDirectory(for: order.ocn)
+        )
+        do throws(FieldError) {
+            return try await numbers.customers.naming(changes, at: ocn, for: list, request)
+        } catch {
+            throw .refused(.field(error))
+        }
+    }
+
     func items(
         _ order: Order,
         _ numbers: [TelephoneNumber],
@@ -74,17 +83,7 @@ extension Orders {
         let context = records.context(request)
         var order = order
         if order.operation == .allocate { _ = try holder(order, request) }
-        order.changes = await self.numbers.located(order.changes, for: numbers)
-        do throws(FieldError) {
-            order.changes = try await self.numbers.customers.naming(
-                order.changes,
-                at: request.caller.customerDirectory(for: order.ocn),
-                for: numbers,
-                request
-            )
-        } catch {
-            throw .refused(.field(error))
-        }
+        order.changes = try await changes(of: order, numbers, request)
         switch order.operation {
         case .allocate:
             return allocations(of: numbers, to: try holder(order, request), order.changes, context)
@@ -135,7 +134,7 @@ extension Orders {
                     return allocate.decide(current: current, version: version)
                 },
                 refusal: numbers.earlyRefusal(probe),
-                countedFor: numbers.quotaHolder(number, ocn, facts, context.caller)
+                countedFor: numbers.quotaHolder(number, ocn, facts, context)
             )
         }
     }

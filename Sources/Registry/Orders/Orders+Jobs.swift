@@ -7,10 +7,14 @@ extension Orders {
     ///
     /// Submitting the same order with the same request ID on any node returns the existing job's progress.
     public func submit(_ order: Order, _ request: RegistryRequest) async throws(OrderError) -> OrderJob {
-        let job = try job(order, request)
-        // Reject the order now if it has a problem that would affect every number, such as an unknown customer.
-        _ = try await items(order, [], request)
-        let key = key(ofJob: request.id, request.caller)
+        var job = try job(order, request)
+        let key = ownKey(ofJob: request.id, request.caller)
+        do throws(OrderError) {
+            try await resolve(order, in: &job)
+        } catch {
+            // A retry gets its job even if the customer is gone by now.
+            guard await latest(key) != nil else { throw error }
+        }
         let content = job.content
         let change = Change(remembered: nil) { base in base == nil ? content : nil }
         let known: OrderJob
@@ -23,8 +27,31 @@ extension Orders {
         case .refused: throw .unavailable
         }
         guard known.isSameOrder(as: job) else { throw .refused(.requestIDReused(.allocateNumber)) }
+        if case .holdings(let query) = known.selection, known.step == .listing {
+            // What the caller does after the response must not change the selection. The job lists any further numbers.
+            for part in 0..<max(1, records.limits.orderSize / OrderJob.partSize) {
+                guard (try? await listedPart(part, of: known, query))?.count == OrderJob.partSize else { break }
+            }
+        }
         ensureRunning(key, known)
         return known
+    }
+
+    /// Finds the customers that an order names, and refuses it if it has a problem that would affect every number.
+    private func resolve(_ order: Order, in job: inout OrderJob) async throws(OrderError) {
+        if case .id(let id) = try await changes(of: order, [], job.request).customer { job.newCustomer = id }
+        guard case .holdings(var query) = job.selection else { return }
+        if let refusal = await numbers.refusalOfSearch(&query, caller: job.caller) { throw .refused(refusal) }
+        if case .id(let id) = query.customer { job.selectedCustomer = id }
+    }
+
+    /// Reads a record from a quorum, or else from the local replica.
+    func latest(_ key: RegisterKey) async -> Version? {
+        switch await records.registers.read(key, timeout: records.limits.commandTimeout) {
+        case .chosen(let accepted), .unchanged(.some(let accepted)): accepted.version
+        case .unchanged(nil): nil
+        case .unknown, .refused: records.registers.local(key)?.version
+        }
     }
 
     private func job(_ order: Order, _ request: RegistryRequest) throws(OrderError) -> OrderJob {
@@ -84,47 +111,71 @@ extension Orders {
         return records.denial(of: order.operation.permission, caller: caller, resource: resource)
     }
 
-    /// Returns a job that belongs to the caller's carrier, or `.rejected(.notFound)`.
+    /// Returns a job of the caller's carrier. A system administrator can see the progress of any job.
     ///
     /// If the node that runs the job has not sent a heartbeat for a while, this node continues the job.
     public func job(_ id: RequestID, caller: Caller) async -> Answer<OrderJob> {
-        let key = key(ofJob: id, caller)
-        let version: Version?
-        switch await records.registers.read(key, timeout: records.limits.commandTimeout) {
-        case .chosen(let accepted), .unchanged(.some(let accepted)): version = accepted.version
-        case .unchanged(nil): version = nil
-        case .unknown, .refused: version = records.registers.local(key)?.version
-        }
-        guard let version, version.content != OrderJob.erasedContent else { return .rejected(.notFound) }
-        guard let job = OrderJob(content: version.content) else { return .unreadable }
-        if let denial = Self.denial(of: job, to: caller) { return .rejected(denial) }
-        ensureRunning(key, job)
-        return .done(job, isReplay: false)
+        await key(ofJob: id, caller).flatMap { shown(await latest($0), at: $0, to: caller) }
     }
 
     /// Asks the node that is running a job to stop. The job stops between two parts.
     public func cancel(_ id: RequestID, caller: Caller) async -> Answer<OrderJob> {
-        let key = key(ofJob: id, caller)
         let change = Change(remembered: nil) { base in
             guard let base, var job = OrderJob(content: base.content), !job.step.isEnd, !job.isCancelled,
                 Self.denial(of: job, to: caller) == nil
-            else {
-                return nil
-            }
+            else { return nil }
             job.isCancelled = true
+            if job.caller.principal != caller.principal { job.problem = "A system administrator canceled the job." }
             return job.content
         }
-        switch await records.registers.propose(key, change, timeout: records.limits.commandTimeout) {
-        case .chosen(let accepted), .unchanged(.some(let accepted)):
-            if accepted.version.content == OrderJob.erasedContent { return .rejected(.notFound) }
-            guard let job = OrderJob(content: accepted.version.content) else { return .unreadable }
-            if let denial = Self.denial(of: job, to: caller) { return .rejected(denial) }
-            ensureRunning(key, job)
-            return .done(job, isReplay: false)
-        case .unchanged(nil): return .rejected(.notFound)
-        case .unknown: return .unknown
-        case .refused(let reason): return .unavailable(reason)
+        return await key(ofJob: id, caller).flatMap { key in
+            switch await records.registers.propose(key, change, timeout: records.limits.commandTimeout) {
+            case .chosen(let accepted): shown(accepted.version, at: key, to: caller)
+            case .unchanged(let accepted): shown(accepted?.version, at: key, to: caller)
+            case .unknown: .unknown
+            case .refused(let reason): .unavailable(reason)
+            }
         }
+    }
+
+    private func shown(_ version: Version?, at key: RegisterKey, to caller: Caller) -> Answer<OrderJob> {
+        guard let version, version.content != OrderJob.erasedContent else { return .rejected(.notFound) }
+        guard let job = OrderJob(content: version.content) else { return .unreadable }
+        if let denial = Self.denial(of: job, to: caller) { return .rejected(denial) }
+        ensureRunning(key, job)
+        let isForeign = caller.role == .systemAdministrator && job.caller.principal != caller.principal
+        return .done(isForeign ? job.foreign(key) : job, isReplay: false)
+    }
+
+    /// Returns the unfinished jobs of others that a system administrator can cancel, from the local replica.
+    func foreignJobs(for caller: Caller) async -> [(key: RegisterKey, job: OrderJob)] {
+        guard caller.role == .systemAdministrator else { return [] }
+        let rows = await records.registers.scanIndex(
+            prefix: RegistryIndex.unfinishedJobs,
+            after: nil,
+            limit: records.limits.pageSize
+        )
+        return rows.compactMap { RegistryIndex.job(of: $0) }.compactMap { key in
+            guard let job = local(key), !job.step.isEnd, job.caller.principal != caller.principal,
+                Self.denial(of: job, to: caller) == nil
+            else { return nil }
+            return (key, job)
+        }
+    }
+
+    private func local(_ key: RegisterKey) -> OrderJob? {
+        records.registers.local(key).flatMap { OrderJob(content: $0.version.content) }
+    }
+
+    /// A system administrator can name another's job by its key, or by its ID while no other running job has that ID.
+    private func key(ofJob id: RequestID, _ caller: Caller) async -> Answer<RegisterKey> {
+        let own = ownKey(ofJob: id, caller)
+        guard caller.role == .systemAdministrator, await latest(own) == nil else { return .done(own, isReplay: false) }
+        if let key = RegisterKey(checking: id.text), local(key) != nil { return .done(key, isReplay: false) }
+        let found = await foreignJobs(for: caller).filter { $0.job.requestID == id }
+        guard found.count > 1 else { return .done(found.first?.key ?? own, isReplay: false) }
+        let rule = "belongs to several running jobs; use the ID that the list of jobs shows"
+        return .rejected(.field(FieldError(field: "id", value: id.text, rule: rule)))
     }
 
     /// An API key may view or cancel a job only if the key's scopes include the job's operation.
@@ -135,55 +186,13 @@ extension Orders {
 
     /// Returns the record key of a job. A job is shared by all API keys and accounts of a carrier, or by all users of a
     /// customer.
-    private func key(ofJob id: RequestID, _ caller: Caller) -> RegisterKey {
+    private func ownKey(ofJob id: RequestID, _ caller: Caller) -> RegisterKey {
         if caller.customer != nil {
             // Earlier releases stored a customer's job under a record key derived from the user who submitted it.
             let personal = OrderJob.key(id, owner: caller.actor)
             if records.registers.local(personal) != nil { return personal }
         }
         return OrderJob.key(id, owner: caller.principal)
-    }
-
-    /// Returns the results for some of a job's numbers, based on their current records. `first` is a zero-based offset.
-    public func results(of job: OrderJob, from first: Int, limit: Int) async -> [OrderReport.Result] {
-        let isUndone = job.step == .undoing || job.step == .undone
-        var looked = job.position
-        // During and after a rollback, `position` tracks the rollback, so use `total` to cover every processed number.
-        if isUndone { looked = job.total }
-        let count = min(limit, records.limits.pageSize, looked - first)
-        guard count > 0 else { return [] }
-        let numbers: [TelephoneNumber]
-        switch job.selection {
-        case .range: numbers = job.numbers(from: first, count: count)
-        case .matching, .holdings: numbers = planned(job, from: first, count: count)
-        }
-        guard let ordered = try? await items(job.order(.numbers([])), numbers, job.request) else { return [] }
-        guard job.step == .working || job.step == .done || job.step == .cancelled || isUndone else {
-            return await dryRun(of: ordered)
-        }
-        return ordered.map { known($0, isUndone: isUndone) }
-    }
-
-    /// Returns a job's numbers from its stored plans, as known to this node.
-    private func planned(_ job: OrderJob, from first: Int, count: Int) -> [TelephoneNumber] {
-        var numbers: [TelephoneNumber] = []
-        for part in first / OrderJob.partSize...(first + count - 1) / OrderJob.partSize {
-            numbers += knownPlan(job.request, part: part + 1)?.numbers ?? []
-        }
-        return Array(numbers.dropFirst(first % OrderJob.partSize).prefix(count))
-    }
-
-    private func known(_ item: Item, isUndone: Bool) -> OrderReport.Result {
-        if let refusal = item.refusal { return .init(number: item.number, outcome: .rejected(refusal)) }
-        let entry = records.local(item.command.key, as: NumberRecord.self)
-        let outcome: OrderReport.Outcome
-        let order = entry?.record.boundOrder.flatMap(self.numbers.orderBook.localPortOrder)
-        switch item.command.under(order, at: records.now).decide(entry?.record, entry?.version ?? 0) {
-        case .repeated: outcome = isUndone ? .released : .done(version: entry?.version ?? 0)
-        case .refuse(let refusal): outcome = .rejected(refusal)
-        case .write: outcome = .unknown
-        }
-        return .init(number: item.number, outcome: outcome)
     }
 
     // MARK: - Running

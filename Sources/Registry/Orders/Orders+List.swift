@@ -5,7 +5,8 @@ import Synchronization
 
 /// The list of past and running jobs.
 extension Orders {
-    /// Lists the jobs of the caller's carrier from the local replica, newest first.
+    /// Lists the jobs of the caller's carrier from the local replica, newest first. A system administrator's first page
+    /// starts with everybody else's running jobs.
     public func list(after cursor: String?, limit: Int, caller: Caller) async -> Answer<Page<JobSummary, String>> {
         if let denial = records.denial(of: .importNumbers, caller: caller, resource: .init(ocn: caller.ocn)) {
             return .rejected(denial)
@@ -21,7 +22,8 @@ extension Orders {
             return caller.hasScope(Order.Operation(rawValue: job.kind)?.permission ?? .importNumbers) ? job : nil
         }
         let next = rows.count > limit ? String(decoding: rows[limit - 1].dropFirst(prefix.count), as: UTF8.self) : nil
-        return .done(Page(items: jobs, next: next, asOf: records.now), isReplay: false)
+        let others = cursor == nil ? await foreignJobs(for: caller).map { JobSummary($0.job.foreign($0.key)) } : []
+        return .done(Page(items: others + jobs, next: next, asOf: records.now), isReplay: false)
     }
 
     /// Counts the index rows of the jobs of the caller's carrier.

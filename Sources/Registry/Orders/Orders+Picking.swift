@@ -1,106 +1,202 @@
 import Numbering
-import Wire
+import Paxos
+import Replication
 
-/// Orders for a run of consecutive numbers.
-///
-/// The order's plan lists the runs that it has tried to allocate. A run is given up before the next one is added, so a
-/// retry continues with the last.
+/// Orders whose numbers the registry picks. The order's plan lists them, so that a retry continues with the same ones.
 extension Orders {
-    /// Allocates the first available run, or the next one if another caller takes one of its numbers first.
-    func orderRun(
-        _ order: Order,
-        _ query: AvailableQuery,
-        count: Int,
-        _ request: RegistryRequest
-    ) async throws(OrderError) -> OrderReport {
+    /// The maximum number of rounds for replacing numbers that other callers allocated first.
+    private static let pickingRounds = 5
+    /// The maximum number of search pages that one order reads.
+    private static let pickingPages = 1_000
+
+    func orderMatching(_ order: Order, _ query: AvailableQuery, count: Int, _ request: RegistryRequest, part: Int = 0)
+        async throws(OrderError) -> OrderReport
+    {
+        var query = query
+        let ocn = try holder(order, request)
+        query.ocn = ocn
+        var trial: [OrderReport.Result] = []
+        if order.isDryRun || order.isAllOrNothing { trial = try await checkedPick(order, query, count: count, request) }
+        let isRefused = order.isAllOrNothing && trial.count(where: \.isDone) < count
+        let unplaced = OrderReport(state: .notDone, results: isRefused ? trial.map(\.skipped) : trial.withoutReplaced)
+        guard !order.isDryRun else { return unplaced }
+        // No plan is stored for an order with a problem that affects every number, such as an unknown customer.
+        _ = try await items(order, [], request)
+
+        var digest = RequestDigest()
+        digest.combine("\(ocn) \(count) \(query.place) \(query.pattern)")
+        var plan = OrderPlan(digest: digest.value, numbers: [])
+        var results: [OrderReport.Result] = []
+        for round in 0..<Self.pickingRounds {
+            // Numbers with an unknown outcome may have been allocated, so they are not replaced.
+            let missing = count - results.count { !$0.outcome.isLost }
+            guard missing > 0, !results.contains(where: isLongAllocated) else { break }
+            plan = try await extend(plan, request, part: part) { [query, plan] in
+                guard round == 0, order.isAllOrNothing else {
+                    return await pick(query, count: missing, besides: Set(plan.numbers))
+                }
+                return isRefused ? [] : trial.map(\.number)
+            }
+            guard plan.numbers.count > results.count else { break }
+            results += try await allocate(Array(plan.numbers[results.count...]), for: order, request)
+        }
+        if isRefused, plan.numbers.isEmpty { return unplaced }
+        // A shorter plan is that of an earlier order with the same key, which was content with fewer numbers.
+        guard order.isAllOrNothing, plan.numbers.count >= count else {
+            return OrderReport(state: .done, results: results.withoutReplaced)
+        }
+        return try await concluded(results, count: count, order, request)
+    }
+
+    /// Allocates the first available run, or the next one if another caller takes one of its numbers first. A run is given
+    /// up before the next one is added to the plan, so a retry continues with the last.
+    func orderRun(_ order: Order, _ query: AvailableQuery, count: Int, _ request: RegistryRequest)
+        async throws(OrderError) -> OrderReport
+    {
         var query = query
         let ocn = try holder(order, request)
         (query.ocn, query.limit) = (ocn, count)
         if let error = query.flaw { throw .refused(.field(error)) }
-        // Picking a run ignores problems that would affect every number, such as an unknown customer.
-        _ = try await items(order, [], request)
-        if order.isDryRun {
-            let run = await checkedRun(order, query, besides: [], request)
-            guard !run.isEmpty else { throw Self.noRun(of: count) }
-            return try await carryOut(order, run, request)
-        }
+
         var digest = RequestDigest()
         digest.combine("\(ocn) \(count) \(query.place) \(query.pattern) consecutive")
         var plan = OrderPlan(digest: digest.value, numbers: [])
-        var failure: OrderReport?
-        for round in 0..<Self.pickingRounds {
+        var report: OrderReport?
+        for _ in 0..<Self.pickingRounds {
             let tried = plan.numbers
-            plan = try await extend(plan, isFirst: round == 0, request, part: 0) { [query] in
-                await checkedRun(order, query, besides: Set(tried), request)
+            let trial = try await checkedPick(order, query, count: count, besides: Set(tried), request)
+            let isPossible = trial.allSatisfy(\.isDone)
+            if report == nil, !trial.isEmpty {
+                report = OrderReport(state: .notDone, results: isPossible ? trial : trial.map(\.skipped))
             }
+            guard !order.isDryRun else { break }
+            plan = try await extend(plan, request, part: 0) { isPossible ? trial.map(\.number) : [] }
             guard plan.numbers.count > tried.count else { break }
-            let run = Array(plan.numbers.suffix(count))
-            let results = await decide(try await items(order, run, request))
-            let isLost = results.contains(where: \.outcome.isRejected) && !results.contains(where: isLongAllocated)
-            guard isLost || wasGivenUp(run, request) else {
-                // A number with an unknown outcome may be allocated, so the run is kept for a retry to complete.
-                guard results.allSatisfy({ $0.outcome.isDone || $0.outcome.isRejected }) else { throw .unknown }
-                return OrderReport(state: .done, results: results)
-            }
-            for result in results {
-                if case .rejected(.requestIDReused(let operation)) = result.outcome {
-                    throw .refused(.requestIDReused(operation))
-                }
-            }
-            let undone = await undone(results, request)
-            failure = OrderReport(state: results.contains(where: \.isDone) ? .undone : .notDone, results: undone)
-            guard undone.allSatisfy(\.outcome.allowsAnotherRun) else { break }
+
+            let results = try await allocate(Array(plan.numbers.suffix(count)), for: order, request)
+            let end = try await concluded(results, count: count, order, request)
+            guard end.results.allSatisfy({ $0.outcome == .released || $0.outcome.isLost }) else { return end }
+            report = end
         }
-        guard let failure else { throw Self.noRun(of: count) }
-        return failure
+        guard let report else {
+            let rule = "is more numbers in a row than the search found. Order fewer numbers, or widen the search"
+            throw .refused(.field(FieldError(field: "count", value: "\(count)", rule: rule)))
+        }
+        return report
     }
 
-    /// Whether an attempt of long ago allocated this number. Its run may be in service, and a number that has left the
-    /// run since may have forgotten the request and so look lost. Such a run is never given up.
-    private func isLongAllocated(_ result: OrderReport.Result) -> Bool {
-        let known = records.local(RegisterKeys.key(result.number), as: NumberRecord.self)
-        guard result.outcome.isDone, let since = known?.record.createdAt else { return false }
-        return since.adding(milliseconds: RequestRing.retention) < records.now
+    private func allocate(_ picked: [TelephoneNumber], for order: Order, _ request: RegistryRequest)
+        async throws(OrderError) -> [OrderReport.Result]
+    {
+        let results = await decide(try await items(order, picked, request))
+        // Reusing a request ID with different fields must not allocate a second set of numbers.
+        for case .rejected(.requestIDReused(let operation)) in results.map(\.outcome) {
+            throw .refused(.requestIDReused(operation))
+        }
+        return results
     }
 
-    /// Picks a run and checks it with a quorum. Giving up a run leaves its numbers aging, so a run that only looks
-    /// available in the local replica must not be tried.
-    private func checkedRun(
+    /// Picks numbers and checks them with a quorum, replacing those that only look available in the local replica.
+    private func checkedPick(
         _ order: Order,
         _ query: AvailableQuery,
-        besides tried: Set<TelephoneNumber>,
+        count: Int,
+        besides tried: Set<TelephoneNumber> = [],
         _ request: RegistryRequest
-    ) async -> [TelephoneNumber] {
-        var excluded = tried
+    ) async throws(OrderError) -> [OrderReport.Result] {
+        var (excluded, trial) = (tried, [OrderReport.Result]())
         for _ in 0..<Self.pickingRounds {
-            let run = await pick(query, count: query.limit, besides: excluded)
-            await inform(about: order, run, request)
-            guard let items = try? await items(order, run, request) else { break }
-            let lost = await dryRun(of: items).filter(\.outcome.isLost)
-            if lost.isEmpty { return run }
+            let picked = await pick(query, count: count, besides: excluded)
+            await inform(about: order, picked, request)
+            trial = await dryRun(of: try await items(order, picked, request))
+            let lost = trial.filter(\.outcome.isLost)
+            if lost.isEmpty { break }
             excluded.formUnion(lost.map(\.number))
         }
-        return []
+        return trial
     }
 
-    private static func noRun(of count: Int) -> OrderError {
-        let rule = "is more numbers in a row than the search found. Order fewer numbers, or widen the search"
-        return .refused(.field(FieldError(field: "count", value: "\(count)", rule: rule)))
+    func pick(
+        _ query: AvailableQuery,
+        count: Int,
+        besides excluded: Set<TelephoneNumber>
+    ) async -> [TelephoneNumber] {
+        var query = query
+        var found: [TelephoneNumber] = []
+        // A search returns a cursor when its work budget runs out, but an order must keep searching.
+        for _ in 0..<Self.pickingPages {
+            var search = AvailableSearch(freeNumbers, query: query, now: records.now, limit: count - found.count)
+            search.excluded = excluded
+            await search.run()
+            found += search.found
+            query.cursor = search.next
+            guard found.count < count, query.cursor != nil else { break }
+        }
+        return found
+    }
+
+    /// Returns the plan of an order or of one of its parts, from the local replica.
+    func knownPlan(_ request: RegistryRequest, part: Int) -> OrderPlan? {
+        records.registers.local(planKey(request, part: part)).flatMap { OrderPlan(content: $0.version.content) }
+    }
+
+    /// Returns the record key of an order's plan. The parts of a job use a record key derived from the caller stored in
+    /// the job. Plans written by earlier releases also use a per-caller record key. All other plans use the record key
+    /// that all of the carrier's callers share.
+    private func planKey(_ request: RegistryRequest, part: Int) -> RegisterKey {
+        let own = OrderPlan.key(request, part: part)
+        return part > 0 || records.registers.local(own) != nil ? own : OrderPlan.sharedKey(request)
+    }
+
+    /// Adds numbers to an order's plan. If an earlier attempt of the request already extended the plan, the numbers
+    /// from that attempt are kept.
+    private func extend(
+        _ plan: OrderPlan,
+
+        _ request: RegistryRequest,
+        part: Int,
+        picking: () async -> [TelephoneNumber]
+    ) async throws(OrderError) -> OrderPlan {
+        let key = planKey(request, part: part)
+        var longer = plan
+        if knownPlan(request, part: part).map({ $0.numbers.count <= plan.numbers.count }) ?? true {
+            longer.numbers += await picking()
+        }
+        let content = longer == plan ? nil : longer.content
+        let length = plan.numbers.count
+        let change = Change(remembered: nil) { base in
+            guard let base else { return length == 0 ? content : nil }
+            guard let current = OrderPlan(content: base.content), current.numbers.count == length else { return nil }
+            return content
+        }
+        switch await records.registers.propose(key, change, timeout: records.limits.commandTimeout) {
+        case .chosen(let accepted), .unchanged(.some(let accepted)):
+            guard let chosen = OrderPlan(content: accepted.version.content) else { throw .unavailable }
+            guard chosen.digest == plan.digest else { throw .refused(.requestIDReused(.allocateNumber)) }
+            return chosen
+        case .unchanged(nil):
+            return plan
+        case .unknown:
+            throw .unknown
+        case .refused: throw .unavailable
+        }
     }
 }
 
 extension OrderReport.Outcome {
-    /// Whether an allocation failed because someone else got the number first.
+    /// Whether an allocation failed for a reason that another number need not share.
     fileprivate var isLost: Bool {
-        switch self {
-        case .rejected(.taken), .rejected(.reserved), .rejected(.aging), .rejected(.state), .rejected(.blockHeldBy):
-            true
-        default: false
+        guard case .rejected(let refusal) = self else { return false }
+        return switch refusal {
+        case .poolLimit, .field, .denied, .ocnUnknown, .ocnInactive, .requestIDReused, .upgradeNeeded: false
+        default: true
         }
     }
+}
 
-    /// Whether the order certainly doesn't hold the number, for a reason that another run need not share.
-    fileprivate var allowsAnotherRun: Bool {
-        if case .released = self { true } else { isLost }
+extension [OrderReport.Result] {
+    /// The caller didn't choose the numbers, so their refusals matter only if it gets none.
+    fileprivate var withoutReplaced: Self {
+        allSatisfy(\.outcome.isRejected) ? self : filter { !$0.outcome.isRejected }
     }
 }

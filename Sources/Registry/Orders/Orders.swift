@@ -75,7 +75,7 @@ public final class Orders: Sendable {
 
     // MARK: - Given numbers
 
-    func carryOut(
+    private func carryOut(
         _ order: Order,
         _ numbers: [TelephoneNumber],
         _ request: RegistryRequest
@@ -91,12 +91,10 @@ public final class Orders: Sendable {
             if isRefused { return OrderReport(state: .notDone, results: trial.map(\.skipped)) }
         }
         let results = await decide(items)
-        guard order.isAllOrNothing, order.operation == .allocate,
-            !results.allSatisfy(\.outcome.isDone) || wasGivenUp(numbers, request)
-        else {
+        guard order.isAllOrNothing, order.operation == .allocate else {
             return OrderReport(state: .done, results: results)
         }
-        return OrderReport(state: .undone, results: await undone(results, request))
+        return try await concluded(results, count: numbers.count, order, request)
     }
 
     func decide(_ items: [Item]) async -> [OrderReport.Result] {
@@ -125,13 +123,15 @@ public final class Orders: Sendable {
         }
     }
 
-    func dryRun(of items: [Item]) async -> [OrderReport.Result] {
-        let open = items.filter { $0.refusal == nil }
+    /// `spent` is how much of the open pool quota the order's earlier numbers would use.
+    func dryRun(of items: [Item], spent: Int = 0) async -> [OrderReport.Result] {
+        let items = await counted(items, inTrialAfter: spent)
+        let open = items.filter { $0.earlyOutcome == nil }
         var answers = await records.dryRun(open.map(\.command)).makeIterator()
         let results = items.map { item in
             let outcome: OrderReport.Outcome
-            if let refusal = item.refusal {
-                outcome = .rejected(refusal)
+            if let early = item.earlyOutcome {
+                outcome = early
             } else {
                 switch answers.next() {
                 case .done: outcome = .done(version: 0)
@@ -143,181 +143,5 @@ public final class Orders: Sendable {
         }
         guard let exit = items.first?.exit else { return results }
         return await exit.dryRun(blockedIn: results)
-    }
-
-    /// Releases the numbers that an order allocated. Like any other released numbers, these numbers then enter the
-    /// aging period.
-    func undone(_ results: [OrderReport.Result], _ request: RegistryRequest) async -> [OrderReport.Result] {
-        let context = rollbackContext(request)
-        let done = results.filter(\.outcome.isDone)
-        let answers = await records.run(done.map { numbers.releaseCommand($0.number, context: context) })
-        var released: Set<TelephoneNumber> = []
-        for (result, answer) in zip(done, answers) {
-            if case .done = answer { released.insert(result.number) }
-        }
-        return results.map { result in
-            guard result.outcome.isDone else { return result }
-            return .init(number: result.number, outcome: released.contains(result.number) ? .released : .unknown)
-        }
-    }
-
-    func rollbackContext(_ request: RegistryRequest) -> CommandContext {
-        var request = request
-        // A request ID can identify only one change to a record, so the rollback needs its own ID.
-        request.id = RequestID(request.id.text.prefix(RequestID.maximumLength - 5) + ".undo") ?? request.id
-        request.expectedVersion = nil
-        return records.context(request)
-    }
-
-    // MARK: - Numbers that the registry picks
-
-    /// The maximum number of rounds for replacing numbers that other callers allocated first.
-    static let pickingRounds = 5
-    /// The maximum number of search pages that one order reads.
-    private static let pickingPages = 1_000
-
-    func orderMatching(
-        _ order: Order,
-        _ query: AvailableQuery,
-        count: Int,
-        _ request: RegistryRequest,
-        part: Int = 0
-    ) async throws(OrderError) -> OrderReport {
-        let ocn = try holder(order, request)
-        var query = query
-        query.ocn = ocn
-        if order.isDryRun {
-            let picked = await pick(query, count: count, besides: [])
-            var list = order
-            list.selection = .numbers(picked)
-            return try await carryOut(list, picked, request)
-        }
-        var digest = RequestDigest()
-        digest.combine("\(ocn) \(count) \(query.place) \(query.pattern)")
-        var results: [TelephoneNumber: OrderReport.Outcome] = [:]
-        var plan = OrderPlan(digest: digest.value, numbers: [])
-        for round in 0..<Self.pickingRounds {
-            // Numbers with an unknown outcome may have been allocated, so they are not replaced.
-            let missing = count - results.values.count { !$0.isRejected }
-            let isFirst = round == 0
-            guard missing > 0 || isFirst else { break }
-            let before = plan.numbers.count
-            plan = try await extend(plan, isFirst: isFirst, request, part: part) { [query, plan] in
-                await pick(query, count: missing, besides: Set(plan.numbers))
-            }
-            guard plan.numbers.count > before else { break }
-            let added = Array(plan.numbers[before...])
-            for result in await decide(try await items(order, added, request)) {
-                // Reusing a request ID with different fields must not allocate a second set of numbers.
-                if case .rejected(.requestIDReused(let operation)) = result.outcome {
-                    throw .refused(.requestIDReused(operation))
-                }
-                results[result.number] = result.outcome
-            }
-        }
-        let all = plan.numbers.compactMap { number in
-            results[number].map { OrderReport.Result(number: number, outcome: $0) }
-        }
-        let hits = all.filter { !$0.outcome.isRejected }
-        guard order.isAllOrNothing,
-            hits.count < count || !hits.allSatisfy(\.outcome.isDone) || wasGivenUp(plan.numbers, request)
-        else {
-            // Numbers that other callers allocated first have been replaced, so report the failures for those numbers
-            // only if no allocation succeeded.
-            return OrderReport(state: .done, results: hits.isEmpty ? all : hits)
-        }
-        return OrderReport(state: .undone, results: await undone(all, request))
-    }
-
-    /// Whether an earlier attempt released any of the numbers. Those allocations still count as done in a retry, and the
-    /// number that was lost may be available again.
-    func wasGivenUp(_ ordered: [TelephoneNumber], _ request: RegistryRequest) -> Bool {
-        let context = rollbackContext(request)
-        return ordered.contains { number in
-            let release = numbers.releaseCommand(number, context: context)
-            let known = records.local(release.key, as: NumberRecord.self)
-            if case .repeated = release.decide(known?.record, known?.version ?? 0) { return true }
-            return false
-        }
-    }
-
-    func pick(
-        _ query: AvailableQuery,
-        count: Int,
-        besides excluded: Set<TelephoneNumber>
-    ) async -> [TelephoneNumber] {
-        var query = query
-        var found: [TelephoneNumber] = []
-        // A search returns a cursor when its work budget runs out, but an order must keep searching.
-        for _ in 0..<Self.pickingPages {
-            var search = AvailableSearch(freeNumbers, query: query, now: records.now, limit: count - found.count)
-            search.excluded = excluded
-            await search.run()
-            found += search.found
-            query.cursor = search.next
-            guard found.count < count, query.cursor != nil else { break }
-        }
-        return found
-    }
-
-    /// Returns the plan of an order or of one of its parts, from the local replica.
-    func knownPlan(_ request: RegistryRequest, part: Int) -> OrderPlan? {
-        records.registers.local(planKey(request, part: part)).flatMap { OrderPlan(content: $0.version.content) }
-    }
-
-    /// Returns the record key of an order's plan. The parts of a job use a record key derived from the caller stored in
-    /// the job. Plans written by earlier releases also use a per-caller record key. All other plans use the record key
-    /// that all of the carrier's callers share.
-    private func planKey(_ request: RegistryRequest, part: Int) -> RegisterKey {
-        let own = OrderPlan.key(request, part: part)
-        return part > 0 || records.registers.local(own) != nil ? own : OrderPlan.sharedKey(request)
-    }
-
-    /// Adds numbers to an order's plan. If an earlier attempt of the request already extended the plan, the numbers
-    /// from that attempt are kept.
-    func extend(
-        _ plan: OrderPlan,
-        isFirst: Bool,
-        _ request: RegistryRequest,
-        part: Int,
-        picking: () async -> [TelephoneNumber]
-    ) async throws(OrderError) -> OrderPlan {
-        let key = planKey(request, part: part)
-        var longer = plan
-        if knownPlan(request, part: part).map({ $0.numbers.count <= plan.numbers.count }) ?? true {
-            longer.numbers += await picking()
-        }
-        let content = longer.content
-        let length = plan.numbers.count
-        let change = Change(remembered: nil) { base in
-            guard let base else { return isFirst ? content : nil }
-            guard let current = OrderPlan(content: base.content), current.numbers.count == length else { return nil }
-            return content
-        }
-        switch await records.registers.propose(key, change, timeout: records.limits.commandTimeout) {
-        case .chosen(let accepted), .unchanged(.some(let accepted)):
-            guard let chosen = OrderPlan(content: accepted.version.content) else { throw .unavailable }
-            guard chosen.digest == plan.digest else { throw .refused(.requestIDReused(.allocateNumber)) }
-            return chosen
-        case .unchanged(nil), .unknown: throw .unknown
-        case .refused: throw .unavailable
-        }
-    }
-}
-
-extension OrderReport.Outcome {
-    var isDone: Bool {
-        if case .done = self { true } else { false }
-    }
-
-    var isRejected: Bool {
-        if case .rejected = self { true } else { false }
-    }
-}
-
-extension OrderReport.Result {
-    /// The result to report for a number when the order could not be filled completely.
-    fileprivate var skipped: OrderReport.Result {
-        outcome.isDone ? .init(number: number, outcome: .skipped) : self
     }
 }

@@ -26,18 +26,19 @@ struct Command<Record: StoredRecord>: Sendable {
         }
     }
 
-    /// A variant of this command for a node with a skewed clock. The variant refuses to write if an expiration has
-    /// become due since the record's last version.
-    var endingNothing: Command {
+    /// A variant of this command that checks what it would write. Retries and its own refusals come first.
+    func refusing(_ check: @escaping @Sendable (_ current: Record?, _ next: Record) -> Refusal?) -> Command {
         Command(key: key) { [decide] current, version in
             let decision = decide(current, version)
-            // Use the time of the decision, not the current time.
-            guard case .write(let record) = decision, let current, current.isOvertaken(by: record.provenance.time)
-            else {
-                return decision
-            }
-            return .refuse(.clockOff)
+            guard case .write(let next) = decision, let refusal = check(current, next) else { return decision }
+            return .refuse(refusal)
         }
+    }
+
+    /// A variant of this command for a node with a skewed clock. The variant refuses to write if an expiration has
+    /// become due between the record's last version and the time of the decision.
+    var endingNothing: Command {
+        refusing { $0?.isOvertaken(by: $1.provenance.time) == true ? .clockOff : nil }
     }
 
     /// A variant of this command for work that rests on an earlier read. It refuses to write unless the record still has

@@ -15,13 +15,7 @@ extension Command {
     /// A variant of this command that refuses to make a record unreadable for an older member. A record that the member
     /// already can't read can still be changed, so that an API key can always be revoked, for example.
     func readable(by older: OlderMembers) -> Command {
-        Command(key: key) { [decide] current, version in
-            let decision = decide(current, version)
-            guard case .write(let record) = decision else { return decision }
-            let needed = record.featureLevel
-            guard needed > current?.featureLevel ?? .first else { return decision }
-            return older.refusal(of: needed).map { .refuse($0) } ?? decision
-        }
+        refusing { $1.featureLevel > $0?.featureLevel ?? .first ? older.refusal(of: $1.featureLevel) : nil }
     }
 }
 

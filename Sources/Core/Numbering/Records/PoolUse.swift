@@ -23,7 +23,7 @@ public struct PoolUse: Hashable, Sendable {
     }
 
     /// Returns the end of a month.
-    static func end(of month: UInt32) -> Timestamp {
+    package static func end(of month: UInt32) -> Timestamp {
         let next = Int(month) + 1
         guard let date = CivilDate(year: next / 12, month: next % 12 + 1, day: 1) else {
             return .latest

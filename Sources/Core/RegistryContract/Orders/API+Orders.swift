@@ -91,6 +91,7 @@ extension API {
         public let id = Member("id", .text)
         public let state = Member("state", .openChoice(State.self))
         public let isCancelled = Member("isCancelled", .boolean)
+        public let problem = Member("problem", optional: .text, "Why the job stopped, unless its owner canceled it.")
         public let total = Member("total", .count)
         public let position = Member("position", .count, "How many numbers the job has processed in this state.")
         public let counts = Member("counts", .object(OrderCounts.self))

@@ -86,7 +86,7 @@ struct OrderController: Controller {
         let end = first + results.count
         var model = Model<API.OrderJob>(job)
         model.next = results.isEmpty || end >= job.total ? nil : "\(end)"
-        return .written { $0.order(model, results: results, isDryRun: job.step == .checking || job.step == .notDone) }
+        return .written { $0.order(model, results: results, isDryRun: job.step.isTrial) }
     }
 
     private func cancel(_ call: APIRequest) async throws(Problem) -> Reply<API.OrderJob> {
@@ -110,6 +110,12 @@ struct OrderController: Controller {
     }
 
     private func selection(_ body: Model<API.Order>, unread: inout [Unread]) throws(Problem) -> Order.Selection {
+        // A script that lacks a value sends null, and doesn't mean every number.
+        for (name, filters) in [("where", body[json: \.held]), ("matching", body[json: \.matching])] {
+            if let filter = filters?.members?.first(where: { $0.value == .null && $0.name != "consecutive" }) {
+                throw .field("\(name).\(filter.name)", "must not be null; omit it instead")
+            }
+        }
         var selections: [Order.Selection] = []
         if let texts = body.numbers {
             let limit = records.limits.orderSize

@@ -54,6 +54,7 @@ extension Model<API.OrderJob> {
             $0.id = job.requestID.text
             $0[text: \.state] = job.step.rawValue
             $0.isCancelled = job.isCancelled
+            $0.problem = job.problem
             $0.total = job.total
             $0.position = job.position
             $0.counts = counts.model

@@ -229,7 +229,7 @@ struct OrderPages: Sendable {
         let job = try await orders.job(try id(request), caller: request.person()).value(request.site)
         let first = request.query["from"].flatMap { Int($0) }.map { max(0, $0) } ?? 0
         let results = await orders.results(of: job, from: first, limit: 100)
-        let isTrial = job.step == .checking || job.step == .notDone
+        let isTrial = job.step.isTrial
         var change = BulkChange(job.carriedOut, request)
         if job.isDryRun { await change.read(results.filter(\.isDone).map(\.number)) }
         let counts = [
@@ -242,7 +242,8 @@ struct OrderPages: Sendable {
             "isOver": job.step.isEnd,
             "isListing": job.step == .listing, "total": "\(job.total)",
             "position": "\(job.position)", "created": request.site.timeModel(job.createdAt),
-            "verb": job.operation.verb, "isTried": job.isDryRun && job.step == .notDone && job.counts.possible > 0,
+            "verb": job.operation.verb,
+            "isTried": !job.isForeign && job.isDryRun && job.step == .notDone && job.counts.possible > 0,
             "node": "n\(job.node)",
             "counts": counts.filter { $0.1 > 0 }.map { ["name": $0.0, "count": "\($0.1)"] as Model },
             "rows": results.map { result in
@@ -252,6 +253,7 @@ struct OrderPages: Sendable {
             "hasRows": !results.isEmpty, "isDryRun": job.isDryRun, "effects": change.effects,
             "label": change.label(job.counts.possible),
         ]
+        model["problem"] = job.problem
         if first + results.count < job.position, !results.isEmpty {
             model["more"] = "/orders/" + job.requestID.text.percentEncoded + "?from=\(first + results.count)"
         }
@@ -261,12 +263,12 @@ struct OrderPages: Sendable {
     /// Resubmits a dry-run order as a real one.
     private func carryOut(_ request: PageRequest) async throws -> Response {
         let job = try await orders.job(try id(request), caller: request.person()).value(request.site)
+        guard !job.isForeign else { return request.redirect("/orders/" + job.requestID.text) }
         return try await submit(job.carriedOut, request)
     }
 
     private func cancel(_ request: PageRequest) async throws -> Response {
-        let id = try id(request)
-        _ = try await orders.cancel(id, caller: request.person()).value(request.site)
+        let id = try await orders.cancel(try id(request), caller: request.person()).value(request.site).requestID
         return request.redirect(
             "/orders/" + id.text.percentEncoded,
             notice: "The order will stop after the current batch."

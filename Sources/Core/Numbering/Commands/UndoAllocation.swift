@@ -1,0 +1,50 @@
+/// Takes back an allocation of an order that has failed, and leaves the number as it was before.
+///
+/// The number was never handed out, so it doesn't age, and the caller needs no right to release numbers. A number that
+/// somebody has changed since is in use, and stays.
+package struct UndoAllocation: Sendable {
+    /// The version before the allocation, or `nil` if there is none or this node lacks it.
+    package var former: NumberRecord?
+    private let allocation: RequestID
+    private let earliest: Timestamp
+    private let gusi: Identifier
+    private var context: CommandContext
+
+    /// `context` is that of the order. An allocation from before `earliest` stays.
+    package init(context: CommandContext, notBefore earliest: Timestamp, gusi: Identifier) {
+        (self.context, self.earliest, self.gusi) = (context, earliest, gusi)
+        allocation = context.requestID
+        // A request ID can identify only one change to a record.
+        self.context.requestID = RequestID(allocation.text.prefix(RequestID.maximumLength - 5) + ".undo") ?? allocation
+        (self.context.expectedVersion, self.context.caller.scopes) = (nil, nil)
+    }
+
+    /// The version in which the order allocated a number, if the record remembers it.
+    package func allocatedVersion(of record: NumberRecord) -> UInt64? {
+        record.requests.entry(for: allocation, of: context.requester)?.version
+    }
+
+    /// Decides the outcome from the number's current record and version (`nil` and 0 if it has no record).
+    package func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
+        let digest = context.digest(of: .releaseNumber)
+        if let answer = context.replay(of: .releaseNumber, permittedAs: .allocateNumber, digest: digest, in: current) {
+            return answer
+        }
+        guard let current, current.allocatedBy?.has(allocation, of: context.requester) == true else {
+            return .refuse(.notAssigned)
+        }
+        guard let allocated = allocatedVersion(of: current), allocated + current.provenance.trailingAttempts == version,
+            current.createdAt >= earliest
+        else { return .refuse(.state(current.state)) }
+
+        var record = current.emptied(id: current.id, gusi: gusi, state: .available, ocn: nil, at: current.createdAt)
+        // Otherwise, the number would count as ported when another carrier allocates it.
+        if allocated == 1 || former != nil { record.originalOCN = former?.originalOCN }
+        if let former, former.effectiveState(at: context.now) == .reserved {
+            record = former
+            (record.gusi, record.requests) = (gusi, current.requests)
+        }
+        context.sign(&record, operation: .releaseNumber, digest: digest, version: version, previous: current.provenance)
+        return .write(record)
+    }
+}

@@ -1,0 +1,75 @@
+import Numbering
+import Paxos
+import Replication
+import Wire
+
+/// Stores and reads the results of jobs.
+extension Orders {
+    func store(_ results: [OrderReport.Result], of job: OrderJob) async throws(OrderError) {
+        let new = JobResults(step: job.step, results: results)
+        let change = Change(remembered: nil) { base in
+            let content = new.following(base.flatMap { JobResults(content: $0.content) })?.content
+            return content.flatMap { $0.count <= RecordCodec.byteLimit ? $0 : nil }
+        }
+        let key = JobResults.key(job, part: job.position / OrderJob.partSize)
+        switch await records.registers.propose(key, change, timeout: records.limits.commandTimeout) {
+        case .chosen, .unchanged: break
+        case .unknown, .refused: throw .unavailable
+        }
+    }
+
+    private func stored(_ job: OrderJob, from first: Int, count: Int) async -> [OrderReport.Result]? {
+        var results: [OrderReport.Result] = []
+        for part in first / OrderJob.partSize...(first + count - 1) / OrderJob.partSize {
+            guard let version = await latest(JobResults.key(job, part: part)),
+                let found = JobResults(content: version.content),
+                (found.step == .checking) == job.step.isTrial
+            else { return nil }
+            results += found.results
+        }
+        return Array(results.dropFirst(first % OrderJob.partSize).prefix(count))
+    }
+
+    /// Returns the results for some of a job's numbers. `first` is a zero-based offset.
+    public func results(of job: OrderJob, from first: Int, limit: Int) async -> [OrderReport.Result] {
+        let isUndone = job.step == .undoing || job.step == .undone
+        var looked = job.position
+        // During and after a rollback, `position` tracks the rollback, so use `total` to cover every processed number.
+        if isUndone { looked = job.total }
+        let count = min(limit, records.limits.pageSize, looked - first)
+        guard count > 0, !job.isForeign else { return [] }
+        if let results = await stored(job, from: first, count: count) { return results }
+
+        // Earlier releases stored no results, so the numbers' current records have to do.
+        let numbers: [TelephoneNumber]
+        switch job.selection {
+        case .range: numbers = job.numbers(from: first, count: count)
+        case .matching, .holdings: numbers = planned(job, from: first, count: count)
+        }
+        guard let ordered = try? await items(job.order(.numbers([])), numbers, job.request) else { return [] }
+        if job.step.isTrial { return await dryRun(of: ordered) }
+        return ordered.map { known($0, isUndone: isUndone) }
+    }
+
+    /// Returns a job's numbers from its stored plans, as known to this node.
+    private func planned(_ job: OrderJob, from first: Int, count: Int) -> [TelephoneNumber] {
+        var numbers: [TelephoneNumber] = []
+        for part in first / OrderJob.partSize...(first + count - 1) / OrderJob.partSize {
+            numbers += knownPlan(job.request, part: part + 1)?.numbers ?? []
+        }
+        return Array(numbers.dropFirst(first % OrderJob.partSize).prefix(count))
+    }
+
+    private func known(_ item: Item, isUndone: Bool) -> OrderReport.Result {
+        if let refusal = item.refusal { return .init(number: item.number, outcome: .rejected(refusal)) }
+        let entry = records.local(item.command.key, as: NumberRecord.self)
+        let outcome: OrderReport.Outcome
+        let order = entry?.record.boundOrder.flatMap(self.numbers.orderBook.localPortOrder)
+        switch item.command.under(order, at: records.now).decide(entry?.record, entry?.version ?? 0) {
+        case .repeated: outcome = isUndone ? .released : .done(version: entry?.version ?? 0)
+        case .refuse(let refusal): outcome = .rejected(refusal)
+        case .write: outcome = .unknown
+        }
+        return .init(number: item.number, outcome: outcome)
+    }
+}
