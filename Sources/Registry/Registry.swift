@@ -119,15 +119,17 @@ public final class Registry: Sendable {
         let quota = quota ?? PoolQuota(records: records)
         orderBook = OrderBook(records: records)
         customers = Customers(records: records)
+        routes = Routes(records: records, orderBook: orderBook)
         numbers = Numbers(
             orderBook: orderBook,
             customers: customers,
+            routes: routes,
             quota: quota,
             places: places,
             certificates: certificates,
             endedCertificates: ended
         )
-        routes = Routes(records: records, orderBook: orderBook)
+
         ports = Ports(records: records, numbers: numbers, routes: routes, secrets: secrets, messenger: messenger)
         portOrders = PortOrders(records: records, ports: ports)
         portReversals = PortReversals(records: records, ports: ports, portOrders: portOrders)
@@ -144,7 +146,7 @@ public final class Registry: Sendable {
         ocns = OCNs(records: records, deactivations: deactivations)
         countries = Countries(records: records)
         areaCodes = AreaCodes(records: records, deactivations: deactivations)
-        blocks = Blocks(records: records, deactivations: deactivations)
+        blocks = Blocks(records: records, routes: routes, deactivations: deactivations)
         blockRequests = BlockRequests(records: records, blocks: blocks, messenger: messenger)
         directory = NumberDirectory(records: records, routes: routes)
         freeNumbers = FreeNumbers(records: records, blockHolders: blockHolders, places: places)
@@ -168,6 +170,7 @@ public final class Registry: Sendable {
             dryRunNumbers: Numbers(
                 orderBook: OrderBook(records: Records(forDryRunsOf: records)),
                 customers: customers,
+                routes: routes,
                 quota: quota,
                 places: places,
                 certificates: certificates,

@@ -55,7 +55,7 @@ struct RouteTests {
         #expect(routing.areas.map(\.areaCode) == ["212", "917"])
         #expect(routing.routingNumber(for: "+12125550123") == "+12125550001")
         #expect(routing.routingNumber(for: "+19175550123") == "+19175550002")
-        #expect(routing.routingNumber(for: "+442079460958") == Self.verizonSwitch)
+        #expect(routing.routingNumber(for: "+442079460958") == nil)
     }
 
     @Test(

@@ -63,6 +63,48 @@ struct RouteServerTests {
         #expect(kinds.subtracting(world.succeeded) == [], "these changes never succeeded")
     }
 
+    @Test("A route server gives the same answers throughout a block transfer and a merger", .timeLimit(.minutes(4)))
+    func transferAndMerger() async throws {
+        let cluster = try TestCluster()
+        defer { cluster.stopAllAndRemove() }
+        let world = try await RouteWorld(cluster, seed: 1)
+        var expected: [String: [String]] = [:]
+        try await world.require("/v1/ocns/5274", #"{"routingNumber": "+19175550000"}"#, .PATCH)
+        // The first block is transferred, and the second is merged.
+        for code in ["1212741", "1212742"] {
+            try await world.require("/v1/blocks", #"{"block": "\#(code)", "ocn": "9104"}"#)
+            for node in 1...3 {
+                try await cluster.wait("the grant to finish") {
+                    try await cluster.call(.GET, node, "/v1/blocks/" + code).json["status"] == "settled"
+                }
+            }
+            try await world.require("/v1/blocks/" + code, #"{"routingNumber": "+\#(code)9999"}"#, .PATCH)
+            try await world.require("/v1/orders", #"{"operation": "allocate", "ocn": "9104", "block": "\#(code)-0"}"#)
+            for line in ["0000", "0499", "0500", "0999"] {
+                expected["+" + code + line] = ["tel:+\(code)\(line);npdi;rn=+\(code)9999"]
+            }
+        }
+        func shows(_ member: String, for number: String) async -> Bool {
+            await world.server.call("/v1/numbers/\(number)/route").body.contains(member)
+        }
+        for number in expected.keys {
+            try await cluster.wait(number) { await shows(#""routingNumber":"+"#, for: number) }
+        }
+
+        let watcher = RouteWatcher(world.server, expecting: expected)
+        try await world.require("/v1/blocks/1212741/transfer", #"{"ocn": "073H"}"#)
+        try await cluster.wait("the transfer") { await shows(#""blockHolder":"073H""#, for: "+12127410000") }
+        let merger = try await world.require("/v1/mergers", #"{"from": "9104", "to": "5274"}"#)
+        try await cluster.wait("the merger", seconds: 120) {
+            try await cluster.call(.GET, 1, "/v1/mergers/" + merger).json["state"] == "completed"
+        }
+        world.watched += expected.keys
+        try await world.expectSameAnswers("after the merger")
+        #expect(await shows(#""ocn":"5274""#, for: "+12127410999"))
+        let (answers, wrong) = watcher.stop()
+        #expect(answers > expected.count && wrong.isEmpty, "\(wrong.prefix(5)) among \(answers) answers")
+    }
+
     @Test("Without any node, a route server restarts, reports its staleness and ports on time", .timeLimit(.minutes(3)))
     func outage() async throws {
         let cluster = try TestCluster(count: 1)

@@ -73,6 +73,10 @@ final class TestRouteServer {
 
     /// Returns the DNS response to a query for a number's NAPTR records, which is empty if there is none.
     func response(about number: String, overTCP: Bool = false) -> [UInt8] {
+        Self.response(about: number, dnsPort: dnsPort, overTCP: overTCP)
+    }
+
+    static func response(about number: String, dnsPort: Int, overTCP: Bool) -> [UInt8] {
         var query: [UInt8] = [0, 1, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0]
         query += number.utf8.dropFirst().reversed().flatMap { [1, $0] }
         query += Array("\u{4}e164\u{4}arpa".utf8) + [0, 0, 35, 0, 1]
@@ -97,7 +101,7 @@ final class TestRouteServer {
         return response.starts(with: #"{"result":[]}"#.utf8) ? ["code 3"] : rules(in: response)
     }
 
-    private static func rules(in response: [UInt8]) -> [String] {
+    static func rules(in response: [UInt8]) -> [String] {
         String(decoding: response, as: UTF8.self).components(separatedBy: "!^.*$!").dropFirst()
             .map { String(decoding: $0.utf8.prefix { $0 != UInt8(ascii: "!") }, as: UTF8.self) }
     }

@@ -133,7 +133,7 @@ struct MergerExclusionTests: MergerFixture {
         let manager = #"{"mail": "desk@telnyx.example", "name": "Desk", "role": "ocnManager", "ocn": "073H"}"#
         try await api.must(.post, "/v1/accounts", as: root, manager)
         let registry = api.core.registry
-        let summaries = await registry.records.mergers(of: RegistryFixture.telnyx, caller: api.core.telnyxCaller)
+        let summaries = await registry.mergers.summaries(of: RegistryFixture.telnyx, caller: api.core.telnyxCaller)
         #expect(summaries.map(\.state) == [.stopped])
         let notices = await registry.messages.notices(since: .epoch, seen: []).flatMap(\.notices)
         #expect(Set(notices.map(\.event.name).filter { $0.hasPrefix("merger") }) == ["merger-stopped"])

@@ -258,7 +258,7 @@ struct PortRoutingTests: MergerFixture {
     @Test("Another carrier's LRN is refused, unless it is one of the gaining carrier's defaults")
     func foreignLRN() async throws {
         let lrn = #""routingNumber": "\#(others[2])""#
-        let own = orderBody(#""numbers": ["\#(number)"], "numberRouting": [{"numbers": ["\#(number)"], \#(lrn)}]"#)
+        let own = orderBody(#""numbers": ["\#(number)"], "routing": {\#(lrn)}"#)
         for (path, body) in [(port, #"{"routing": {\#(lrn)}}"#), ("/v1/port-orders", own)] {
             let refused = try await api.ask(.post, path, as: telnyx, body)
             #expect(refused.status == 422 && refused.text.contains("\(others[2]) belongs to 9104"), "\(refused.text)")

@@ -154,6 +154,15 @@ public struct RegistryFixture: Sendable {
         return token.text
     }
 
+    /// Gives both carriers a default LRN, so that their ports leave no number without a route.
+    package func setDefaultLRNs() async {
+        for (ocn, lrn) in [(Self.verizon, "+12129990000"), (Self.telnyx, "+13129990000")] {
+            var draft = OCNDraft()
+            draft.routingNumber = Self.number(lrn)
+            _ = await registry.ocns.put(ocn, draft, Self.request("lrn", administrator))
+        }
+    }
+
     // MARK: - Other nodes, later moments
 
     /// A registry over the same registers that has not loaded its tables.

@@ -45,12 +45,19 @@ struct MergerNewsTests {
             let text = try await web.ask(.get, page, as: .ocnManager).text
             #expect(text.contains(sentence) && text.contains(moved), "\(page)")
         }
-        let records = web.core.registry.records
-        #expect(await records.mergers(of: RegistryFixture.telnyx, caller: web.core.telnyxCaller).count == 1)
+        let mergers = web.core.registry.mergers
+        #expect(
+            await mergers.summaries(of: RegistryFixture.telnyx, caller: web.core.telnyxCaller).count
+                == 1
+        )
         let later = web.core.clock.now.adding(days: 1)
         #expect(
-            await records.mergers(of: RegistryFixture.telnyx, caller: web.core.telnyxCaller, startedAfter: later)
-                .isEmpty
+            await mergers.summaries(
+                of: RegistryFixture.telnyx,
+                caller: web.core.telnyxCaller,
+                startedAfter: later
+            )
+            .isEmpty
         )
         for visitor in [WebFixture.Visitor.nobody, .subscriber, .customer, .carrier] {
             #expect(try await !web.ask(.get, "/ocns/073H", as: visitor).text.contains("The merger of"), "\(visitor)")

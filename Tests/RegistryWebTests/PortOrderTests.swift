@@ -11,6 +11,7 @@ struct PortOrderTests {
     )
     func desks() async throws {
         let web = try await WebFixture()
+        await web.core.setDefaultLRNs()
         let second = RegistryFixture.number("+12127360777")
         let allocate = RegistryFixture.request("second", web.core.verizonCaller)
         _ = await web.core.registry.numbers.allocate(second, to: nil, changes: .none, allocate)

@@ -192,7 +192,7 @@ struct PortRoutingPageTests {
         #expect(refused.status == 422 && refused.text.contains(#"data-problem="csv""#))
         // The table must not return in the form that removes numbers from the order.
         #expect(refused.text.ranges(of: "212-736-0000,nobody").count == 1)
-        let foreign = try await submit(path + "/routing", on: shown, ["csv": "Number,LRN\n212-736-0000,212-736-0002"])
+        let foreign = try await submit(path + "/routing", on: shown, ["csv": "Number,LRN\n212-736-0000,+442079460000"])
         #expect(foreign.status == 422 && foreign.text.contains(#"data-problem="csv""#))
         let rows = "Number,LRN\n212-736-0000,\n212-736-0001,212-555-0002"
         let saved = try await submit(path + "/routing", on: shown, ["csv": rows])

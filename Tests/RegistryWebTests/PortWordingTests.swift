@@ -61,13 +61,14 @@ struct PortWordingTests {
 
     @Test("A subscriber confirms a PIN port, lands on the number's page, and the history says Ported")
     func ownPort() async throws {
+        await web.core.setDefaultLRNs()
         let made = try await web.post(path + "/pin", as: .subscriber, ["mode": "generate"]).text
         let pin = String(try #require(made.firstMatch(of: /id="secret">([^<]+)</)).1)
         #expect(
             try await page("/ports/request", as: .subscriber).contains(#"name="confirmTitle" value="Port my number""#)
         )
         let carriers = try await page("/ports/request?number=2122200123")
-        #expect(!carriers.contains("data-confirm") && carriers.contains(/name="pin"[^>]*autofocus/))
+        #expect(carriers.contains(#"data-confirm="""#) && carriers.contains(/name="pin"[^>]*autofocus/))
         let reply = try await web.post(
             "/ports/request",
             as: .subscriber,

@@ -33,6 +33,7 @@ struct SecondClickTests {
     @Test("An unknown outcome does not resubmit a form without its list, which would approve the whole order")
     func unknownOutcome() async throws {
         let web = try await WebFixture()
+        await web.core.setDefaultLRNs()
         let typed = ["csv": "\(WebFixture.number)", "due": "2026-02-07T22:00", "ocn": "073H", "run": "real"]
         let order = try #require(try await web.post("/port-orders/new", as: .systemAdministrator, typed).location)
         for (form, isRepeated) in [(["csv": "\(WebFixture.number)"], false), (["all": "1"], true)] {

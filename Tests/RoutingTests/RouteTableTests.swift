@@ -129,8 +129,12 @@ struct RouteTableTests {
         var sample = Sample.full
         sample.profiles[2] = RouteProfile(nil)
         let bytes = sample.bytes
-        // Without its last three parts, of one byte each here, it is a whole page of release 0.3.0.
-        #expect(bytes.indices.filter { (try? Self.decoded(Array(bytes[..<$0]))) != nil } == [bytes.count - 3])
+        // Its last four parts have one byte each. Release 0.3.0 ends before them, and 0.4.0 before the last.
+        #expect(
+            bytes.indices.filter { (try? Self.decoded(Array(bytes[..<$0]))) != nil } == [
+                bytes.count - 4, bytes.count - 1,
+            ]
+        )
         for _ in 0..<5_000 {
             guard let page = try? Self.decoded(bytes.mutated(using: &random)) else { continue }
             Sample.table(page).writePages { _ = $0.bytes }

@@ -54,6 +54,7 @@ public enum RegistryAPI {
                 route: route,
                 dryRunRoute: dryRunRoute,
                 records: registry.records,
+                callRoutes: registry.routes,
                 sessions: registry.sessions,
                 configuration: configuration
             )

@@ -19,6 +19,7 @@ extension Blocks {
         let context = records.context(request)
         var report = ImportReport()
         var holders = ListedHolders(records, country: country, context: context)
+        let mergers = await CarrierMergers(records: records).known()
         var taken = BlockMap<BlockPrefix>()
         var lines: [BlockPrefix: Int] = [:]
         var planned: [(line: Int, command: Command<BlockRecord>)] = []
@@ -32,7 +33,8 @@ extension Blocks {
                 check(row, beside: taken, context)
             }
             switch await checked.flatMap({ await holders.holder(of: row, adding: addsOCNs) }) {
-            case .done(let holder, _):
+            case .done(let listed, _):
+                let holder = listed.map { self.holder(listedAs: $0, of: row.prefix, after: mergers) }
                 taken.note(row.prefix, row.prefix, version: 1, occupies: row.isHeld || row.availability == .withheld)
                 planned.append((line, command(for: row, holder: holder, context)))
             case .rejected(let refusal): report.problems.append(.init(line: line, reason: .rejected(refusal)))
@@ -61,7 +63,7 @@ extension Blocks {
         put.overlapped = put.overlapped ?? taken.values(in: row.prefix.numbers).first
         let refusal =
             put.refusalOfExtent(after: current) ?? (row.isHeld && current?.holder == nil ? put.refusalToAnyHolder : nil)
-            ?? records.tables.policy.problem(ofLRN: row.routingNumber).map(Refusal.field)
+            ?? row.prefix.refusal(ofListed: row.routingNumber, after: current, records.tables.policy)
         return refusal.map { .rejected($0) } ?? .done((), isReplay: false)
     }
 

@@ -48,7 +48,11 @@ extension Blocks {
         // No row has been written yet, so the client can safely resend the whole list.
         if let reason = await prepare(for: rows, addsOCNs: addsOCNs, context: context) { return .unavailable(reason) }
         var report = ImportReport()
-        let all = distinct(rows, &report)
+        var all = distinct(rows, &report)
+        let mergers = await CarrierMergers(records: records).known()
+        for index in all.indices where !mergers.isEmpty {
+            all[index].ocn = holder(listedAs: all[index].ocn, of: all[index].prefix, after: mergers)
+        }
         // Import the thousands-blocks before the CO codes. Consecutive thousands-blocks are sent as one message, and a
         // CO code between them would split that message.
         let rows = all.filter { $0.prefix.thousandsDigit != nil } + all.filter { $0.prefix.thousandsDigit == nil }
@@ -142,7 +146,9 @@ extension Blocks {
             {
                 return .repeated(current)
             }
-            if let error = policy.problem(ofLRN: row.routingNumber) { return .refuse(.field(error)) }
+            if let refusal = row.prefix.refusal(ofListed: row.routingNumber, after: current, policy) {
+                return .refuse(refusal)
+            }
             var put = common
             put.prefix = row.prefix
             put.routingNumber = row.routingNumber

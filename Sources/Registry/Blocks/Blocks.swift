@@ -64,11 +64,13 @@ public enum BlockChange: Hashable, Sendable {
 /// Manages blocks and their holders.
 public final class Blocks: Sendable {
     let records: Records
+    let routes: Routes
     let deactivations: Deactivations
     var policy: NumberingPolicy { records.tables.policy.numbering }
 
-    init(records: Records, deactivations: Deactivations) {
+    init(records: Records, routes: Routes, deactivations: Deactivations) {
         self.records = records
+        self.routes = routes
         self.deactivations = deactivations
     }
 
@@ -124,9 +126,23 @@ public final class Blocks: Sendable {
         _ request: RegistryRequest
     ) async -> Answer<Versioned<BlockRecord>> {
         let set = SetBlockRouting(context: records.context(request), routingNumber: routingNumber)
-        return await records.run(
-            records.checking(Command(key: RegisterKeys.key(prefix), decide: set.decide), lrns: [routingNumber])
-        )
+        let (caller, first) = (request.caller, prefix.numbers.lowerBound)
+        let rule = await routes.rule(for: routingNumber, at: caller.carrier, routing: first)
+        let command = Command(key: RegisterKeys.key(prefix), decide: set.decide).refusing { current, _ in
+            let carrier = current?.carrier(routedBy: caller)
+            return current?.lrn(of: carrier) == routingNumber ? nil : rule?.refusal(for: carrier, in: first.callingCode)
+        }
+        return await records.run(command)
+    }
+
+    /// Returns who holds a block that a list gives to `listed`. Lists go on naming a carrier that has sold the block, which
+    /// must not undo the merger. A node that has missed the merger does undo it, but the numbers keep their routes.
+    func holder(listedAs listed: OCN, of prefix: BlockPrefix, after mergers: [MergerRecord]) -> OCN {
+        let buyers = mergers.buyers(of: [listed], covering: prefix)
+        guard !buyers.isEmpty, let holder = (show(prefix) ?? show(prefix.wholeCode))?.record.holder else {
+            return listed
+        }
+        return buyers.contains(holder) ? holder : listed
     }
 
     func blockPut(_ prefix: BlockPrefix, holder: OCN?, context: CommandContext) -> PutBlock {
@@ -141,6 +157,7 @@ public final class Blocks: Sendable {
         )
         // A lagging node can miss an overlap. `BlockMap` then still gives each number one block.
         put.overlapped = records.tables.foreignBlocks.overlapping(prefix)
+        put.keptAfter = records.tables.foreignBlocks.keptLRNs(in: prefix.numbers).map(\.since).max() ?? .epoch
         return put
     }
 

@@ -53,14 +53,3 @@ public final class Countries: Sendable {
         Versioned((stored.record.plan, stored.record.updatedAt), version: stored.version)
     }
 }
-
-extension Records {
-    /// Returns a command that refuses to write an invalid LRN. Its own checks, such as authorization, come first.
-    func checking<Record>(_ command: Command<Record>, lrns: [TelephoneNumber?]) -> Command<Record> {
-        guard let error = lrns.compactMap(tables.policy.problem).first else { return command }
-        return Command(key: command.key) { current, version in
-            let decision = command.decide(current, version)
-            return if case .write = decision { .refuse(.field(error)) } else { decision }
-        }
-    }
-}

@@ -9,11 +9,24 @@ final class ForeignBlocks: Sendable {
     static let keyPrefixes = (2...9).map { RegisterKeys.blockPrefix("\($0)") }
 
     private let map = Mutex(BlockMap<BlockListing>())
+    private let kept = Mutex(BlockMap<[KeptLRN]>())
+    let lrnUsers = LRNUsers()
 
     /// Applies a chosen version, unless a newer one is present or the block is under +1.
     func note(_ block: BlockListing, version: UInt64) {
         guard !block.prefix.isNorthAmerican else { return }
-        map.withLock { $0.note(block.prefix, block, version: version, occupies: !block.isFree) }
+        map.withLock { map in
+            let former = map.entries[block.prefix]
+            guard version > former?.version ?? 0 else { return }
+            kept.withLock { $0.note(block.prefix, keeping: block.keptLRNs, version: version) }
+            lrnUsers.replace(former?.value.lrnUses ?? [], with: block.lrnUses)
+            map.note(block.prefix, block, version: version, occupies: !block.isFree)
+        }
+    }
+
+    /// Returns the LRNs that the blocks with any of these numbers keep, even if those blocks are free.
+    func keptLRNs(in range: ClosedRange<TelephoneNumber>) -> [KeptLRN] {
+        kept.withLock { $0.values(in: range).flatMap(\.self) }
     }
 
     /// Returns the block that a number is in, unless that block is free.

@@ -103,6 +103,17 @@ struct CarrierMergers {
 
     // MARK: - Reading
 
+    /// Returns the latest mergers in the local replica, newest first. They are large, so only those whose index rows are
+    /// wanted are decoded.
+    func known(limit: Int? = nil, whereRow isWanted: ([UInt8]) -> Bool = { _ in true }) async -> [MergerRecord] {
+        await records.registers.scanIndex(
+            prefix: RegistryIndex.mergers,
+            after: nil,
+            limit: limit ?? records.limits.pageSize
+        )
+        .filter(isWanted).compactMap(RegistryIndex.trailingID).compactMap { local($0)?.record }
+    }
+
     private func claims(on ocn: OCN) async throws -> [Identifier] {
         try await records.latest(RegisterKeys.key(ocn), as: OCNRecord.self).value()?.record.mergers ?? []
     }
@@ -142,4 +153,17 @@ extension MergerRecord {
     var end: Timestamp { state == .running ? .latest : endedAt ?? updatedAt }
 
     fileprivate func excludes(_ other: MergerScope) -> Bool { state == .running && scope.interferes(with: other) }
+}
+
+extension [MergerRecord] {
+    /// Returns who has bought from these carriers, also through others. With a `block`, only its mergers count.
+    func buyers(of sellers: [OCN], covering block: BlockPrefix? = nil) -> [OCN] {
+        var all = sellers
+        for merger in reversed() where merger.state != .stopped || !merger.moved.isZero {
+            if all.contains(merger.scope.source), block.map(merger.scope.covers) ?? true {
+                all.append(merger.scope.target)
+            }
+        }
+        return [OCN](all.dropFirst(sellers.count))
+    }
 }

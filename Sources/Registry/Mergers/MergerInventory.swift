@@ -72,12 +72,23 @@ struct MergerInventory {
         for prefix in [
             RegistryIndex.ports(.gaining, isEnded: false, of: source), RegistryIndex.failedPorts(of: source),
         ] {
-            try await forRows(prefix) { rows in
-                let listed = rows.compactMap {
-                    TelephoneNumber(utf8: $0.dropFirst(prefix.count + RegistryIndex.timeLength))
-                }
-                try await body(await numbers(listed.filter(scope.covers)).filter(isWanted))
+            try await forPorts(under: prefix) { try await body($0.filter(isWanted)) }
+        }
+    }
+
+    /// Visits the numbers in the merger's scope with a pending single-number port from a third carrier to the buyer.
+    func forTargetPortIns(_ body: ([NumberRecord]) async throws -> Void) async throws {
+        try await forPorts(under: RegistryIndex.ports(.gaining, isEnded: false, of: scope.target)) {
+            try await body($0.filter { $0.ocn != scope.source })
+        }
+    }
+
+    private func forPorts(under prefix: [UInt8], _ body: ([NumberRecord]) async throws -> Void) async throws {
+        try await forRows(prefix) { rows in
+            let listed = rows.compactMap {
+                TelephoneNumber(utf8: $0.dropFirst(prefix.count + RegistryIndex.timeLength))
             }
+            try await body(await numbers(listed.filter(scope.covers)))
         }
     }
 
@@ -103,13 +114,21 @@ struct MergerInventory {
         movedOrders: Set<Identifier>
     ) -> [(record: NumberRecord, merge: MergeNumber)] {
         let step = step
-        var known: [BlockPrefix?: MergeNumber] = [:]
-        return numbers.map { record in
-            let prefix = records.tables.block(of: record.number)
-            let merge =
-                known[prefix] ?? MergeNumber(step: step, routing: routing(prefix, step), movedOrders: movedOrders)
-            known[prefix] = merge
-            return (record, merge)
+        return zip(numbers, routings(of: numbers.map(\.number))).map {
+            ($0, MergeNumber(step: step, routing: $1, movedOrders: movedOrders))
+        }
+    }
+
+    func routings(of numbers: [TelephoneNumber]) -> [MergerRouting] {
+        let (step, pinsPorts) = (step, records.upgradeNeeded(for: .fourth) == nil)
+        var known: [BlockPrefix?: MergerRouting] = [:]
+        return numbers.map { number in
+            let prefix = records.tables.block(of: number)
+            var routing = known[prefix] ?? routing(prefix, step)
+            known[prefix] = routing
+            routing.kept += records.tables.foreignBlocks.keptLRNs(in: number...number)
+            routing.pinsPorts = pinsPorts
+            return routing
         }
     }
 

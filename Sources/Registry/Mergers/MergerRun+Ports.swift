@@ -18,6 +18,7 @@ extension MergerRun {
             }
             if fate == .moves, order.gaining == scope.source {
                 try await copy(order.routing.customers.subtracting(copied.keys))
+                try await pinLRNs(of: order)
                 // The numbers come first, because they can be found only through an order that names the old carrier.
                 guard try await moveNumbers(in: order) else { continue }
             }
@@ -27,6 +28,27 @@ extension MergerRun {
             guard let next = try await write([move]).first else { continue }
             if next.losing == scope.target { movedOrders.insert(order.id) }
             if fate == .moves, next.provenance.operation == .mergeCarriers { merger.moved[.portOrders] += 1 }
+        }
+    }
+
+    private func pinLRNs(of order: PortOrderRecord) async throws {
+        let numbers = (order.numbers + order.failedNumbers).filter(scope.covers)
+        let lrns = zip(numbers, inventory.routings(of: numbers)).reduce(into: [TelephoneNumber: TelephoneNumber]()) {
+            $0[$1.0] = $1.1.pinnedLRN(ofPorting: $1.0, to: order.gaining)
+        }
+        guard !lrns.isEmpty else { return }
+        let pin = Command<PortOrderRecord>(key: RegisterKeys.key(portOrder: order.id)) {
+            [step = inventory.step] current, _ in step.pin(lrns, in: current)
+        }
+        _ = try await write([pin.refusing { $1.refusalOfRouting(replacing: $0?.routing ?? .none) }])
+    }
+
+    /// Keeps the buyer's own port-ins from inheriting the LRNs of the blocks that are about to move.
+    func pinTargetPortIns() async throws {
+        try await inventory.forTargetPortIns { _ = try await merge($0) }
+        let open = RegistryIndex.portOrders(.gaining, isEnded: false, of: scope.target)
+        for order in try await inventory.orders(under: [open]) where order.gaining == scope.target {
+            try await pinLRNs(of: order)
         }
     }
 

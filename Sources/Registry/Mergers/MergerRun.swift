@@ -86,6 +86,7 @@ final class MergerRun {
             try await inventory.forPortIns(movePortIns)
             try await moveReversals()
             try await inventory.forSourceNumbers(moveNumbers)
+            try await pinTargetPortIns()
             try await moveBlocks()
             try await finish(survey.customers)
             try await restore(survey.orphans)

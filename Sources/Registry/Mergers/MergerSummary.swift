@@ -41,22 +41,15 @@ public struct MergerSummary: Sendable {
     }
 }
 
-extension Records {
+extension Mergers {
     /// Returns a carrier's mergers from the local replica, newest first. Only those who can list the carrier's numbers
     /// get any.
-    public func mergers(of ocn: OCN, caller: Caller, startedAfter time: Timestamp = .epoch) async -> [MergerSummary] {
-        guard denial(of: .listHoldings, caller: caller, resource: .init(ocn: ocn)) == nil else { return [] }
+    public func summaries(of ocn: OCN, caller: Caller, startedAfter time: Timestamp = .epoch) async -> [MergerSummary] {
+        guard records.denial(of: .listHoldings, caller: caller, resource: .init(ocn: ocn)) == nil else { return [] }
         let end = RegistryIndex.mergers + RegistryIndex.newestFirst(time)
-        let latest = await latestMergers(limit: limits.pageSize) { $0.lexicographicallyPrecedes(end) }
+        let latest = await CarrierMergers(records: records).known { $0.lexicographicallyPrecedes(end) }
         return latest.filter { $0.scope.source == ocn || $0.scope.target == ocn }
-            .compactMap { MergerSummary($0, self) }
-    }
-
-    /// Mergers are large, so only those whose index rows are wanted are decoded.
-    func latestMergers(limit: Int, whereRow isWanted: ([UInt8]) -> Bool) async -> [MergerRecord] {
-        await registers.scanIndex(prefix: RegistryIndex.mergers, after: nil, limit: limit)
-            .filter(isWanted).compactMap(RegistryIndex.trailingID)
-            .compactMap { local(RegisterKeys.key(merger: $0), as: MergerRecord.self)?.record }
+            .compactMap { MergerSummary($0, records) }
     }
 }
 

@@ -9,7 +9,7 @@ extension Messages {
     func mergerNotices(since time: Timestamp, seen: Set<[UInt8]>, isPatient: Bool) async -> [NoticeBatch] {
         var batches: [NoticeBatch] = []
         let limit = isPatient ? records.limits.pageSize : Self.recentMergers
-        let mergers = await records.latestMergers(limit: limit) { !seen.contains($0) }
+        let mergers = await CarrierMergers(records: records).known(limit: limit) { !seen.contains($0) }
         for merger in mergers {
             let row = RegistryIndex.mergerRows(of: merger)[0]
             // Earlier releases didn't store the end, and a later change to their mergers is no news.

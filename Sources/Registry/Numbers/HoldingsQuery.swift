@@ -17,6 +17,8 @@ public struct HoldingsQuery: Hashable, Sendable {
     public var customer: CustomerName?
     /// A tag that the numbers must have, which must match exactly. Customers cannot use this filter.
     public var tag: String?
+    /// Whether to list only numbers in service that have no route.
+    package var lacksRoute = false
     /// The point in time to query, or `nil` for the present.
     public var asOf: Timestamp?
     /// Whether the search also matches tags, which are private to the carrier.
@@ -44,7 +46,10 @@ public struct HoldingsQuery: Hashable, Sendable {
     /// How many present records one page or count may read in vain.
     ///
     /// The word index can omit a tag of a number with many words, so a tag filter must read every candidate's record.
-    func examinedRecords(_ limits: RegistryLimits) -> Int { limits.examinedRecords * (tag == nil ? 1 : 20) }
+    /// So must a list of the numbers without a route, but a home page that asks for the first one can't wait that long.
+    func examinedRecords(_ limits: RegistryLimits) -> Int {
+        limits.examinedRecords * (tag != nil || lacksRoute && limit > 1 ? 20 : 1)
+    }
 
     /// Whether an index row, which has only part of the record, could match the filters.
     func admits(_ row: RegistryIndex.NumberRow) -> Bool {

@@ -12,6 +12,10 @@ extension Numbers {
         var query = query
         if let refusal = await refusalOfSearch(&query, caller: caller) { return .rejected(refusal) }
         guard let digits = query.digits else { return .done(ListTotal(count: 0), isReplay: false) }
+        if query.lacksRoute {
+            (query.after, query.limit) = (nil, records.limits.pageSize)
+            return await list(query, caller: caller).map { ListTotal(count: $0.items.count, isExact: $0.next == nil) }
+        }
         query.isDescending = false
         let search = HoldingsSearch(query: query, source: HoldingsSource(query, digits: digits))
         let most = query.examinedRecords(records.limits)
@@ -26,7 +30,7 @@ extension Numbers {
     public func countLongList(_ query: HoldingsQuery, caller: Caller) async -> Answer<ListTotal?> {
         var query = query
         if let refusal = await refusalOfSearch(&query, caller: caller) { return .rejected(refusal) }
-        guard let digits = query.digits, query.ocn != nil, query.text == nil, query.tag == nil else {
+        guard let digits = query.digits, query.ocn != nil, query.text == nil, query.tag == nil, !query.lacksRoute else {
             return .done(nil, isReplay: false)
         }
         query.isDescending = false

@@ -28,6 +28,7 @@ extension Numbers {
             // out, fetch a larger batch, because more will probably be filtered out.
             let wanted = max(limit - page.items.count + 1, isFirstBatch ? 0 : 64)
             isFirstBatch = false
+            if query.lacksRoute { last = await skipRouted(after: last, query, budget: &budget.records) }
             let batch = await records.registers.reading { [last, rows = budget.rows] view in
                 search.next(in: view, after: last, limit: wanted, rows: rows)
             }
@@ -38,7 +39,8 @@ extension Numbers {
                 }
                 last = candidate.cursor
                 guard let found = await record(candidate, query), query.admits(found.record, at: instant),
-                    found.record.number.digits.hasPrefix(digits), isFirst(candidate, found.record, search.source)
+                    found.record.number.digits.hasPrefix(digits), isFirst(candidate, found.record, search.source),
+                    !query.lacksRoute || routes.lacksRoute(found.record)
                 else {
                     budget.records -= 1
                     continue
@@ -74,6 +76,9 @@ extension Numbers {
         if let tag = query.tag, !TagEdit.isTag(tag) {
             let rule = "must be one tag of 1 to 40 letters, digits, '.', '_', ':' or '-'"
             return .field(FieldError(field: "tag", value: tag, rule: rule))
+        }
+        if query.lacksRoute, query.asOf != nil {
+            return .field(FieldError(field: "route", value: "", rule: "can't be used for a time in the past"))
         }
         if caller.role == .customer { return refusalOfOwnListing(&query, caller) }
         if let denial = records.denial(of: .listHoldings, caller: caller, resource: .init(ocn: query.ocn)) {

@@ -10,6 +10,7 @@ public final class Numbers: Sendable {
     let records: Records
     let orderBook: OrderBook
     let customers: Customers
+    let routes: Routes
     var policy: NumberingPolicy { records.tables.policy.numbering }
     let quota: PoolQuota
     let places: any PlaceDirectory
@@ -20,6 +21,7 @@ public final class Numbers: Sendable {
     init(
         orderBook: OrderBook,
         customers: Customers,
+        routes: Routes,
         quota: PoolQuota,
         places: any PlaceDirectory,
         certificates: any NumberCertificateChecking,
@@ -28,6 +30,7 @@ public final class Numbers: Sendable {
         records = orderBook.records
         self.orderBook = orderBook
         self.customers = customers
+        self.routes = routes
         self.quota = quota
         self.places = places
         self.certificates = certificates
@@ -60,6 +63,7 @@ public final class Numbers: Sendable {
             return .rejected(.field(error))
         }
         let named = changes
+        let rule = await routes.rule(for: changes.routingNumber, at: ocn, routing: number)
         return await records.retryingOnStaleData(about: number) {
             var allocate = allocation(
                 of: number,
@@ -72,7 +76,7 @@ public final class Numbers: Sendable {
             allocate.password = password
             if let refusal = earlyRefusal(allocate) { return .rejected(refusal) }
             let counted = quotaHolder(number, ocn, allocate.facts, allocate.context)
-            return await run(Self.command(allocate), countedFor: counted)
+            return await run(Self.command(allocate).obeying(rule), countedFor: counted)
         }
     }
 
@@ -99,7 +103,8 @@ public final class Numbers: Sendable {
             return .rejected(.field(error))
         }
         let update = updating(number, changes: changes, context: context)
-        let command = Command(key: RegisterKeys.key(number), decide: update.decide)
+        let rule = await routes.rule(for: changes.routingNumber, at: request.caller.carrier, routing: number)
+        let command = Command(key: RegisterKeys.key(number), decide: update.decide).obeying(rule)
         return await records.retryingOnStaleData(about: number) {
             if let refusal = earlyRefusal(refusal ?? self.refusal(of: update.changes), of: command) {
                 return .rejected(refusal)
@@ -250,7 +255,6 @@ public final class Numbers: Sendable {
 
     /// Validates values that refer to other records. An alternative provider must be in the OCN table.
     func refusal(of changes: NumberChanges) -> Refusal? {
-        if let error = records.tables.policy.problem(ofLRN: changes.routingNumber) { return .field(error) }
         guard let ocn = changes.alternativeProvider, records.tables.ocn(ocn) == nil else { return nil }
         return .ocnUnknown(ocn)
     }

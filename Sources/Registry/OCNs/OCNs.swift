@@ -24,9 +24,18 @@ public final class OCNs: Sendable {
         _ request: RegistryRequest
     ) async -> Answer<Versioned<OCNRecord>> {
         let command = Self.command(ocn, draft, mustExist: mustExist, context: records.context(request))
-        let answer = await records.run(
-            records.checking(command, lrns: [draft.routingNumber ?? nil] + draft.areaRouting.values)
-        )
+        let rules = ([draft.routingNumber ?? nil] + draft.areaRouting.values).compactMap(\.self).reduce(into: [:]) {
+            $0[$1] = LRNRule(declaring: $1, records.tables.policy)
+        }
+        let checked = command.refusing { current, next in
+            let known = Set(current?.routing.areas ?? [])
+            var uses = next.routing.areas.filter { !known.contains($0) }.map {
+                ($0.routingNumber, $0.areaCode.countryCode)
+            }
+            if let lrn = next.routing.standard, lrn != current?.routing.standard { uses.append((lrn, lrn.callingCode)) }
+            return uses.compactMap { rules[$0]?.refusal(in: $1) }.first
+        }
+        let answer = await records.run(checked)
         return await deactivations.closed(answer, RegisterKeys.key(ocn))
     }
 

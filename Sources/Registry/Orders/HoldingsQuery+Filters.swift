@@ -8,7 +8,7 @@ extension HoldingsQuery {
             // has no query.
             ("all", "numbers"), ("ocn", ocn?.description), ("area", areaCode?.description),
             ("block", block?.description), ("state", state?.rawValue), ("type", type?.rawValue), ("text", text?.text),
-            ("reference", reference), ("customer", customer?.text), ("tag", tag),
+            ("reference", reference), ("customer", customer?.text), ("tag", tag), ("route", lacksRoute ? "none" : nil),
         ]
         return all.compactMap { name, value in value.map { (name, $0) } }
     }
@@ -24,7 +24,9 @@ extension HoldingsQuery {
     }
 
     private mutating func read(_ name: String, _ value: String) -> Bool {
-        switch name {
+        if (name, value) == ("route", "none") { lacksRoute = true }
+        return switch name {
+        case "route": lacksRoute
         case "all": true
         case "ocn": Self.set(&ocn, OCN(value))
         case "area": Self.set(&areaCode, AreaCode(value))

@@ -2,6 +2,8 @@ import Numbering
 
 /// The result of importing a chunk of rows.
 public struct ImportReport: Sendable {
+    /// What a dry run found that the rows do to calls.
+    package var routes: RouteImpact?
     /// The number of rows that changed a record.
     public var changed = 0
     /// The number of rows that matched the existing records.

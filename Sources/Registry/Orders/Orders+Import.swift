@@ -49,6 +49,7 @@ extension Orders {
         let overwrites = ImportOverwrites(caller: request.caller)
         var firstLines: [TelephoneNumber: Int] = [:]
         var facts: [BlockPrefix: CodeFacts] = [:]
+        var rules: [TelephoneNumber?: LRNRule] = [:]
         var lines: [Int] = []
         var items: [Item] = []
         for row in rows {
@@ -89,11 +90,16 @@ extension Orders {
                 report.problems.append(.init(line: row.line, reason: .rejected(refusal)))
                 continue
             }
+            if let lrn = changes.routingNumber, rules[lrn] == nil {
+                rules[lrn] = await numbers.routes.rule(for: lrn, at: request.caller.carrier, routing: row.number)
+            }
             lines.append(row.line)
             items.append(
                 Item(
                     number: row.number,
-                    command: Self.importCommand(allocate, row, noting: overwrites),
+                    command: Self.importCommand(allocate, row, noting: overwrites).obeying(
+                        rules[changes.routingNumber]
+                    ),
                     // A row whose allocation is refused must not use any quota, especially not another carrier's quota.
                     countedFor: refusal == nil
                         ? numbers.quotaHolder(row.number, ocn, allocate.facts, context) : nil
@@ -106,7 +112,11 @@ extension Orders {
             if let refusal = item.refusal { report.problems.append(.init(line: line, reason: .rejected(refusal))) }
             if item.isUnavailable { report.problems.append(.init(line: line, reason: .unavailable)) }
         }
-        for (row, answer) in zip(open, await records.runInBulk(open.map(\.1.command))) {
+        let (answers, routes) = await numbers.routes.surveying(if: records.isDryRun, for: request.caller) {
+            await records.runInBulk(open.map(\.1.command))
+        }
+        report.routes = routes
+        for (row, answer) in zip(open, answers) {
             let changedBefore = report.changed
             report.note(answer, line: row.0, request: request)
             if report.changed > changedBefore, let found = overwrites.overwrite(of: row.1.number) {

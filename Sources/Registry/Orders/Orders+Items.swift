@@ -84,16 +84,21 @@ extension Orders {
         var order = order
         if order.operation == .allocate { _ = try holder(order, request) }
         order.changes = try await changes(of: order, numbers, request)
+        let rule = await self.numbers.routes.rule(
+            for: order.changes.routingNumber,
+            at: request.caller.carrier,
+            routing: numbers.first
+        )
         switch order.operation {
         case .allocate:
-            return allocations(of: numbers, to: try holder(order, request), order.changes, context)
+            return allocations(of: numbers, to: try holder(order, request), order.changes, rule, context)
         case .release:
             return numbers.map { Item(number: $0, command: self.numbers.releaseCommand($0, context: context)) }
         case .update:
             let refusal = self.numbers.refusal(of: order.changes)
             return numbers.map { number in
                 let update = self.numbers.updating(number, changes: order.changes, context: context)
-                let command = Command(key: RegisterKeys.key(number), decide: update.decide)
+                let command = Command(key: RegisterKeys.key(number), decide: update.decide).obeying(rule)
                 return Item(number: number, command: command, refusal: self.numbers.earlyRefusal(refusal, of: command))
             }
         case .lock: return items(.lock(order.locks), numbers, context)
@@ -113,6 +118,7 @@ extension Orders {
         of list: [TelephoneNumber],
         to ocn: OCN,
         _ changes: NumberChanges,
+        _ rule: LRNRule?,
         _ context: CommandContext
     ) -> [Item] {
         guard let first = list.first else { return [] }
@@ -132,7 +138,7 @@ extension Orders {
                     var allocate = common.allocate
                     (allocate.number, allocate.facts, allocate.id, allocate.gusi) = (number, facts, id, gusi)
                     return allocate.decide(current: current, version: version)
-                },
+                }.obeying(rule),
                 refusal: numbers.earlyRefusal(probe),
                 countedFor: numbers.quotaHolder(number, ocn, facts, context)
             )

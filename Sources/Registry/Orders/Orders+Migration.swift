@@ -65,7 +65,10 @@ extension Orders {
         var report = InventoryMigrationReport()
         let items = migrationItems(rows, from: source, context: records.context(request), &report.rows)
         if isDryRun {
-            let answers = await records.dryRun(items.map(\.command))
+            let (answers, routes) = await numbers.routes.surveying(if: true, for: request.caller) {
+                await records.dryRun(items.map(\.command))
+            }
+            report.rows.routes = routes
             for (item, answer) in zip(items, answers) { note(answer, of: item, in: &report) }
         } else {
             let answers = await records.run(items.map(\.command))
@@ -135,7 +138,8 @@ extension Orders {
                 report.problems.append(.init(line: row.line, reason: .rejected(refusal)))
                 continue
             }
-            let command = Command(key: key, decide: migration.decide(current:version:))
+            let rule = entry.changes.routingNumber.map { LRNRule(declaring: $0, records.tables.policy) }
+            let command = Command(key: key, decide: migration.decide(current:version:)).obeying(rule)
             items.append(MigrationItem(line: row.line, isDeletion: entry.isDeletion, command: command))
         }
         return items

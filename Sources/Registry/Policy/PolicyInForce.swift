@@ -27,15 +27,6 @@ public final class PolicyInForce: Sendable {
 
     public func plan(code: UInt16) -> NumberingPlan? { state.withLock { $0.policy.numbering.plan(code: code) } }
 
-    /// Refuses a short LRN that is no routing prefix of its country, because it is probably a number that was cut off.
-    func problem(ofLRN lrn: TelephoneNumber?) -> FieldError? {
-        guard let lrn, lrn.isShortLRN, RoutingPrefix(lrn, forms: plan(of: lrn)?.routingForms ?? []) == nil else {
-            return nil
-        }
-        let rule = "must be a whole number, or a routing prefix in a form that its country's plan lists"
-        return FieldError(field: "routingNumber", value: lrn.description, rule: rule)
-    }
-
     func country(_ code: UInt16) -> Versioned<CountryRecord>? { countries.withLock { $0[code] } }
 
     /// Applies a chosen version of a numbering plan unless a newer one is in force.

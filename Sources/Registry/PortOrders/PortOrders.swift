@@ -25,6 +25,15 @@ public final class PortOrders: Sendable {
         await plan(draft, request).map(\.report)
     }
 
+    /// Whether a draft gives every number a route, as far as can be told without counting a wrong PIN twice.
+    package func keepsRoutes(_ draft: PortOrderDraft, _ request: RegistryRequest) async -> Bool {
+        var draft = draft
+        // Without numbers, `zone` has already verified the PIN.
+        if draft.numbers != nil { draft.pin = nil }
+        guard case .done(let report, _) = await check(draft, request) else { return true }
+        return report.unrouted.isEmpty
+    }
+
     /// A draft's report, and the command that places the draft if there is a losing carrier.
     private typealias Plan = (report: PortOrderReport, place: PlacePortOrder)
 
@@ -40,21 +49,19 @@ public final class PortOrders: Sendable {
             guard case .done(let order, _) = answer else { return answer.withoutValue() ?? .unreadable }
             earlier = order
         }
-        let prepared = await ports.prepared(
-            draft.routing,
-            like: listed?.first,
-            to: gaining,
-            isRetry: false,
-            request.caller
-        )
-        guard case .done(let routing, _) = prepared else { return prepared.withoutValue() ?? .unreadable }
-        func routed(_ numbers: [TelephoneNumber]) -> Answer<Plan> {
-            var place = self.place(draft, numbers, to: gaining, from: gaining, request)
-            place.routing = routing
-            return plan(place, correcting: earlier)
+        let own = await ports.routes.withoutLosingValues(draft.routing, gaining: gaining)
+        func routed(_ numbers: [TelephoneNumber]) async -> Answer<Plan> {
+            await ports.prepared(own, like: numbers.first, to: gaining, isRetry: false, request.caller).flatMap {
+                routing in
+                var place = self.place(draft, numbers, to: gaining, from: gaining, request)
+                place.routing = routing
+                return plan(place, correcting: earlier)
+            }
         }
+
         // Refuse a routing before reading thousands of numbers or trying a PIN, unless only the PIN knows the numbers.
-        let early = listed.map(routed)
+        var early: Answer<Plan>?
+        if let listed { early = await routed(listed) }
         if let early, early.refusal != nil { return early }
         let wanted: Answer<WantedNumbers>
         if let pin = draft.pin {
@@ -64,13 +71,20 @@ public final class PortOrders: Sendable {
             wanted = await latest(numbers).map { WantedNumbers(numbers: numbers, records: $0) }
         }
         return await wanted.flatMap { wanted in
-            (early ?? routed(wanted.numbers)).map { plan in
+            let checked = if let early { early } else { await routed(wanted.numbers) }
+            return await checked.flatMap { plan in
                 var (report, place) = (
                     self.report(of: wanted, draft, to: gaining, plan.place.gainingRecord), plan.place
                 )
                 report.routing = plan.report.routing
                 place.losing = report.losing ?? gaining
-                return (report, place)
+                let portable = report.numbers.filter { report.obstacles[$0] == nil }
+                if let refusal = await ports.routes.refusal(ofPorting: portable, to: gaining, with: report.routing) {
+                    return .rejected(refusal)
+                }
+                report.unrouted = ports.routes.unrouted(portable, portedTo: gaining, with: report.routing)
+                report.ignoredFields = own.ignoredFields
+                return .done((report, place), isReplay: false)
             }
         }
     }
@@ -219,7 +233,8 @@ public final class PortOrders: Sendable {
             numbers: order.numbers,
             obstacles: [:],
             losing: order.losing,
-            routing: order.routing
+            routing: order.routing,
+            unrouted: ports.routes.unrouted(in: order)
         )
     }
 
@@ -263,7 +278,7 @@ public final class PortOrders: Sendable {
         _ changes: PortOrderRouting.Changes,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<PortOrderRecord>> {
-        await ports.setRouting(ofOrder: id, changes, request)
+        await ports.setRouting(ofOrder: id, changes, isList: true, request)
     }
 
     /// Whether the caller could change the routing of an order that was just read.

@@ -13,7 +13,8 @@ extension PortReversals {
 
     /// Carries out the reversal in `answer` if it is approved, and returns its latest state.
     func carriedOut(_ answer: Answer<Versioned<PortReversalRecord>>) async -> Answer<Versioned<PortReversalRecord>> {
-        guard case .done(let entry, let isReplay) = answer, entry.record.state == .approved, !records.isDryRun
+        guard case .done(let entry, let isReplay) = answer, entry.record.state == .approved,
+            !records.isDryRun || ChangePreview.current != nil
         else { return answer }
         // Register this work as in progress, as ports do, so that an OCN's deactivation waits for it.
         let generation = records.inFlight.enter()
@@ -26,6 +27,8 @@ extension PortReversals {
                 if let refusal = refusals[number] { skipped[refusal.code, default: []].append(number) }
             }
         }
+        // A preview needs only the numbers.
+        guard !records.isDryRun else { return answer }
         await closeObsoleteRequests(about: entry.record.port)
         var finish = FinishReversal(context: records.context(records.ownRequest), skipped: skipped)
         if receivers.count == 1 { finish.losing = receivers.first }

@@ -20,8 +20,37 @@ extension Ports {
         }
         return await prepared(changes, of: number, to: entry.record.port?.gaining, request).flatMap { changes in
             let set = SetPortRouting.OfNumber(context: records.context(request), changes: changes)
-            return await records.run(RegisterKeys.key(number), set.decide)
+            let unrouted = await refusal(
+                ofRouting: changes,
+                after: entry.record.port,
+                of: number,
+                to: entry.record.port?.gaining
+            )
+            return await records.run(RegisterKeys.key(number), unless: unrouted, set.decide)
         }
+    }
+
+    /// Returns the refusal if the policy requires a route, and the port would have none with these changes.
+    func refusal(
+        ofRouting changes: PortRouting.Changes,
+        after port: NumberPort? = nil,
+        of number: TelephoneNumber,
+        to gaining: OCN?
+    ) async -> Refusal? {
+        guard let gaining else { return nil }
+        return await routes.refusal(
+            ofPorting: [number],
+            to: gaining,
+            with: .init(common: changes.applied(to: port?.routing ?? .none))
+        )
+    }
+
+    /// Whether the port in a response leaves its number without a route.
+    package func lacksRoute(afterPortOf shown: NumberRecord) -> Bool {
+        // The dry run of an approval hides the port's routing from the losing carrier.
+        let isHidden = records.isDryRun && shown.provenance.operation == .approvePort
+        let stored = isHidden ? records.local(RegisterKeys.key(shown.number), as: NumberRecord.self)?.record : nil
+        return routes.lacksRoute(afterPortOf: stored ?? shown)
     }
 
     /// Whether the caller could change the routing of a port that was just read.
@@ -33,28 +62,30 @@ extension Ports {
         return orderBook.localPortOrder(id).map { records.now < $0.closesAt } ?? false
     }
 
+    /// If the changes may come from a file, the losing carrier's values in them are ignored.
     func setRouting(
         ofOrder id: Identifier,
-        _ changes: PortOrderRouting.Changes,
+        _ asked: PortOrderRouting.Changes,
+        isList: Bool = false,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<PortOrderRecord>> {
         await PortOrderRecord.latest(id, in: records).flatMap { entry in
-            let isRetry = entry.record.requests.entry(for: request.id, of: Requester(request.caller)) != nil
-            return await prepared(
-                changes,
-                like: entry.record.numbers.first,
-                to: entry.record.gaining,
-                isRetry: isRetry,
-                request.caller
-            )
-        }.flatMap { (changes: PortOrderRouting.Changes) in
-            let set = SetPortRouting.OfOrder(context: records.context(request), changes: changes)
-            let command = Command<PortOrderRecord>(key: RegisterKeys.key(portOrder: id)) { current, version in
-                let decision = set.decide(current: current, version: version)
-                guard case .write(let order) = decision else { return decision }
-                return order.refusalOfRouting(replacing: current?.routing ?? .none).map { .refuse($0) } ?? decision
-            }
-            return await records.run(command).map { $0.visible(to: request.caller) }
+            let order = entry.record
+            let isRetry = order.requests.entry(for: request.id, of: Requester(request.caller)) != nil
+            let own = isList ? await routes.withoutLosingValues(asked, gaining: order.gaining) : asked
+            return await prepared(own, like: order.numbers.first, to: order.gaining, isRetry: isRetry, request.caller)
+                .flatMap { changes in
+                    let unrouted = await routes.refusal(
+                        ofPorting: order.numbers,
+                        to: order.gaining,
+                        with: changes.applied(to: order.routing, of: order.numbers)
+                    )
+                    let set = SetPortRouting.OfOrder(context: records.context(request), changes: changes)
+                    let command = Command(key: RegisterKeys.key(portOrder: id), decide: set.decide).refusing {
+                        unrouted ?? $1.refusalOfRouting(replacing: $0?.routing ?? .none)
+                    }
+                    return await records.run(command).map { $0.visible(to: request.caller) }
+                }
         }
     }
 
@@ -86,38 +117,15 @@ extension Ports {
         if let refusal = records.upgradeNeeded(for: .fourth) { return .rejected(refusal) }
         // The command refuses any other caller.
         guard caller.mayRoutePort(to: gaining) else { return .done(changes, isReplay: false) }
+        for lrn in changes.routingNumbers {
+            let rule = await routes.rule(for: lrn, at: gaining, routing: number)
+            if let refusal = rule?.refusal(for: gaining, in: (number ?? lrn).callingCode) { return .rejected(refusal) }
+        }
         do throws(FieldError) {
-            let policy = records.tables.policy.numbering
-            let plan = number.map(policy.plan) ?? policy.homePlan
-            for lrn in changes.routingNumbers { try check(lrn, of: gaining, in: plan) }
             return .done(try await numbers.customers.naming(changes, at: gaining, for: caller), isReplay: false)
         } catch {
             return .rejected(.field(error))
         }
-    }
-
-    /// Refuses another carrier's LRN, such as the one in the losing carrier's export, which would keep the calls on the
-    /// old switch. A carrier that uses a partner's switch has that LRN among its defaults.
-    private func check(_ lrn: TelephoneNumber, of gaining: OCN, in plan: NumberingPlan?) throws(FieldError) {
-        if let error = records.tables.policy.problem(ofLRN: lrn) { throw error }
-        let route = routes.route(of: lrn)
-        let holder = route.ocn ?? route.blockHolder ?? carrier(withPrefix: lrn)
-        // Ten digits without a country code were read as +1, but may be a national number.
-        let national = plan.flatMap {
-            $0.code == 1 || lrn.nanp == nil ? nil : TelephoneNumber(digits: "\($0.code)" + lrn.digits.dropFirst())
-        }
-        guard holder != gaining, holder != nil || national.flatMap({ plan?.kind(of: $0) }) != nil else { return }
-        guard records.tables.ocn(gaining)?.record.routing.uses(lrn) != true else { return }
-        let cause = holder.map { "belongs to \($0)" } ?? "is not; an LRN outside +1 needs its country code"
-        let rule = "must be an LRN of the gaining carrier, but \(lrn) \(cause)"
-        throw FieldError(field: NumberField.routingNumber.name, value: lrn.description, rule: rule)
-    }
-
-    /// A routing prefix is in no block, so only the carriers' defaults say whose it is.
-    private func carrier(withPrefix lrn: TelephoneNumber) -> OCN? {
-        let forms = records.tables.policy.numbering.plan(of: lrn)?.routingForms ?? []
-        guard RoutingPrefix(lrn, forms: forms) != nil else { return nil }
-        return records.tables.ocns.first { $0.record.isActive && $0.record.routing.uses(lrn) }?.record.ocn
     }
 }
 

@@ -90,11 +90,13 @@ public final class Ports: Sendable {
         case .done(let routing, _): port.routing = routing
         case let other: return other.withoutValue() ?? .unreadable
         }
+        let unrouted = await refusal(ofRouting: routing, of: number, to: gaining)
         guard let pin else {
             let asked = port
-            return await records.run(RegisterKeys.key(number), asked.decide)
+            return await records.run(RegisterKeys.key(number), unless: unrouted, asked.decide)
         }
         if port.gainingRecord == nil { return .rejected(.ocnUnknown(gaining)) }
+        if let unrouted, !numbers.customers.isRetry(request, on: number) { return .rejected(unrouted) }
         return await counting(gaining, request) { await tryPIN(pin, &port) }
     }
 
@@ -188,7 +190,8 @@ public final class Ports: Sendable {
                 gainingRecord: records.tables.ocn(ocn)?.record
             )
             handOver.routing = routing
-            return await records.run(RegisterKeys.key(number), handOver.decide)
+            let unrouted = await refusal(ofRouting: routing, of: number, to: ocn)
+            return await records.run(RegisterKeys.key(number), unless: unrouted, handOver.decide)
         }
     }
 
@@ -236,7 +239,8 @@ public final class Ports: Sendable {
             move.removedCustomers = removed
             move.details = details
             move.remarks = remarks
-            return await records.run(RegisterKeys.key(number)) {
+            let unrouted = await refusal(ofRouting: routing, after: closed, of: number, to: gaining)
+            return await records.run(RegisterKeys.key(number), unless: unrouted) {
                 [move, isDryRun = records.isDryRun] (stored: NumberRecord?, version: UInt64) in
                 var current = stored
                 // Trying out an immediate approval must not show the losing carrier what the number would get.

@@ -19,6 +19,10 @@ extension BlockRecord: AuditedRecord {
             ("block", prefix.description), ("ocn", holder?.description), ("companyType", companyType?.rawValue),
             ("status", deactivation == nil ? nil : "changing"), ("routingNumber", routingNumber?.description),
             ("rateCentre", rateCenter?.text), ("availability", availability == .open ? nil : availability.rawValue),
+            (
+                "keptRoutingNumbers",
+                keptLRNs.isEmpty ? nil : keptLRNs.map { "\($0.carrier) \($0.lrn)" }.joined(separator: ", ")
+            ),
         ]
     }
 }

@@ -28,7 +28,7 @@ public final class ChangePreview: Sendable {
         public let isLoss: Bool
     }
 
-    private typealias Versions = (old: any PreviewedRecord, new: any PreviewedRecord)
+    private typealias Versions = (old: (any PreviewedRecord)?, new: any PreviewedRecord)
 
     @TaskLocal public static var current: ChangePreview?
 
@@ -53,9 +53,16 @@ public final class ChangePreview: Sendable {
     /// The changed records, sorted by name.
     public var entries: [Entry] {
         versions.withLock { Array($0.values) }
-            .map { Entry(record: $0.old.previewName, changes: changes(from: $0.old, to: $0.new)) }
+            // A node's own writes, such as recording a deadline that has passed, are not the caller's doing.
+            .filter { $0.new.provenance.actor == caller.actor }
+            .compactMap { old, new in old.map { Entry(record: $0.previewName, changes: changes(from: $0, to: new)) } }
             .filter { !$0.changes.isEmpty }
             .sorted { $0.record < $1.record }
+    }
+
+    /// The decided records of one kind, each with the version that it replaces.
+    func writes<Record: PreviewedRecord>(of type: Record.Type) -> [(old: Record?, new: Record)] {
+        versions.withLock { Array($0.values) }.compactMap { old, new in (new as? Record).map { (old as? Record, $0) } }
     }
 
     private func changes(from old: any PreviewedRecord, to new: any PreviewedRecord) -> [Change] {
@@ -69,11 +76,8 @@ public final class ChangePreview: Sendable {
         Command(key: command.key) { [self] current, version in
             let decision = command.decide(current, version)
             var noted: Versions?
-            // A node's own writes, such as recording a deadline that has passed, are not the caller's doing.
-            if case .write(let next) = decision, next.provenance.actor == caller.actor, let current,
-                let old = current as? any PreviewedRecord, let new = next as? any PreviewedRecord
-            {
-                noted = (old, new)
+            if case .write(let next) = decision, let new = next as? any PreviewedRecord {
+                noted = (current.flatMap { $0 as? any PreviewedRecord }, new)
             }
             versions.withLock { [noted] in $0[command.key] = noted }
             return decision

@@ -20,7 +20,7 @@ struct RecordFact {
     /// The separators in the text of fields that are lists.
     private static let separators = [
         "tags": ",", "lock": ",", "scopes": ",", "routingNumbers": ", ", "mailDomains": " ", "reachability": " | ",
-        "contacts": " | ",
+        "contacts": " | ", "keptRoutingNumbers": ", ",
     ]
 
     func change(to next: RecordFact) -> ChangePreview.Change? {

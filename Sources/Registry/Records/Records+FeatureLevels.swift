@@ -38,7 +38,8 @@ extension StoredRecord {
         case is CountryRecord: .fourth
         case is AreaCodeRecord, is OCNRecord, is SessionRecord: .first
         case is CustomerRecord, is BlockRequestRecord, is HookRecord, is CarrierCertificate: .second
-        case is PolicyRecord, is MergerRecord, is PortReversalRecord: .third
+        case let record as PolicyRecord: record.policy.porting.requiresRoute ? .fifth : .third
+        case is MergerRecord, is PortReversalRecord: .third
         default: .current
         }
     }

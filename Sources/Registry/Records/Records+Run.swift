@@ -4,16 +4,18 @@ import Replication
 
 extension Records {
     /// Runs a command on one record. `decide` receives the current record and its version, and returns the next record
-    /// or a refusal.
+    /// or a refusal. `refusal` applies only if the command would write, so authorization and retries come first.
     ///
     /// `decide` must depend only on its arguments and captured values. `decide` runs on every attempt. If nothing was
     /// written, `decide` runs once more on the version that a quorum agreed on, to determine why the command wrote
     /// nothing.
     func run<Record: StoredRecord>(
         _ key: RegisterKey,
+        unless refusal: Refusal? = nil,
         _ decide: @escaping @Sendable (Record?, UInt64) -> Decision<Record>
     ) async -> Answer<Versioned<Record>> {
-        await run(Command(key: key, decide: decide))
+        let command = Command(key: key, decide: decide)
+        return await run(refusal == nil ? command : command.refusing { _, _ in refusal })
     }
 
     func run<Record>(_ command: Command<Record>) async -> Answer<Versioned<Record>> {

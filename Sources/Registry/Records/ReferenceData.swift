@@ -21,6 +21,7 @@ public final class ReferenceData: Sendable {
 
     public let policy: PolicyInForce
     let foreignBlocks = ForeignBlocks()
+    let defaultLRNUsers = LRNUsers()
     private let tables: Mutex<Tables>
 
     private struct Tables {
@@ -251,6 +252,7 @@ public final class ReferenceData: Sendable {
         guard let record else { return }
         tables.withLock { tables in
             guard tables.ocns[record.ocn].map({ $0.version < version }) ?? true else { return }
+            defaultLRNUsers.replace(tables.ocns[record.ocn]?.record.lrnUses ?? [], with: record.lrnUses)
             tables.ocns[record.ocn] = Versioned(record, version: version)
         }
     }

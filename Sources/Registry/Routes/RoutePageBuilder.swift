@@ -43,7 +43,9 @@ struct RoutePageBuilder {
         case .number: addNumber(version: version, content)
         case .block:
             guard let block = read(content, as: BlockRecord.self) else { return }
-            page.blocks.append(.init(block.prefix, version: version, route: BlockRoute(block)))
+            page.blocks.append(
+                .init(block.prefix, version: version, route: BlockRoute(block), keptLRNs: block.keptLRNs)
+            )
         case .areaCode:
             guard let area = read(content, as: AreaCodeRecord.self) else { return }
             page.areas.append(.init(area.areaCode, version: version, isOpen: area.status == .open, place: area.place))

@@ -71,7 +71,7 @@ public final class Routes: Sendable {
     }
 
     func route(of number: TelephoneNumber, record: NumberRecord?, at now: Timestamp) -> NumberRoute {
-        let blocks = records.tables.blocks(enclosing: number).compactMap(block)
+        let blocks = blocks(around: number)
         var route = NumberRoute(of: number, record: record, blocks: blocks, routesByBlock: routesByBlock, at: now) {
             records.tables.ocn($0)?.record
         }
@@ -79,7 +79,13 @@ public final class Routes: Sendable {
         return route
     }
 
-    private func block(_ prefix: BlockPrefix) -> BlockRecord? {
-        records.localForRouting(RegisterKeys.key(prefix), as: BlockRecord.self)
+    /// Returns the records that say who holds a number, followed by those of former blocks that keep an LRN.
+    func blocks(around number: TelephoneNumber) -> [BlockRecord] {
+        var prefixes = records.tables.blocks(enclosing: number)
+        if number.nanp == nil {
+            for kept in records.tables.foreignBlocks.keptLRNs(in: number...number) where !prefixes.contains(kept.block)
+            { prefixes.append(kept.block) }
+        }
+        return prefixes.compactMap { records.localForRouting(RegisterKeys.key($0), as: BlockRecord.self) }
     }
 }

@@ -25,7 +25,7 @@ extension Oracle {
             let isIncluded = blocks.isEmpty || blocks.contains { Self.isNumber(number, in: $0) }
             if isIncluded { numbers[number]?.losers.insert(to) }
         }
-        for (number, model) in numbers where model.port?.gaining == from {
+        for (number, model) in numbers where model.port?.gaining == from || model.port?.gaining == to {
             guard blocks.isEmpty || blocks.contains(where: { Self.isNumber(number, in: $0) }) else { continue }
             numbers[number]?.port?.routing.inherited.formUnion(
                 service.switches(of: from).union([service.plannedLRNs[number] ?? ""])

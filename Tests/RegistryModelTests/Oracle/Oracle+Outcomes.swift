@@ -1,7 +1,7 @@
 import Formats
 import Numbering
 
-/// A response tells the truth: about a failure, about a repetition, and about what a real request would do.
+/// A response tells the truth: about a failure, about a retry, and about what a real request would do.
 extension Oracle {
     private static let endsOfJobs: Set<String?> = ["done", "not-done", "undone", "cancelled"]
 
@@ -17,13 +17,13 @@ extension Oracle {
             }
         }
         if request["operation"] == "allocate" { checkAllOrNothing(exchange, before: before) }
-        checkRepetition(exchange)
+        checkRetry(exchange)
         guard request.route == "GET /v1/orders/{id}", Self.endsOfJobs.contains(reply["state"]),
             let results = reply.json?["results"]
         else { return }
         let job = ["\(exchange.party)", reply["id"], reply["createdAt"]]
         if let first = service.jobResults.updateValue(results, forKey: job), first != results {
-            report(.repetition(route: request.route), "It was \(first), and is \(results).", about: exchange.subject)
+            report(.retry(route: request.route), "It was \(first), and is \(results).", about: exchange.subject)
         }
     }
 
@@ -42,8 +42,8 @@ extension Oracle {
         }
     }
 
-    /// A later repetition may count as a new request, and `checkService` then limits it to what it asks for.
-    private func checkRepetition(_ exchange: Exchange) {
+    /// A later retry may count as a new request, and `checkService` then limits it to what it asks for.
+    private func checkRetry(_ exchange: Exchange) {
         let request = exchange.request
         guard let key = request.idempotencyKey, exchange.tookEffect, case .carrier = exchange.party else { return }
         let attempt = Attempt(
@@ -59,7 +59,7 @@ extension Oracle {
             return
         }
         if let number = changed.intersection(first.numbers).min() {
-            report(.repetition(route: request.route), "", about: number)
+            report(.retry(route: request.route), "", about: number)
         }
     }
 
@@ -82,14 +82,13 @@ extension Oracle {
             if codes[0] != codes[1] { fail("the refusal") }
             return
         }
-        guard !dryRun.request.isPreview else {
+        if dryRun.request.isPreview || dryRun.reply.json?["routes"] != nil {
             let counts = ["changed", "lost"].map { Int(dryRun.reply.json?["routes"]?[$0]?.integer ?? 0) }
             // The preview of a port says what it will do when it is due.
             let isLater = real.request.route.contains("/port") && real.rerouted == (0, 0)
             if !isLater, counts != [real.rerouted.changed, real.rerouted.lost] { fail("the count of routes") }
-            return
         }
-        if Self.outcome(in: dryRun) != Self.outcome(in: real) { fail("the outcome") }
+        if !dryRun.request.isPreview, Self.outcome(in: dryRun) != Self.outcome(in: real) { fail("the outcome") }
     }
 
     /// What a response says was done, without IDs and the stages of work that goes on afterward.

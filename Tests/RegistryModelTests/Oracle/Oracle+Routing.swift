@@ -32,12 +32,27 @@ extension Oracle {
                 change(\.ofOrder, of: number, by: request.body?["routing"], exchange)
                 for entry in request.body?["numberRouting"]?.elements ?? []
                 where entry["numbers"]?.elements?.contains(.string(number)) == true {
-                    change(\.own, of: number, by: entry, exchange)
+                    change(\.own, of: number, by: withoutLosingValues(entry, of: number, exchange), exchange)
                 }
             }
         default:
             break
         }
+    }
+
+    /// An order's row does not carry the losing carrier's customer or switch into the port, and the response says so.
+    private func withoutLosingValues(_ row: JSONValue, of number: String, _ exchange: Exchange) -> JSONValue {
+        let losing = carrier(of: number) ?? ""
+        let kept = (row.members ?? []).filter { member in
+            guard let value = member.value.string else { return true }
+            // Two carriers can share a switch.
+            if member.name == "routingNumber", !exchange.reply.text.contains("not used: LRNs") { return true }
+            let present = service.switches(of: losing).union(
+                service.routes[number].map { $0.addresses + [$0.lrn ?? ""] } ?? []
+            )
+            return !value.hasPrefix(losing + "-") && !present.contains(value)
+        }
+        return .object(kept)
     }
 
     private func change(

@@ -30,10 +30,11 @@ struct ServiceModel {
 /// A number in service changes its route, customer or state only through a request that asked for that.
 extension Oracle {
     func rerouted(by effects: Effects) -> (changed: Int, lost: Int) {
-        let pairs = effects.routes.compactMap { number, new in service.routes[number].map { (old: $0, new: new) } }
+        guard effects.wrote else { return (0, 0) }
+        let pairs = service.routes.map { (old: $1, new: effects.routes[$0]) }
         return (
-            pairs.count { $0.new.isReachable && $0.old != $0.new },
-            pairs.count { $0.old.isReachable && !$0.new.isReachable }
+            pairs.count { $0.new?.isReachable == true && $0.old != $0.new },
+            pairs.count { $0.old.isReachable && $0.new?.isReachable != true }
         )
     }
 

@@ -10,7 +10,7 @@ struct Exchange {
     let effects: Effects
     /// The session or API key that the answer handed out.
     var newClient: Client?
-    /// How many numbers that stayed in service got another route, and how many lost theirs.
+    /// How many numbers in service got another route, and how many lost theirs.
     var rerouted = (changed: 0, lost: 0)
 
     /// Whether the request took effect, as opposed to a refusal, a dry run or an idempotent replay.

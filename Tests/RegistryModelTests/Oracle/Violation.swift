@@ -21,7 +21,7 @@ enum Rule: Hashable, CustomStringConvertible {
     case unaskedChange(of: String, by: String)
     case wrongSwitch(String)
     case leftBehind(String)
-    case repetition(route: String)
+    case retry(route: String)
     case serverError(route: String)
 
     var description: String {
@@ -44,7 +44,7 @@ enum Rule: Hashable, CustomStringConvertible {
         case .unaskedChange(let what, let cause): "A number in service changed its \(what) through \(cause), unasked."
         case .wrongSwitch(let whose): "A number's calls go to a switch of \(whose)."
         case .leftBehind(let what): "A refused or failed request left behind \(what)."
-        case .repetition(let route): "Repeating \(route) changed what it had done."
+        case .retry(let route): "Repeating \(route) changed what it had done."
         case .serverError(let route): "\(route) answered with an internal error."
         }
     }

@@ -86,7 +86,7 @@ final class TestNode {
         guard let port = record.port, port.isOpen else { return nil }
         let order = try port.order.map { try RecordCodec.decodePortOrder(content(RegisterKeys.key(portOrder: $0))) }
         record.routingNumber = (order?.routing.routing(of: number) ?? port.routing).routingNumber
-        (record.ocn, record.port) = (order?.gaining ?? port.gaining, nil)
+        (record.ocn, record.port, record.arrivalLRN) = (order?.gaining ?? port.gaining, nil, nil)
         return fixture.registry.routes.route(of: record).lrn?.description
     }
 

@@ -863,6 +863,18 @@ nonisolated struct WireNumber: @unchecked Sendable {
   /// Clears the value of `customer`. Subsequent reads from it will return its default value.
   mutating func clearCustomer() {_uniqueStorage()._customer = nil}
 
+  /// The gaining_routing_number of the port that brought the number here, once another port has replaced it.
+  var arrivalRoutingNumber: UInt64 {
+    get {_storage._arrivalRoutingNumber}
+    set {_uniqueStorage()._arrivalRoutingNumber = newValue}
+  }
+
+  /// The carrier that the number was then with. An earlier release keeps both fields when the number moves on.
+  var arrivalCarrier: UInt32 {
+    get {_storage._arrivalCarrier}
+    set {_uniqueStorage()._arrivalCarrier = newValue}
+  }
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   nonisolated enum State: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -2259,6 +2271,11 @@ nonisolated struct WireBlock: @unchecked Sendable {
     set {_uniqueStorage()._availability = newValue}
   }
 
+  var keptLrns: [WireBlock.KeptLRN] {
+    get {_storage._keptLrns}
+    set {_uniqueStorage()._keptLrns = newValue}
+  }
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   nonisolated enum Availability: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -2297,6 +2314,24 @@ nonisolated struct WireBlock: @unchecked Sendable {
       .withheld,
     ]
 
+  }
+
+  /// The LRN that a former holder's numbers in the block go on using.
+  nonisolated struct KeptLRN: Sendable {
+    // SwiftProtobuf.Message conformance is added in an extension below. See the
+    // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+    // methods supported on all messages.
+
+    var carrier: UInt32 = 0
+
+    var routingNumber: UInt64 = 0
+
+    /// Milliseconds since 1970.
+    var since: UInt64 = 0
+
+    var unknownFields = SwiftProtobuf.UnknownStorage()
+
+    init() {}
   }
 
   init() {}
@@ -4287,7 +4322,7 @@ nonisolated extension WireDeactivation: SwiftProtobuf.Message, SwiftProtobuf._Me
 
 nonisolated extension WireNumber: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Number"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}number\0\u{1}gusi\0\u{1}state\0\u{3}state_until\0\u{1}ocn\0\u{3}created_at\0\u{3}original_ocn\0\u{3}allocated_by_index\0\u{3}allocated_by\0\u{1}type\0\u{1}cnam\0\u{3}location_zip\0\u{1}location\0\u{1}locks\0\u{3}ported_from\0\u{1}certificate\0\u{1}otc\0\u{1}rao\0\u{1}bsp\0\u{1}collect\0\u{3}alt_spid\0\u{3}service_indicator\0\u{1}reachability\0\u{3}business_class\0\u{1}notes\0\u{1}tags\0\u{2}\u{2}password\0\u{4}\u{11}access_code\0\u{3}password_attempts\0\u{3}session_generation\0\u{1}contacts\0\u{2}\u{9}pin\0\u{3}port_protection\0\u{1}port\0\u{1}reference\0\u{3}routing_number\0\u{3}gaining_routing_number\0\u{1}customer\0\u{c}\u{1e}\u{1}\u{c} \u{1}")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}number\0\u{1}gusi\0\u{1}state\0\u{3}state_until\0\u{1}ocn\0\u{3}created_at\0\u{3}original_ocn\0\u{3}allocated_by_index\0\u{3}allocated_by\0\u{1}type\0\u{1}cnam\0\u{3}location_zip\0\u{1}location\0\u{1}locks\0\u{3}ported_from\0\u{1}certificate\0\u{1}otc\0\u{1}rao\0\u{1}bsp\0\u{1}collect\0\u{3}alt_spid\0\u{3}service_indicator\0\u{1}reachability\0\u{3}business_class\0\u{1}notes\0\u{1}tags\0\u{2}\u{2}password\0\u{4}\u{11}access_code\0\u{3}password_attempts\0\u{3}session_generation\0\u{1}contacts\0\u{2}\u{9}pin\0\u{3}port_protection\0\u{1}port\0\u{1}reference\0\u{3}routing_number\0\u{3}gaining_routing_number\0\u{1}customer\0\u{3}arrival_routing_number\0\u{3}arrival_carrier\0\u{c}\u{1e}\u{1}\u{c} \u{1}")
 
   fileprivate class _StorageClass {
     var _provenance: WireProvenance? = nil
@@ -4331,6 +4366,8 @@ nonisolated extension WireNumber: SwiftProtobuf.Message, SwiftProtobuf._MessageI
     var _routingNumber: UInt64 = 0
     var _gainingRoutingNumber: UInt64 = 0
     var _customer: String? = nil
+    var _arrivalRoutingNumber: UInt64 = 0
+    var _arrivalCarrier: UInt32 = 0
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -4382,6 +4419,8 @@ nonisolated extension WireNumber: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       _routingNumber = source._routingNumber
       _gainingRoutingNumber = source._gainingRoutingNumber
       _customer = source._customer
+      _arrivalRoutingNumber = source._arrivalRoutingNumber
+      _arrivalCarrier = source._arrivalCarrier
     }
   }
 
@@ -4441,6 +4480,8 @@ nonisolated extension WireNumber: SwiftProtobuf.Message, SwiftProtobuf._MessageI
         case 64: try { try decoder.decodeSingularUInt64Field(value: &_storage._routingNumber) }()
         case 65: try { try decoder.decodeSingularUInt64Field(value: &_storage._gainingRoutingNumber) }()
         case 66: try { try decoder.decodeSingularStringField(value: &_storage._customer) }()
+        case 67: try { try decoder.decodeSingularUInt64Field(value: &_storage._arrivalRoutingNumber) }()
+        case 68: try { try decoder.decodeSingularFixed32Field(value: &_storage._arrivalCarrier) }()
         default: break
         }
       }
@@ -4576,6 +4617,12 @@ nonisolated extension WireNumber: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       try { if let v = _storage._customer {
         try visitor.visitSingularStringField(value: v, fieldNumber: 66)
       } }()
+      if _storage._arrivalRoutingNumber != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._arrivalRoutingNumber, fieldNumber: 67)
+      }
+      if _storage._arrivalCarrier != 0 {
+        try visitor.visitSingularFixed32Field(value: _storage._arrivalCarrier, fieldNumber: 68)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -4626,6 +4673,8 @@ nonisolated extension WireNumber: SwiftProtobuf.Message, SwiftProtobuf._MessageI
         if _storage._routingNumber != rhs_storage._routingNumber {return false}
         if _storage._gainingRoutingNumber != rhs_storage._gainingRoutingNumber {return false}
         if _storage._customer != rhs_storage._customer {return false}
+        if _storage._arrivalRoutingNumber != rhs_storage._arrivalRoutingNumber {return false}
+        if _storage._arrivalCarrier != rhs_storage._arrivalCarrier {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -5813,7 +5862,7 @@ nonisolated extension WireReachability: SwiftProtobuf.Message, SwiftProtobuf._Me
 
 nonisolated extension WireBlock: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Block"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}code\0\u{3}thousands_digit\0\u{1}holder\0\u{3}company_type\0\u{1}deactivation\0\u{3}routing_number\0\u{3}rate_center\0\u{1}range\0\u{1}availability\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}code\0\u{3}thousands_digit\0\u{1}holder\0\u{3}company_type\0\u{1}deactivation\0\u{3}routing_number\0\u{3}rate_center\0\u{1}range\0\u{1}availability\0\u{3}kept_lrns\0")
 
   fileprivate class _StorageClass {
     var _provenance: WireProvenance? = nil
@@ -5827,6 +5876,7 @@ nonisolated extension WireBlock: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
     var _rateCenter: String? = nil
     var _range: String? = nil
     var _availability: WireBlock.Availability = .open
+    var _keptLrns: [WireBlock.KeptLRN] = []
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -5848,6 +5898,7 @@ nonisolated extension WireBlock: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
       _rateCenter = source._rateCenter
       _range = source._range
       _availability = source._availability
+      _keptLrns = source._keptLrns
     }
   }
 
@@ -5877,6 +5928,7 @@ nonisolated extension WireBlock: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
         case 9: try { try decoder.decodeSingularStringField(value: &_storage._rateCenter) }()
         case 10: try { try decoder.decodeSingularStringField(value: &_storage._range) }()
         case 11: try { try decoder.decodeSingularEnumField(value: &_storage._availability) }()
+        case 12: try { try decoder.decodeRepeatedMessageField(value: &_storage._keptLrns) }()
         default: break
         }
       }
@@ -5922,6 +5974,9 @@ nonisolated extension WireBlock: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
       if _storage._availability != .open {
         try visitor.visitSingularEnumField(value: _storage._availability, fieldNumber: 11)
       }
+      if !_storage._keptLrns.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._keptLrns, fieldNumber: 12)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -5942,6 +5997,7 @@ nonisolated extension WireBlock: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
         if _storage._rateCenter != rhs_storage._rateCenter {return false}
         if _storage._range != rhs_storage._range {return false}
         if _storage._availability != rhs_storage._availability {return false}
+        if _storage._keptLrns != rhs_storage._keptLrns {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -5953,6 +6009,46 @@ nonisolated extension WireBlock: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
 
 nonisolated extension WireBlock.Availability: SwiftProtobuf._ProtoNameProviding {
   static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0OPEN\0\u{1}CLOSED\0\u{1}WITHHELD\0")
+}
+
+nonisolated extension WireBlock.KeptLRN: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  static let protoMessageName: String = WireBlock.protoMessageName + ".KeptLRN"
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}carrier\0\u{3}routing_number\0\u{1}since\0")
+
+  mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularFixed32Field(value: &self.carrier) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.routingNumber) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.since) }()
+      default: break
+      }
+    }
+  }
+
+  func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.carrier != 0 {
+      try visitor.visitSingularFixed32Field(value: self.carrier, fieldNumber: 1)
+    }
+    if self.routingNumber != 0 {
+      try visitor.visitSingularUInt64Field(value: self.routingNumber, fieldNumber: 2)
+    }
+    if self.since != 0 {
+      try visitor.visitSingularUInt64Field(value: self.since, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  static func ==(lhs: WireBlock.KeptLRN, rhs: WireBlock.KeptLRN) -> Bool {
+    if lhs.carrier != rhs.carrier {return false}
+    if lhs.routingNumber != rhs.routingNumber {return false}
+    if lhs.since != rhs.since {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
 }
 
 nonisolated extension WireCountry: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {

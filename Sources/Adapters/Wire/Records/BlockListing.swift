@@ -12,6 +12,8 @@ public struct BlockListing: Hashable, Sendable {
     /// Whether the block is changing holders, during which none of its numbers can be assigned.
     public let isChanging: Bool
     public let rateCenter: RateCenter?
+    package let routingNumber: TelephoneNumber?
+    package let keptLRNs: [KeptLRN]
 }
 
 extension BlockListing {
@@ -22,7 +24,9 @@ extension BlockListing {
             holder: record.holder,
             availability: record.availability,
             isChanging: record.deactivation != nil,
-            rateCenter: record.rateCenter
+            rateCenter: record.rateCenter,
+            routingNumber: record.routingNumber,
+            keptLRNs: record.keptLRNs
         )
     }
 }
@@ -42,7 +46,9 @@ extension ProtobufReader {
         var availability = BlockAvailability.open
         var holder: OCN?
         var isChanging = false
+        var routingNumber: TelephoneNumber?
         var rateCenter: RateCenter?
+        var kept: [(BlockPrefix) -> KeptLRN] = []
         while let tag = try tag() {
             switch tag {
             case .varint(3): code = try number("code")
@@ -51,9 +57,11 @@ extension ProtobufReader {
             case .bytes(7):
                 isChanging = true
                 try skip(tag)
+            case .varint(8): routingNumber = try telephoneNumber("routing_number")
             case .bytes(9): rateCenter = try self.rateCenter()
             case .bytes(10): range = BlockPrefix(try string())
             case .varint(11): availability = try self.code("availability")
+            case .bytes(12): kept.append(try keptLRN())
             default: try skip(tag)
             }
         }
@@ -65,7 +73,9 @@ extension ProtobufReader {
             holder: holder,
             availability: availability,
             isChanging: isChanging,
-            rateCenter: rateCenter
+            rateCenter: rateCenter,
+            routingNumber: routingNumber,
+            keptLRNs: kept.map { $0(prefix) }
         )
     }
 }

@@ -31,6 +31,7 @@ extension ProtobufReader {
         var port: (state: PortState, gaining: OCN?) = (.idle, nil)
         var routingNumber: TelephoneNumber?
         var gainingRoutingNumber: TelephoneNumber?
+        var arrival: (lrn: TelephoneNumber?, carrier: OCN?) = (nil, nil)
         while let tag = try tag() {
             switch tag {
             case .varint(4): number = try telephoneNumber("number")
@@ -41,6 +42,8 @@ extension ProtobufReader {
             case .bytes(26): reachability.append(try reachabilityEntry())
             case .bytes(62): port = try portStanding()
             case .varint(64): routingNumber = try telephoneNumber("routing_number")
+            case .varint(67): arrival.lrn = try self.telephoneNumber("arrival_routing_number")
+            case .fixed32(68): arrival.carrier = try self.ocn("arrival_carrier")
             case .varint(65): gainingRoutingNumber = try telephoneNumber("gaining_routing_number")
             default: try skip(tag)
             }
@@ -51,8 +54,8 @@ extension ProtobufReader {
             ocn: ocn,
             routingNumber: routingNumber,
             originalOCN: originalOCN ?? ocn,
-            portedTo: port.state == .completed ? port.gaining : nil,
-            gainingRoutingNumber: gainingRoutingNumber,
+            portRoutingNumber: port == (.completed, ocn)
+                ? gainingRoutingNumber : arrival.carrier == ocn ? arrival.lrn : nil,
             type: type
         )
         return NumberRouting(

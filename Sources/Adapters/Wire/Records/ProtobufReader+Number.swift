@@ -99,6 +99,7 @@ private struct NumberFields {
     var reference: String?
     var routingNumber: TelephoneNumber?
     var gainingRoutingNumber: TelephoneNumber?
+    var arrival: (lrn: TelephoneNumber?, carrier: OCN?) = (nil, nil)
     var customer: CustomerID?
     var pin: PortingPIN?
     var portProtection: PortProtection?
@@ -161,6 +162,8 @@ private struct NumberFields {
         case .bytes(62): port = try reader.port()
         case .bytes(63): reference = try reader.string()
         case .varint(64): routingNumber = try reader.telephoneNumber("routing_number")
+        case .varint(67): arrival.lrn = try reader.telephoneNumber("arrival_routing_number")
+        case .fixed32(68): arrival.carrier = try reader.ocn("arrival_carrier")
         case .varint(65): gainingRoutingNumber = try reader.telephoneNumber("gaining_routing_number")
         case .bytes(66): customer = try reader.customerID("customer")
         default: return false
@@ -206,6 +209,7 @@ private struct NumberFields {
         record.reference = reference
         record.routingNumber = routingNumber
         record.gainingRoutingNumber = gainingRoutingNumber
+        if arrival.carrier == record.ocn { record.arrivalLRN = arrival.lrn }
         record.customer = customer
         if let pin { record.pin = pin }
         record.password = password

@@ -11,6 +11,7 @@ extension ProtobufReader {
         var companyType: CompanyType?
         var routingNumber: TelephoneNumber?
         var rateCenter: RateCenter?
+        var kept: [(BlockPrefix) -> KeptLRN] = []
         var deactivation: Deactivation?
         while let tag = try tag() {
             if try head.read(tag, &self) { continue }
@@ -24,6 +25,7 @@ extension ProtobufReader {
             case .bytes(9): rateCenter = try self.rateCenter()
             case .bytes(10): range = BlockPrefix(try string())
             case .varint(11): availability = try self.code("availability")
+            case .bytes(12): kept.append(try keptLRN())
             default: try skip(tag)
             }
         }
@@ -41,6 +43,7 @@ extension ProtobufReader {
             requests: try head.resolvedRequests()
         )
         record.availability = availability
+        record.keptLRNs = kept.map { $0(prefix) }
         return record
     }
 
@@ -190,6 +193,22 @@ extension ProtobufReader {
             }
         }
         return use
+    }
+
+    /// The entry is complete only with its block, whose fields can come later.
+    mutating func keptLRN() throws(WireError) -> (BlockPrefix) -> KeptLRN {
+        var reader = try message()
+        var (carrier, lrn, since): (OCN?, TelephoneNumber?, Timestamp) = (nil, nil, .epoch)
+        while let tag = try reader.tag() {
+            switch tag {
+            case .fixed32(1): carrier = try reader.ocn("kept_lrns.carrier")
+            case .varint(2): lrn = try reader.telephoneNumber("kept_lrns.routing_number")
+            case .varint(3): since = Timestamp(millisecondsSinceEpoch: try reader.varint())
+            default: try reader.skip(tag)
+            }
+        }
+        guard let carrier, let lrn else { throw .missing("kept_lrns") }
+        return { [since] in KeptLRN(block: $0, carrier: carrier, lrn: lrn, since: since) }
     }
 
     mutating func rateCenter() throws(WireError) -> RateCenter {

@@ -2,8 +2,8 @@ import Numbering
 
 extension ProtobufWriter {
     /// The highest known field number of each kind of record.
-    static let lastNumberField: UInt32 = 66
-    static let lastBlockField: UInt32 = 11
+    static let lastNumberField: UInt32 = 68
+    static let lastBlockField: UInt32 = 12
     static let lastAreaCodeField: UInt32 = 14
     static let lastOCNField: UInt32 = 92
     static let lastAPIKeyField: UInt32 = 16
@@ -49,6 +49,10 @@ extension ProtobufWriter {
         varint(64, record.routingNumber?.value ?? 0)
         varint(65, record.gainingRoutingNumber?.value ?? 0)
         optionalString(66, record.customer?.description)
+        if let lrn = record.arrivalLRN {
+            varint(67, lrn.value)
+            ocn(68, record.ocn)
+        }
     }
 
     mutating func write(_ record: BlockRecord) {
@@ -62,6 +66,13 @@ extension ProtobufWriter {
         optionalString(9, record.rateCenter?.text)
         if !record.prefix.isNorthAmerican { string(10, record.prefix.description) }
         code(11, record.availability)
+        for kept in record.keptLRNs {
+            message(12) {
+                $0.ocn(1, kept.carrier)
+                $0.varint(2, kept.lrn.value)
+                $0.varint(3, kept.since.millisecondsSinceEpoch)
+            }
+        }
     }
 
     mutating func write(_ record: AreaCodeRecord) {

@@ -19,8 +19,10 @@ public struct FeatureLevel: Hashable, Comparable, Sendable {
     public static let third = FeatureLevel(3)
     /// Adds numbering plans, the routing of ports, and remarks on the rejection or dispute of a single port.
     public static let fourth = FeatureLevel(4)
+    /// Adds the policy that ports need a route.
+    package static let fifth = FeatureLevel(5)
     /// This program's level.
-    public static let current = fourth
+    public static let current = fifth
 
     /// The commit of the first release with this level, which ends the output of its `e164 --version`. The value is
     /// `nil` for a level that is new in this program.

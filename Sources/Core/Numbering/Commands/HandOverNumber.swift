@@ -35,7 +35,7 @@ public struct HandOverNumber: Sendable {
             if let refusal = routing.refusal(for: context.caller, gaining: gaining) { throw refusal }
             try context.refuseMismatch(with: version, of: record)
             let time = context.time(after: record)
-            record.port = NumberPort(
+            let requested = NumberPort(
                 state: .approved,
                 gaining: gaining,
                 losing: record.ocn,
@@ -46,7 +46,7 @@ public struct HandOverNumber: Sendable {
                 changedAt: time,
                 changedBy: context.party(.losing)
             )
-            record.gainingRoutingNumber = gainingRecord?.routing.routingNumber(for: number)
+            record.begin(requested, gainingRecord: gainingRecord)
             record.port?.routing = routing.applied(to: .none)
             record.completePort(at: time, by: context.party(.losing))
             return context.signed(record, .handOverNumber, digest, version: version)

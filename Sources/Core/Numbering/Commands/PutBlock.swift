@@ -37,6 +37,8 @@ public struct PutBlock: Sendable {
     public var availability: BlockAvailability?
     /// Another held or withheld block that shares numbers with this one, outside +1.
     public var overlapped: BlockPrefix?
+    /// The latest time among the LRNs that overlapping blocks keep. This block's must follow it, whatever the clocks say.
+    package var keptAfter = Timestamp.epoch
 
     public init(
         context: CommandContext,
@@ -103,6 +105,7 @@ public struct PutBlock: Sendable {
             requests: current?.requests ?? RequestRing()
         )
         record.availability = availability ?? (holder != nil && current?.availability == .closed ? .closed : .open)
+        record.keepLRNs(of: current, at: max(context.now, keptAfter.adding(milliseconds: 1)))
         if isFenced, current == nil || current?.holder != holder {
             record.deactivation = Deactivation(began: version + 1)
         }

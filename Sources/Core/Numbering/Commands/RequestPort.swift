@@ -132,7 +132,7 @@ public struct RequestPort: Sendable {
         let cooling = policy.cooling(after: pin, record.portProtection, at: time)
         record.pin = nil
         record.portProtection.attempts = .none
-        record.port = NumberPort(
+        let requested = NumberPort(
             state: .cooling,
             gaining: gaining,
             losing: record.ocn,
@@ -142,7 +142,7 @@ public struct RequestPort: Sendable {
             changedAt: time,
             changedBy: context.party(.gaining)
         )
-        record.gainingRoutingNumber = gainingRecord?.routing.routingNumber(for: number)
+        record.begin(requested, gainingRecord: gainingRecord)
         record.port?.routing = routing.applied(to: .none)
         if cooling <= 0 { record.completePort(at: time, by: context.party(.gaining)) }
         return record
@@ -152,7 +152,7 @@ public struct RequestPort: Sendable {
     private func requested(_ current: NumberRecord) -> NumberRecord {
         var record = current
         let time = context.time(after: record)
-        record.port = NumberPort(
+        let requested = NumberPort(
             state: .requested,
             gaining: gaining,
             losing: record.ocn,
@@ -163,7 +163,7 @@ public struct RequestPort: Sendable {
             changedBy: context.party(.gaining),
             details: details
         )
-        record.gainingRoutingNumber = gainingRecord?.routing.routingNumber(for: number)
+        record.begin(requested, gainingRecord: gainingRecord)
         record.port?.isSimple = isSimple
         record.port?.routing = routing.applied(to: .none)
         record.port?.setDeadlines(policy, calendar, at: time)

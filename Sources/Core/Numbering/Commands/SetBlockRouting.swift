@@ -1,4 +1,4 @@
-/// Sets the LRN for the numbers in a block that the block's holder serves. The block's holder controls this setting.
+/// Sets the LRN for a carrier's numbers in a block. The holder controls its own, and a former holder the one that it kept.
 public struct SetBlockRouting: Sendable {
     public var context: CommandContext
     /// The block's LRN, or `nil` to use the LRN from the carrier's own routing settings.
@@ -16,19 +16,21 @@ public struct SetBlockRouting: Sendable {
         if let answer = context.replay(of: .setRouting, digest: digest, in: current) {
             return answer
         }
-        if let denial = context.denial(of: .setRouting, resource: .init(ocn: current?.holder)) {
+        let carrier = current?.carrier(routedBy: context.caller)
+        if let denial = context.denial(of: .setRouting, resource: .init(ocn: carrier)) {
             return .refuse(denial)
         }
         guard var record = current else {
             return .refuse(.notFound)
         }
-        guard record.holder != nil else {
+        guard let carrier else {
             return .refuse(.blockNotHeld)
         }
         if let refusal = context.mismatch(with: version) {
             return .refuse(refusal)
         }
-        record.routingNumber = routingNumber
+        if carrier == record.holder { record.routingNumber = routingNumber }
+        record.keep(carrier == record.holder ? nil : routingNumber, for: carrier, at: context.now)
         context.sign(
             &record,
             operation: .setRouting,

@@ -67,6 +67,7 @@ extension NumberRecord: ErasableRecord {
         record.altSPID = altSPID
         record.routingNumber = routingNumber
         record.gainingRoutingNumber = gainingRoutingNumber
+        record.arrivalLRN = arrivalLRN
         // Keep the certificate, because the revocation list is built from the certificates in earlier versions.
         record.certificate = certificate
         record.sessionGeneration = sessionGeneration

@@ -108,6 +108,10 @@ public struct NumberChanges: Hashable, Sendable {
         return adding(FieldEdit(customer, named: edit.text))
     }
 
+    func without(_ field: NumberField) -> NumberChanges {
+        edits.filter { $0.field != field }.reduce(NumberChanges.none) { $0.adding($1) }
+    }
+
     /// Returns a refusal if the changes set a customer that does not belong to the carrier `ocn`.
     func refusalOfCustomer(of ocn: OCN?) -> Refusal? {
         guard let customer else {

@@ -62,14 +62,16 @@ public struct MergeNumber: Sendable {
                 // A port that the merger made pointless cannot be restored.
                 record.port?.cancelledIn = nil
             } else if port.gaining == scope.source {
-                record.port = moved(port)
+                record.port = moved(port, of: record.number)
                 record.gainingRoutingNumber =
-                    routing.carrierLRN(scope.target, record.number) ?? record.gainingRoutingNumber
+                    record.gainingRoutingNumber ?? routing.carrierLRN(scope.target, record.number)
+            } else if port.gaining == scope.target {
+                record.port = moved(port, of: record.number)
             } else if let order = port.order, !movedOrders.contains(order) {
                 return record
             }
         } else if record.mayHideLastPort, record.port?.gaining == scope.source, record.ocn != scope.target {
-            record.port = record.port.map(moved)
+            record.port = current.port.map { moved($0, of: current.number) }
         }
         guard record.ocn == scope.source else { return record }
         record.ocn = scope.target
@@ -83,9 +85,13 @@ public struct MergeNumber: Sendable {
         return record
     }
 
-    /// Gives a port-in to the receiving carrier. The routing keeps its LRN, because the switches move too.
-    private func moved(_ portIn: NumberPort) -> NumberPort {
+    /// Gives a port-in to the receiving carrier. The port keeps its LRN, because the switches move too.
+    private func moved(_ portIn: NumberPort, of number: TelephoneNumber) -> NumberPort {
         var port = portIn
+        // An order has the routing of its numbers.
+        if port.order == nil, port.routing.routingNumber == nil {
+            port.routing.routingNumber = routing.pinnedLRN(ofPorting: number, to: port.gaining)
+        }
         port.gaining = scope.target
         port.routing.customer = port.routing.customer.map(scope.successor)
         return port

@@ -12,6 +12,10 @@ public struct MergerRouting: Sendable {
     let before: Blocks
     let now: Blocks
     private(set) var after: Blocks
+    /// The LRNs that the blocks around the numbers keep.
+    package var kept: [KeptLRN] = []
+    /// Whether every node can read a port with an LRN.
+    package var pinsPorts = true
     private let scope: MergerScope
     private let sourceRouting: CarrierRouting
     private let targetRouting: CarrierRouting
@@ -35,6 +39,7 @@ public struct MergerRouting: Sendable {
         now = Blocks(thousands: thousands.map(BlockRoute.init), code: code.map(BlockRoute.init))
         before = Blocks(thousands: thousands.map(original), code: code.map(original))
         after = before
+        kept = (thousands?.keptLRNs ?? []) + (code?.keptLRNs ?? [])
         guard let prefix else { return }
 
         let movesCode = before.code?.holder == scope.source && scope.covers(prefix.wholeCode)
@@ -56,9 +61,23 @@ public struct MergerRouting: Sendable {
 
     /// Returns the LRN of a number while it has the route `own` and lies in `blocks`.
     func lrn(of number: TelephoneNumber, _ own: OwnRoute?, in blocks: Blocks) -> TelephoneNumber? {
-        NumberRoute(of: number, own: own, thousandsBlock: blocks.thousands, coCode: blocks.code, routesByBlock: true) {
+        NumberRoute(
+            of: number,
+            own: own,
+            thousandsBlock: blocks.thousands,
+            coCode: blocks.code,
+            kept: kept.entry(for: number, at: own?.ocn),
+            routesByBlock: true
+        ) {
             carrierLRN($0, number)
         }.lrn
+    }
+
+    /// Returns the LRN that a pending port to one of the two carriers must be given, if it would otherwise inherit another.
+    package func pinnedLRN(ofPorting number: TelephoneNumber, to gaining: OCN) -> TelephoneNumber? {
+        let former = lrn(of: number, OwnRoute(ocn: gaining), in: gaining == scope.source ? before : now)
+        let isKept = [now, after].allSatisfy { lrn(of: number, OwnRoute(ocn: scope.target), in: $0) == former }
+        return isKept || !pinsPorts ? nil : former
     }
 
     func carrierLRN(_ ocn: OCN, _ number: TelephoneNumber) -> TelephoneNumber? {
@@ -84,6 +103,8 @@ extension MergerStep {
         record.holder = route.holder
         record.routingNumber = route.routingNumber
         record.companyType = companyType
+        // The old carrier can still get a number here, from a lagging node or from an order that stays with it.
+        record.keepLRNs(of: current, at: context.now)
         record.provenance = provenance
         return .write(record)
     }

@@ -137,6 +137,29 @@ public struct MergerStep: Sendable {
         return covered == order.count ? .moves : order.losing == scope.source ? .splits : .stays
     }
 
+    /// Gives these LRNs to those of an order's numbers that have none.
+    package func pin(_ lrns: [TelephoneNumber: TelephoneNumber], in current: PortOrderRecord?) -> Decision<
+        PortOrderRecord
+    > {
+        guard let current else { return .refuse(.notFound) }
+        let (all, former) = (current.allNumbers, current.routing)
+        let pins = Set(all.filter { former.routing(of: $0).routingNumber == nil }.map { lrns[$0] })
+        guard pins.contains(where: { $0 != nil }) else { return .repeated(current) }
+        guard ![.moving, .completed].contains(current.settled(at: context.now).state) else {
+            return .refuse(.portTooLate(since: current.closesAt))
+        }
+        var order = current
+        if pins.count == 1, let lrn = pins.first {
+            order.routing.common.routingNumber = lrn
+        } else {
+            order.routing = PortOrderRouting(common: former.common, numbers: all) {
+                former.own(of: $0).completed(from: PortRouting(routingNumber: lrns[$0]))
+            }
+        }
+        order.provenance = provenance(after: current.provenance, isPinned: true)
+        return .write(order)
+    }
+
     public func move(_ current: PortOrderRecord?) -> Decision<PortOrderRecord> {
         guard let current else { return .refuse(.notFound) }
         var order = current.settled(at: context.now)

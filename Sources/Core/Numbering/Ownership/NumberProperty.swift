@@ -10,14 +10,14 @@ public enum NumberProperty: String, CaseIterable, Sendable {
     case cnam, certificate, locationZIP, location, otc, rao, bsp, collect, altSPID, serviceIndicator, reachability
     case type, businessClass, notes, tags, reference, customer, routingNumber
     case pin, password, accessCode, passwordAttempts, sessionGeneration, contacts
-    case port, gainingRoutingNumber, portProtection
+    case port, gainingRoutingNumber, arrivalLRN, portProtection
     case provenance, requests
 
     /// Who can see the property.
     public var access: FieldAccess {
         switch self {
         case .id, .number, .state, .stateUntil, .locks, .createdAt, .ocn, .portedFrom, .originalOCN, .cnam,
-            .certificate, .altSPID, .type, .routingNumber:
+            .certificate, .altSPID, .type, .routingNumber, .arrivalLRN:
             .public
         case .gusi, .otc, .rao, .bsp, .collect, .serviceIndicator, .reachability, .businessClass: .semiRestricted
         case .notes, .tags, .provenance: .restricted

@@ -53,6 +53,7 @@ extension NumberRecord {
         case .sessionGeneration: sessionGeneration &+= 1
         case .contacts: contacts = .none
         case .port: port = nil
+        case .arrivalLRN: arrivalLRN = nil
         case .gainingRoutingNumber: gainingRoutingNumber = nil
         case .portProtection: portProtection = .none
         case .id, .number, .state, .stateUntil, .locks, .createdAt, .ocn, .portedFrom, .originalOCN, .type,

@@ -48,7 +48,7 @@ extension NumberProperty {
             case .cnam, .locationZIP, .location, .collect: (.kept,    .kept,    .reset,   .kept)
             // Properties that belong to the carrier.
             case .customer:                                (.reset,   .reset,   .reset,   .kept)
-            case .reference, .routingNumber:               (.reset,   .reset,   .kept,    .kept)
+            case .reference, .routingNumber, .arrivalLRN:  (.reset,   .reset,   .kept,    .kept)
             case .otc, .rao, .bsp, .altSPID, .notes, .tags, .allocatedBy:
                                                            (.reset,   .kept,    .kept,    .kept)
             case .gainingRoutingNumber:                    (.kept,    .reset,   .kept,    .kept)

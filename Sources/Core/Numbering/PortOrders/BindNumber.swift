@@ -55,7 +55,7 @@ public struct BindNumber: Sendable {
             record.pin = nil
             record.portProtection.attempts = .none
         }
-        record.port = NumberPort(
+        let requested = NumberPort(
             state: .requested,
             gaining: order.gaining,
             losing: order.losing,
@@ -66,8 +66,8 @@ public struct BindNumber: Sendable {
             changedBy: .gaining,
             order: order.id
         )
+        record.begin(requested, gainingRecord: gainingRecord)
         record = record.following(order)
-        record.gainingRoutingNumber = gainingRecord?.routing.routingNumber(for: record.number)
         record.provenance = context.provenance(of: .requestPort, after: current?.provenance)
         return .write(record)
     }

@@ -118,6 +118,10 @@ extension PortOrderRouting {
             self.replacesAll = replacesAll
         }
 
+        package var ignoredFields: [NumberField] {
+            PortRouting.Changes.fields.filter { field in numbers.values.contains { $0.ignores(field) } }
+        }
+
         /// The LRNs that the changes set, in ascending order.
         public var routingNumbers: [TelephoneNumber] {
             .sortedOnce(([common] + numbers.values).compactMap(\.routingNumber))
@@ -133,7 +137,9 @@ extension PortOrderRouting {
         }
 
         /// `all` are all of the order's numbers, in ascending order.
-        func applied(to former: PortOrderRouting, of all: @autoclosure () -> [TelephoneNumber]) -> PortOrderRouting {
+        package func applied(to former: PortOrderRouting, of all: @autoclosure () -> [TelephoneNumber])
+            -> PortOrderRouting
+        {
             let former = replacesAll ? .none : former
             let common = common.applied(to: former.common)
             guard !numbers.isEmpty else { return PortOrderRouting(common: common, columns: former.columns) }

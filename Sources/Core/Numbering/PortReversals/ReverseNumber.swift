@@ -63,6 +63,7 @@ public struct ReverseNumber: Sendable {
 
         let ownLocks: NumberLocks = [.subscriberPort, .carrierPort]
         record.locks = record.locks.intersection(ownLocks).union(current.locks.subtracting(ownLocks))
+        record.arrivalLRN = former.portInLRN
         record.port = current.port
         record.port?.move(to: .cancelled, at: context.time(after: current), by: .registry)
         record.gainingRoutingNumber = nil

@@ -9,6 +9,18 @@ extension NumberRecord {
     /// The port's state, or `.idle` if there is no port.
     public var portState: PortState { port?.state ?? .idle }
 
+    /// The default LRN that the number's carrier had when it ported the number in.
+    var portInLRN: TelephoneNumber? {
+        portState == .completed && port?.gaining == ocn ? gainingRoutingNumber : arrivalLRN
+    }
+
+    /// Replaces the latest port with a new one.
+    mutating func begin(_ next: NumberPort, gainingRecord: OCNRecord?) {
+        arrivalLRN = portInLRN
+        port = next
+        gainingRoutingNumber = gainingRecord?.routing.routingNumber(for: number)
+    }
+
     /// When the current carrier got the number, through either a port or an allocation.
     public var carrierSince: Timestamp {
         port.flatMap { $0.state == .completed ? $0.changedAt : nil } ?? createdAt

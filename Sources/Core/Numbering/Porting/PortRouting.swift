@@ -51,6 +51,8 @@ extension PortRouting {
         public static let none = Changes()
 
         public private(set) var changes = NumberChanges.none
+        /// The changes as they were sent, if some are ignored. A retry sends those again.
+        private var asked: NumberChanges?
 
         private init() {}
 
@@ -89,6 +91,15 @@ extension PortRouting {
             return named
         }
 
+        package mutating func ignore(_ field: NumberField) {
+            asked = asked ?? changes
+            changes = changes.without(field)
+        }
+
+        func ignores(_ field: NumberField) -> Bool {
+            asked?.edits.contains { $0.field == field } == true && !changes.edits.contains { $0.field == field }
+        }
+
         /// Returns the reason that the caller can't make these changes to a port to `gaining`.
         func refusal(for caller: Caller, gaining: OCN) -> Refusal? {
             guard !isEmpty else { return nil }
@@ -100,7 +111,7 @@ extension PortRouting {
             return .field(FieldError(field: NumberField.customer.name, value: customer.text, rule: rule))
         }
 
-        func applied(to former: PortRouting) -> PortRouting {
+        package func applied(to former: PortRouting) -> PortRouting {
             var routing = former
             for edit in changes.edits {
                 switch edit.value {
@@ -115,7 +126,7 @@ extension PortRouting {
         }
 
         /// Adds the edits to a request's digest. A request without edits has the same digest as in older releases.
-        func combine(into digest: inout RequestDigest) { changes.combine(into: &digest) }
+        func combine(into digest: inout RequestDigest) { (asked ?? changes).combine(into: &digest) }
     }
 }
 

@@ -17,6 +17,8 @@ public struct PortingPolicy: Hashable, Sendable {
     public var carefulDays = 7
     /// What happens if the losing carrier does not respond.
     public var silence = PortSilence.approves
+    /// Whether a port is refused if it would leave a number without a route. Otherwise, it gets a warning.
+    package var requiresRoute = false
     /// The number of business days that the losing carrier has to respond.
     public var responseDays = 1
     /// The porting interval for a simple port, in business days. Source: 47 CFR 52.35.

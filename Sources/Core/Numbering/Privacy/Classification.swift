@@ -16,7 +16,7 @@ extension AreaCodeRecord: ClassifiedRecord {
 extension BlockRecord: ClassifiedRecord {
     public static let open = PropertyClass(
         .public,
-        ["prefix", "holder", "availability", "companyType", "routingNumber", "rateCenter", "deactivation"]
+        ["prefix", "holder", "availability", "companyType", "routingNumber", "keptLRNs", "rateCenter", "deactivation"]
     )
 
     public func stake(of caller: Caller) -> Stake { Stake(isCarrier: caller.isCarrier(holder)) }

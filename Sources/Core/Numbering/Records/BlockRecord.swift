@@ -9,6 +9,8 @@ public struct BlockRecord: DeactivatableRecord {
     public var companyType: CompanyType?
     /// The LRN for the holder's numbers in the block, or `nil` to use the LRN from the carrier's own routing settings.
     public var routingNumber: TelephoneNumber?
+    /// At most one for each former holder.
+    package var keptLRNs: [KeptLRN] = []
     /// The block's rate center, or `nil` if no imported block list has specified one.
     public var rateCenter: RateCenter?
     /// The change of holder in progress, if any. No numbers are allocated from the block until the change of holder is

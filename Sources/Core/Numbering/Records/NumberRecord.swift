@@ -97,6 +97,9 @@ public struct NumberRecord: RegistryRecord {
     /// The gaining carrier's LRN at the time that `port` was requested. A node uses this LRN if it learns of the port
     /// before it receives the gaining carrier's routing settings.
     public var gainingRoutingNumber: TelephoneNumber?
+    /// The `gainingRoutingNumber` of the port that brought the number to its carrier, once another port has replaced that
+    /// one. Calls may depend on it, and a rival's request must not interrupt them.
+    package var arrivalLRN: TelephoneNumber?
     /// The count of wrong PINs, and the times of recent changes that trigger a hold period for ports.
     @Boxed public var portProtection: PortProtection
 

@@ -48,13 +48,9 @@ public struct CarrierRouting: Hashable, Sendable {
         if let routingNumber { areas.insert(Area(areaCode, routingNumber), at: place) }
     }
 
-    /// Whether an LRN is the default or that of any area code.
-    package func uses(_ lrn: TelephoneNumber) -> Bool { standard == lrn || areas.contains { $0.routingNumber == lrn } }
-
     /// Returns the carrier's LRN for a number, or `nil` if the carrier has not set an LRN that applies.
     public func routingNumber(for number: TelephoneNumber) -> TelephoneNumber? {
-        // A routing prefix means nothing outside its own country, unlike a whole number.
-        let standard = standard.flatMap { $0.value < 1_000_000_000 && $0.callingCode != number.callingCode ? nil : $0 }
+        let standard = standard?.asDefault(for: number)
         guard !areas.isEmpty else {
             return standard
         }

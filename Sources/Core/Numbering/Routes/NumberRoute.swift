@@ -55,8 +55,30 @@ public struct NumberRoute: Hashable, Sendable {
         routesByBlock: Bool,
         carrierLRN: (OCN) -> TelephoneNumber?
     ) {
+        self.init(
+            of: number,
+            own: own,
+            thousandsBlock: thousandsBlock,
+            coCode: coCode,
+            kept: nil,
+            routesByBlock: routesByBlock,
+            carrierLRN: carrierLRN
+        )
+    }
+
+    /// `kept` is the LRN that the number's carrier has kept in a block around the number.
+    package init(
+        of number: TelephoneNumber,
+        own: OwnRoute?,
+        thousandsBlock: BlockRoute?,
+        coCode: BlockRoute?,
+        kept: KeptLRN?,
+        routesByBlock: Bool,
+        carrierLRN: (OCN) -> TelephoneNumber?
+    ) {
         func blockLRN(_ carrier: OCN) -> TelephoneNumber? {
-            thousandsBlock?.routingNumber(of: carrier) ?? coCode?.routingNumber(of: carrier)
+            if let lrn = thousandsBlock?.routingNumber(of: carrier) { return lrn }
+            return kept?.block.thousandsDigit == nil ? coCode?.routingNumber(of: carrier) ?? kept?.lrn : kept?.lrn
         }
         let holder = (thousandsBlock ?? coCode)?.holder
         self.number = number
@@ -65,7 +87,9 @@ public struct NumberRoute: Hashable, Sendable {
         if let own {
             routedBy = .number
             isPorted = (holder ?? own.originalOCN ?? own.ocn) != own.ocn
-            lrn = own.routingNumber ?? blockLRN(own.ocn) ?? carrierLRN(own.ocn) ?? own.portRoutingNumber
+            lrn =
+                own.routingNumber ?? blockLRN(own.ocn) ?? carrierLRN(own.ocn)
+                ?? own.portRoutingNumber?.asDefault(for: number)
         } else if routesByBlock, let holder {
             routedBy = thousandsBlock != nil ? .thousandsBlock : number.nanp == nil ? .block : .coCode
             isPorted = false
@@ -96,11 +120,13 @@ public struct NumberRoute: Hashable, Sendable {
         at now: Timestamp,
         carrier: (OCN) -> OCNRecord?
     ) {
+        let own = record.flatMap { OwnRoute($0.settled(at: now)) }
         self.init(
             of: number,
-            own: record.flatMap { OwnRoute($0.settled(at: now)) },
+            own: own,
             thousandsBlock: blocks.first { $0.prefix.thousandsDigit != nil }.map(BlockRoute.init),
             coCode: blocks.first { $0.prefix.thousandsDigit == nil }.map(BlockRoute.init),
+            kept: blocks.flatMap(\.keptLRNs).entry(for: number, at: own?.ocn),
             routesByBlock: routesByBlock
         ) { carrier($0)?.routing.routingNumber(for: number) }
     }

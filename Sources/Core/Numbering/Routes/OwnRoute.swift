@@ -36,20 +36,18 @@ public struct OwnRoute: Hashable, Sendable {
             ocn: record.ocn,
             routingNumber: record.routingNumber,
             originalOCN: record.originalOCN,
-            portedTo: record.portState == .completed ? record.port?.gaining : nil,
-            gainingRoutingNumber: record.gainingRoutingNumber,
+            portRoutingNumber: record.portInLRN,
             type: record.type
         )
     }
 
-    /// Derives the route from a record's fields. `portedTo` is the gaining carrier of its port, if that has completed.
+    /// Derives the route from a record's fields.
     package init?(
         state: NumberState,
         ocn: OCN?,
         routingNumber: TelephoneNumber?,
         originalOCN: OCN?,
-        portedTo: OCN?,
-        gainingRoutingNumber: TelephoneNumber?,
+        portRoutingNumber: TelephoneNumber?,
         type: LineType?
     ) {
         switch state {
@@ -61,7 +59,7 @@ public struct OwnRoute: Hashable, Sendable {
             ocn: ocn,
             routingNumber: routingNumber,
             originalOCN: originalOCN,
-            portRoutingNumber: portedTo == ocn ? gainingRoutingNumber : nil,
+            portRoutingNumber: portRoutingNumber,
             type: type
         )
     }

@@ -48,11 +48,17 @@ public struct RoutePage: Hashable, Sendable {
         public let prefix: BlockPrefix
         public let version: UInt64
         public let route: BlockRoute
+        package var keptLRNs: [KeptLRN] = []
 
         public init(_ prefix: BlockPrefix, version: UInt64, route: BlockRoute) {
             self.prefix = prefix
             self.version = version
             self.route = route
+        }
+
+        package init(_ prefix: BlockPrefix, version: UInt64, route: BlockRoute, keptLRNs: [KeptLRN]) {
+            self.init(prefix, version: version, route: route)
+            self.keptLRNs = keptLRNs
         }
     }
 
@@ -89,6 +95,8 @@ public struct RoutePage: Hashable, Sendable {
     public var isCurrent = false
     /// Whether an earlier release encoded the page, and so left out any countries and blocks outside +1.
     public var omitsCountries = false
+    /// Whether an earlier release encoded the page, and so left out any kept LRNs.
+    package var omitsKeptLRNs = false
     public var countries: [Country] = []
     public var areas: [Area] = []
     public var carriers: [Carrier] = []

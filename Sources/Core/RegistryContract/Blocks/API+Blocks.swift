@@ -9,6 +9,9 @@ extension API {
         public let ocn = Member("ocn", nullable: .ocn, "The holder, or null for the open pool.")
         public let companyType = Member("companyType", nullableChoice: CompanyType.self)
         public let lrn = Member("routingNumber", nullable: .number)
+        public let keptLRNs = Member(
+            "keptRoutingNumbers", optional: .map(.number),
+            "By OCN, the LRN that a former holder's numbers in the block still use.")
         public let rateCenter = Member("rateCentre", nullable: .text)
         public let status = Member("status", .openChoice(BlockStatus.self))
         public let deactivation = Deactivation()

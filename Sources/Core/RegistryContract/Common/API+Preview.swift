@@ -8,7 +8,8 @@ extension API {
             Must be true, and requires `dryRun=true` in the query, which keeps older nodes from making the change. \
             Write nothing, and respond with what the change would remove or replace instead of the usual body: \
             `count` (the records that lose something), `fields` (each with `field` and `count`) and `records` (the \
-            first 100, each with `record` and `losses`, which are like the `changes` of a history).
+            first 100, each with `record` and `losses`, which are like the `changes` of a history). \
+            `routes` counts the numbers in service whose route is `changed` or `lost`.
             """
         )
         /// For the endpoints that have no dry run otherwise. It has no default, which generated clients would send.
@@ -24,6 +25,7 @@ extension API {
         public let count = Member("count", .count, "How many records lose something.")
         public let fields = Member("fields", .list(.object(PreviewField.self)))
         public let records = Member("records", .list(.object(PreviewRecord.self)))
+        public let routes = Member("routes", optional: .object(RouteCounts.self))
     }
 
     /// How many records lose their value of one field.

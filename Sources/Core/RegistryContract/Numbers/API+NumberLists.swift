@@ -17,6 +17,13 @@ extension API {
         public let reference = Member("reference", optional: .filter, "Filter by the carrier's own reference.")
         public let customer = Member("customer", optional: .filter, "Filter by customer ID or reference.")
         public let tag = Member("tag", optional: .filter, "Filter by one whole tag. Case matters.")
+        public let route = Member(
+            "route", optional: .choice(RouteFilter.self),
+            "With `none`, only numbers in service whose calls have no route.")
+    }
+
+    public enum RouteFilter: String, CaseIterable, Sendable {
+        case missing = "none"
     }
 
     public struct NumberListQuery: RequestQuery {

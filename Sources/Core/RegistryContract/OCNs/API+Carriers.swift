@@ -20,6 +20,7 @@ extension API {
         public let areaLRNs = Member("routingNumbers", .map(.number), "LRNs by area code.")
         public let version = Member("version", .version)
         public let updatedAt = Member("updatedAt", .time)
+        public let warnings = Member.warnings
     }
 
     /// Whether a carrier can receive new numbers. It is `closing` during a two-phase deactivation.

@@ -88,6 +88,7 @@ extension API {
             "warnings", optional: .list(.text), "In a number import, the ignored columns that may be the status."
         )
         public let problems = Member("problems", .list(.object(ImportProblem.self)))
+        public let routes = Member("routes", optional: .object(RouteCounts.self), "Only in a dry run.")
     }
 
     /// What a row would change in a number that the carrier already holds.

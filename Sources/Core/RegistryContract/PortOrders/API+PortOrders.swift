@@ -43,6 +43,7 @@ extension API {
         public static let shape = Shape(Self())
         public let order = PortOrderSummary()
         public let numbers = Member("numbers", .list(.object(PortOrderNumber.self)))
+        public let warnings = Member.warnings
     }
 
     public struct PortOrderNumber: ResponseBody {

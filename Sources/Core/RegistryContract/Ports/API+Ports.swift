@@ -56,6 +56,7 @@ extension API {
         public let dueAtLocal = Member.localTime("dueAtLocal")
         public let respondByLocal = Member.localTime("respondByLocal")
         public let number = Member("number", .object(Number.self))
+        public let warnings = Member.warnings
     }
 
     /// A one-word summary of a port's state, for the requester.
@@ -82,6 +83,7 @@ extension API {
         public let number = Member("number", .number)
         public let isEligible = Member("isEligible", .boolean)
         public let obstacles = Member("obstacles", .list(.object(PortObstacle.self)))
+        public let warnings = Member.warnings
     }
 
     /// A reason that a number is not portable.
@@ -119,6 +121,7 @@ extension API {
         public let code = Member("code", nullableChoice: ProblemCode.self)
         public let title = Member("title", optional: .text)
         public let detail = Member("detail", optional: .text)
+        public let warnings = Member.warnings
     }
 }
 

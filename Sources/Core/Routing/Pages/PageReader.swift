@@ -38,6 +38,15 @@ private struct PageReader {
             page.blocks.append(try block(present(BlockPrefix(from: present(number()), through: present(number())))))
         }
         page.isHomeAbroad = try flag()
+        page.omitsKeptLRNs = place == bytes.count
+        for _ in 0..<(page.omitsKeptLRNs ? 0 : try count()) {
+            let (index, carrier, lrn) = try (Int(clamping: integer()), present(ocn()), present(number()))
+            guard index < page.blocks.count else { throw MalformedRoutePage() }
+            let since = Timestamp(millisecondsSinceEpoch: try integer())
+            page.blocks[index].keptLRNs.append(
+                KeptLRN(block: page.blocks[index].prefix, carrier: carrier, lrn: lrn, since: since)
+            )
+        }
         return page
     }
 

@@ -42,7 +42,9 @@ extension RoutePage {
 ///    index into this page's profiles. The pages of release 0.3.0 end here.
 /// 7. A list of countries: the country code, the version, and a list of the forms of its routing prefixes as text.
 /// 8. A list of blocks outside +1: the first and last number, and the version, holder and LRN.
-/// 9. A flag for whether the home country is outside +1.
+/// 9. A flag for whether the home country is outside +1. The pages of release 0.4.0 end here.
+/// 10. A list of the LRNs that former holders have kept: the block's index among those of parts 4 and 8, the OCN, the
+///    LRN and the time.
 ///
 /// A destination starts with the number's OCN, and ends there if that is 0, for a number that is not in use. Otherwise
 /// it continues with the number's LRN, its original OCN, the LRN recorded with its last port, its line type (see
@@ -69,7 +71,10 @@ private struct PageWriter {
         }
         put(UInt64(page.carriers.count))
         for carrier in page.carriers { put(carrier) }
-        put(page.blocks.filter(\.prefix.isNorthAmerican))
+        let (american, foreign) = (
+            page.blocks.filter(\.prefix.isNorthAmerican), page.blocks.filter { !$0.prefix.isNorthAmerican }
+        )
+        put(american)
         put(UInt64(page.profiles.count))
         for profile in page.profiles { put(profile) }
         put(page.numbers)
@@ -80,8 +85,17 @@ private struct PageWriter {
             put(UInt64(country.routingForms.count))
             for form in country.routingForms { put(form.description) }
         }
-        put(page.blocks.filter { !$0.prefix.isNorthAmerican })
+        put(foreign)
         put(page.isHomeAbroad)
+        put(UInt64(page.blocks.reduce(0) { $0 + $1.keptLRNs.count }))
+        for (index, block) in (american + foreign).enumerated() {
+            for kept in block.keptLRNs {
+                put(UInt64(index))
+                put(kept.carrier)
+                put(kept.lrn)
+                put(kept.since.millisecondsSinceEpoch)
+            }
+        }
     }
 
     private mutating func put(_ blocks: [RoutePage.Block]) {

@@ -16,7 +16,7 @@ extension RouteTable {
         var last = blank
         last.countries = countries.values.sorted { $0.code < $1.code }
         last.blocks = foreignBlocks.entries.sorted { $0.key < $1.key }.map {
-            RoutePage.Block($0, version: $1.version, route: $1.value)
+            RoutePage.Block($0, version: $1.version, route: $1.value, keptLRNs: keptLRNs.entries[$0]?.value ?? [])
         }
         last.areas = areas.values.sorted { $0.code < $1.code }
         last.carriers = carriers.sortedKeys.compactMap { carriers[$0]?.pointee }
@@ -33,7 +33,12 @@ extension RouteTable {
             var page = blank
             page.blocks = keys[start...].prefix(Self.pageSize).compactMap { key in
                 guard let prefix = Self.prefix(blockKey: key), let block = blocks[key] else { return nil }
-                return RoutePage.Block(prefix, version: UInt64(block.version), route: block.route)
+                return RoutePage.Block(
+                    prefix,
+                    version: UInt64(block.version),
+                    route: block.route,
+                    keptLRNs: keptLRNs.entries[prefix]?.value ?? []
+                )
             }
             try write(page)
         }

@@ -3,7 +3,7 @@ public import Numbering
 /// A route server's copy of the routing data, built from pages of the route feed.
 ///
 /// Any number of threads can read the table at once, but not while one applies a page. Looking up a number under +1
-/// allocates nothing.
+/// allocates nothing, unless its CO code has a kept LRN.
 public final class RouteTable {
     /// The result of a lookup.
     public struct Entry {
@@ -30,6 +30,7 @@ public final class RouteTable {
         /// A copy of the CO code's entry in `blocks`, with version 0 if it has none.
         var block = StoredBlock(routingNumber: 0, holder: 0, version: 0)
         var hasThousandsBlocks = false
+        var hasKeptLRNs = false
     }
 
     /// The ID of the cluster that the data comes from.
@@ -51,6 +52,7 @@ public final class RouteTable {
     /// Keyed by `blockKey`.
     private(set) var blocks = IntegerMap<StoredBlock>()
     private(set) var foreignBlocks = BlockMap<BlockRoute>()
+    private(set) var keptLRNs = BlockMap<[KeptLRN]>()
     private(set) var countries: [UInt16: RoutePage.Country] = [:]
     /// Keyed by the packed OCN.
     private(set) var carriers = IntegerMap<UnsafeMutablePointer<RoutePage.Carrier>>()
@@ -88,11 +90,17 @@ public final class RouteTable {
             own: destination?.route,
             thousandsBlock: prefix.flatMap { blocks[Self.blockKey($0)]?.route },
             coCode: code.block.version != 0 ? code.block.route : number.nanp == nil ? foreignBlocks[number] : nil,
+            kept: code.hasKeptLRNs || number.nanp == nil ? keptLRN(of: number, destination?.route) : nil,
             routesByBlock: routesByBlock
         ) { carriers[UInt64($0.packed)]?.pointee.routing.routingNumber(for: number) }
         route.findRoutingPrefix { countries[$0]?.routingForms ?? [] }
         let addresses = destination?.addresses ?? UnsafeRawBufferPointer(start: nil, count: 0)
         return Entry(route: route, type: destination?.route?.type, addresses: addresses)
+    }
+
+    private func keptLRN(of number: TelephoneNumber, _ own: OwnRoute?) -> KeptLRN? {
+        guard let own, own.routingNumber == nil, !keptLRNs.entries.isEmpty else { return nil }
+        return keptLRNs.values(in: number...number).joined().entry(for: number, at: own.ocn)
     }
 
     public func company(of ocn: OCN) -> String? { carriers[UInt64(ocn.packed)]?.pointee.company }
@@ -112,7 +120,13 @@ public final class RouteTable {
             countries[country.code] = country
         }
         for carrier in page.carriers { apply(carrier) }
-        for block in page.blocks { apply(block) }
+        for block in page.blocks where block.version >= version(of: block.prefix) {
+            // A node of an earlier release may have delivered the same version without its kept LRNs.
+            if !page.omitsCountries, !page.omitsKeptLRNs {
+                keptLRNs.note(block.prefix, keeping: block.keptLRNs, version: block.version)
+            }
+            if block.version > version(of: block.prefix) || !block.keptLRNs.isEmpty { apply(block) }
+        }
         let ids = page.profiles.map { profiles.add($0) }
         var rest = page.numbers[...]
         while let first = rest.first {
@@ -140,6 +154,11 @@ public final class RouteTable {
         carriers.set(UInt64(carrier.ocn.packed), to: added)
     }
 
+    private func version(of block: BlockPrefix) -> UInt64 {
+        block.isNorthAmerican
+            ? UInt64(blocks[Self.blockKey(block)]?.version ?? 0) : foreignBlocks.entries[block]?.version ?? 0
+    }
+
     private func apply(_ block: RoutePage.Block) {
         guard block.prefix.isNorthAmerican else {
             return foreignBlocks.note(
@@ -150,7 +169,7 @@ public final class RouteTable {
             )
         }
         let key = Self.blockKey(block.prefix)
-        guard block.version > blocks[key]?.version ?? 0 else { return }
+
         let stored = StoredBlock(
             routingNumber: block.route.routingNumber?.value ?? 0,
             holder: block.route.holder?.packed ?? 0,
@@ -160,6 +179,7 @@ public final class RouteTable {
         let listKey = UInt64(block.prefix.code) + 1
         var code = codes[listKey] ?? Code()
         if block.prefix.thousandsDigit == nil { code.block = stored } else { code.hasThousandsBlocks = true }
+        if !block.keptLRNs.isEmpty { code.hasKeptLRNs = true }
         codes.set(listKey, to: code)
     }
 

@@ -1,3 +1,4 @@
+import Formats
 import Numbering
 import Registry
 import RegistryContract
@@ -94,6 +95,9 @@ extension Model<API.Block> {
             $0.ocn = record.holder
             $0.companyType = record.companyType
             $0.lrn = record.routingNumber
+            if !record.keptLRNs.isEmpty {
+                $0[json: \.keptLRNs] = .object(record.keptLRNs.map { .init("\($0.carrier)", .string("\($0.lrn)")) })
+            }
             $0.rateCenter = record.rateCenter?.text
             $0.status = record.deactivation == nil ? .settled : .changing
             $0.deactivation = .init(record.deactivation, voters: voters)

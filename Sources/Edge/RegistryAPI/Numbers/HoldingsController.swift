@@ -71,6 +71,7 @@ extension HoldingsQuery {
         }
         reference = filters.reference
         tag = filters.tag
+        lacksRoute = filters.route == .missing
         customer = filters.customer.map { CustomerName($0) }
     }
 }

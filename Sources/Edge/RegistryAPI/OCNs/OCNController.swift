@@ -38,7 +38,7 @@ struct OCNController: Controller {
 
     private func create(_ call: APIRequest, _ body: Model<API.CarrierDraft>) async throws(Problem) -> Reply<API.Carrier>
     {
-        try Reply(await ocns.put(body.ocn, try draft(body.fields), try call.command()), to: call, model(call))
+        try await put(body.ocn, try draft(body.fields), mustExist: false, call)
     }
 
     private func update(
@@ -46,8 +46,20 @@ struct OCNController: Controller {
         _ body: Model<API.CarrierChange>
     ) async throws(Problem) -> Reply<API.Carrier> {
         let ocn = try call.parameter("ocn", as: .ocn)
-        let answer = await ocns.put(ocn, try draft(body), mustExist: true, try call.command())
-        return try Reply(answer, to: call, model(call))
+        return try await put(ocn, try draft(body), mustExist: true, call)
+    }
+
+    private func put(_ ocn: OCN, _ draft: OCNDraft, mustExist: Bool, _ call: APIRequest) async throws(Problem) -> Reply<
+        API.Carrier
+    > {
+        try Reply(await ocns.put(ocn, draft, mustExist: mustExist, try call.command()), to: call) { entry in
+            var carrier = model(call)(entry)
+            let warnings = callRoutes.warnings(about: draft, of: ocn).map { text in
+                Model<API.Warning> { ($0.code, $0.detail) = ("shared-lrn", text) }
+            }
+            if !warnings.isEmpty { carrier.warnings = warnings }
+            return carrier
+        }
     }
 
     private func draft(_ body: Model<API.CarrierChange>) throws(Problem) -> OCNDraft {

@@ -45,6 +45,7 @@ extension Reply<API.ImportReport> {
             $0.standing = standing.map(Self.groups)
             $0.overwrites = listsOverwrites ? report.overwrites.map(Self.model) : nil
             $0.cleared = report.cleared > 0 ? report.cleared : nil
+            $0.routes = report.routes.map { Model($0) }
             $0.warnings = warnings.isEmpty ? nil : warnings
             $0.problems = problems.map(Self.model)
         }

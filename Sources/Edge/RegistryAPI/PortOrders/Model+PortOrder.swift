@@ -80,6 +80,12 @@ extension Model<API.PortOrderStatus> {
         }
     }
 
+    func warning(_ warning: PortWarning?) -> Self {
+        var status = self
+        if let warning { status.warnings = (self.warnings ?? []) + [warning.model] }
+        return status
+    }
+
     private static func item(
         _ number: TelephoneNumber,
         _ state: String,

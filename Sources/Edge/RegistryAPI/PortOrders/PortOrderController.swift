@@ -41,7 +41,10 @@ struct PortOrderController: Controller {
     ) async throws(Problem) -> Status {
         let (id, command) = (try Self.id(call), try call.command())
         let changes = try PortOrderRouting.Changes(body, configuration)
-        return try Reply(await portOrders.setRouting(of: id, changes, command), to: call, status)
+        let answer = await portOrders.setRouting(of: id, changes, command)
+        let ignored = await callRoutes.withoutLosingValues(changes, gaining: try answer.get(command.id).record.gaining)
+            .ignoredFields
+        return try Reply(answer, to: call) { status($0).warning(.losingValues(in: ignored)) }
     }
 
     private func place(_ call: APIRequest, _ body: Model<API.PortOrderRequest>) async throws(Problem) -> Status {
@@ -84,7 +87,9 @@ struct PortOrderController: Controller {
         let model =
             report.order.map { Model($0.record, zone) } ?? Model(report, unread: unread, dueAt: body.dueAt, zone)
         return Reply(
-            model,
+            model.warning(.noRoute(report.unrouted, at: "the gaining carrier")).warning(
+                .losingValues(in: report.ignoredFields)
+            ),
             status: report.order == nil ? .ok : .created,
             version: report.order?.version,
             isReplay: answer.isReplay
@@ -117,7 +122,9 @@ struct PortOrderController: Controller {
     }
 
     private func status(_ entry: Versioned<PortOrderRecord>) -> Model<API.PortOrderStatus> {
-        Model(entry.record, portOrders.zone(of: entry.record))
+        Model(entry.record, portOrders.zone(of: entry.record)).warning(
+            .noRoute(callRoutes.unrouted(in: entry.record), at: "the gaining carrier")
+        )
     }
 
     private static func id(_ call: APIRequest) throws(Problem) -> Identifier {

@@ -43,6 +43,11 @@ struct PortController: Controller {
             $0.number = number
             $0.isEligible = obstacles.isEmpty
             $0.obstacles = obstacles.map { Problem(refused: $0).obstacle }
+            guard obstacles.isEmpty, let gaining = query.ocn ?? caller.carrier else { return }
+            $0.warnings = PortWarning.noRoute(
+                callRoutes.unrouted([number], portedTo: gaining, with: .none),
+                at: "carrier \(gaining)"
+            ).map { [$0.model] }
         }
     }
 
@@ -113,6 +118,9 @@ struct PortController: Controller {
         let head = Model<API.PortStatus> {
             $0.state = API.PortSummary(entry.record.portState)
             $0.completesAt = nil
+            if let gaining = entry.record.port?.gaining, ports.lacksRoute(afterPortOf: entry.record) {
+                $0.warnings = PortWarning.noRoute([entry.record.number], at: "carrier \(gaining)").map { [$0.model] }
+            }
             guard let port = entry.record.port, port.isOpen else { return }
             let zone = ports.calendar(of: entry.record.number).zone
             $0.completesAt = port.dueAt

@@ -22,7 +22,7 @@ extension Route {
     }
 
     /// Handles a request, and responds with its losses. This route must be the dry-run version.
-    func preview(_ call: APIRequest) async throws(Problem) -> Response {
+    func preview(_ call: APIRequest, _ routes: Routes) async throws(Problem) -> Response {
         let preview = ChangePreview(for: try call.identifiedCaller())
         let problem = await preview.observing { () async -> Problem? in
             do throws(Problem) {
@@ -34,10 +34,12 @@ extension Route {
         }
         if let problem { throw problem }
         let entries = preview.entries.filter { !$0.losses.isEmpty }
+        let impact = await routes.impact(of: preview)
         let reply = Reply<API.Preview> {
             $0.count = entries.count
             $0.fields = entries.lossCounts.map { total in Model { ($0.field, $0.count) = (total.field, total.count) } }
             $0.records = entries.prefix(API.Preview.maximumListed).map(Self.model)
+            $0.routes = Model(impact)
         }
         return reply.response(defaultStatus: Self.previewStatus)
     }

@@ -15,6 +15,7 @@ struct RouteResponder: HTTPResponder {
     /// The version of the route that writes nothing, for dry runs and previews.
     let dryRunRoute: Route
     let records: Records
+    let callRoutes: Routes
     let sessions: Sessions
     let configuration: APIConfiguration
 
@@ -51,7 +52,8 @@ struct RouteResponder: HTTPResponder {
                 records: records,
                 configuration: configuration
             )
-            var response = isPreview ? try await dryRunRoute.preview(call) : try await (dryRun ?? route).handle(call)
+            var response =
+                isPreview ? try await dryRunRoute.preview(call, callRoutes) : try await (dryRun ?? route).handle(call)
             if dryRun != nil {
                 response.headers[.dryRun] = "true"
                 response.headers[.eTag] = nil

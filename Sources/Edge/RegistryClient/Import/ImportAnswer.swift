@@ -48,6 +48,7 @@ enum ImportAnswer {
             )
         }
         sent.cleared = report.cleared ?? 0
+        if let counts = report.routes { sent.routes = counts.impact }
         return sent
     }
 

@@ -1,4 +1,5 @@
 import Formats
+import Numbering
 import NumberingLists
 
 /// Rows of a file that are sent together.
@@ -23,6 +24,7 @@ struct ImportChunk<Entry: Sendable>: Sendable {
         var balance: InventoryBalance
         var overwrites: [RowOverwrite]
         var cleared: Int
+        var routes: RouteImpact
         var fraction: Double
     }
 }

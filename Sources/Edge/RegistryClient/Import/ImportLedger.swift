@@ -56,7 +56,7 @@ struct ImportLedger {
         }
         progress.summary.add(done.balance)
         progress.summary.add(done.overwrites)
-        progress.summary.add(cleared: done.cleared)
+        progress.summary.add(cleared: done.cleared, routes: done.routes)
         try rejects?.flush()
         progress.rejectsLength = rejects?.length ?? 0
         progress.chunks = done.index + 1

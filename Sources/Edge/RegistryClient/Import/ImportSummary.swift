@@ -1,3 +1,5 @@
+import Numbering
+
 /// The row counts of an import so far. The counts are saved with the import's progress, so that a resumed import
 /// reports complete totals.
 package struct ImportSummary: Hashable, Codable, Sendable {
@@ -44,6 +46,8 @@ package struct ImportSummary: Hashable, Codable, Sendable {
     package private(set) var overwrites: [RowOverwrite]?
     /// How many stored values were cleared, or `nil` if none were.
     package private(set) var cleared: Int?
+    /// What a dry run found that the rows do to calls, or `nil` if nothing.
+    package private(set) var routes: RouteImpact?
 
     package init() {}
 
@@ -76,7 +80,9 @@ package struct ImportSummary: Hashable, Codable, Sendable {
         overwrites = Array(((overwrites ?? []) + more).prefix(ImportSummary.maximumOverwrites))
     }
 
-    mutating func add(cleared count: Int) {
+    mutating func add(cleared count: Int, routes more: RouteImpact) {
+        if more != RouteImpact() { routes = routes ?? RouteImpact() }
+        routes?.add(more)
         if count > 0 { cleared = (cleared ?? 0) + count }
     }
 

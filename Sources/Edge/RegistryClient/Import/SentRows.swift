@@ -1,3 +1,5 @@
+import Numbering
+
 /// The outcomes of rows that were sent together.
 package struct SentRows: Sendable {
     /// The outcome of each row, in the order in which the rows were sent.
@@ -8,6 +10,7 @@ package struct SentRows: Sendable {
     package var overwrites: [RowOverwrite] = []
     /// How many stored values were cleared.
     package var cleared = 0
+    package var routes = RouteImpact()
 
     package init(_ outcomes: [RowOutcome], balance: InventoryBalance = InventoryBalance()) {
         self.outcomes = outcomes

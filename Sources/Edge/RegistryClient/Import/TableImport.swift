@@ -165,6 +165,7 @@ package struct TableImport<Format: ImportFormat>: Sendable {
         var outcomes: [RowOutcome] = Array(repeating: .notTried, count: chunk.rows.count)
         var overwrites: [RowOverwrite] = []
         var cleared = 0
+        var routes = RouteImpact()
         var places: [Int] = []
         var rows: [Format.List.Entry] = []
         for (place, row) in chunk.rows.enumerated() {
@@ -188,6 +189,7 @@ package struct TableImport<Format: ImportFormat>: Sendable {
             balance.add(sent.balance)
             overwrites += sent.overwrites
             cleared += sent.cleared
+            routes.add(sent.routes)
             precondition(answers.count == rows.count, "every row has an answer")
             for (place, answer) in zip(places, answers) {
                 // If a row's outcome was unknown and it is now unchanged, this import wrote it.
@@ -210,6 +212,7 @@ package struct TableImport<Format: ImportFormat>: Sendable {
             balance: balance,
             overwrites: overwrites,
             cleared: cleared,
+            routes: routes,
             fraction: chunk.fraction
         )
     }

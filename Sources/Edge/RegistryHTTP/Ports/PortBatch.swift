@@ -30,6 +30,7 @@ package struct PortBatch: Sendable {
         /// The number in E.164 format, or as entered if it is invalid.
         package let number: String
         package let outcome: Outcome
+        package var warning: PortWarning?
     }
 
     package enum Outcome: Sendable {
@@ -84,7 +85,7 @@ package struct PortBatch: Sendable {
                         routing: item.routing,
                         request
                     )
-                    return (index, Self.result(number, answer, request))
+                    return (index, self.result(number, answer, request))
                 }
             }
             for await (index, result) in group { results[index] = result }
@@ -92,14 +93,20 @@ package struct PortBatch: Sendable {
         }
     }
 
-    private static func result(
+    private func result(
         _ number: TelephoneNumber,
         _ answer: Answer<Versioned<NumberRecord>>,
         _ request: RegistryRequest
     ) -> Result {
         do throws(Problem) {
-            guard let port = try answer.get(request.id).record.port else { throw Problem(.portState) }
-            return Result(number: number.description, outcome: .port(port))
+            let record = try answer.get(request.id).record
+            guard let port = record.port else { throw Problem(.portState) }
+            let unrouted = ports.lacksRoute(afterPortOf: record) ? [number] : []
+            return Result(
+                number: number.description,
+                outcome: .port(port),
+                warning: .noRoute(unrouted, at: "carrier \(port.gaining)")
+            )
         } catch {
             return Result(number: number.description, outcome: .problem(error))
         }

@@ -194,9 +194,12 @@ struct BlockPages: Sendable {
         ]
         model["range"] = [prefix.numbers.lowerBound, prefix.numbers.upperBound]
             .map { request.site.configuration.national($0) }.joined(separator: " to ")
-        if let own = blocks.show(prefix)?.record, own.holder != nil, request.may(.setRouting, .init(ocn: own.holder)) {
+        if let own = blocks.show(prefix)?.record, let carrier = own.carrier(routedBy: request.caller),
+            request.may(.setRouting, .init(ocn: carrier))
+        {
             model["canRoute"] = true
-            model["routingNumber"] = request.form["routingNumber"] ?? own.routingNumber?.description ?? ""
+            model["routingNumber"] = request.form["routingNumber"] ?? own.lrn(of: carrier)?.description ?? ""
+            model["isKept"] = own.keptLRNs.contains { $0.carrier == carrier }
         }
         if let carrier = request.site.carrierModel(record?.record.holder) { model["carrier"] = carrier }
         if let record { model["updated"] = request.site.timeModel(record.record.updatedAt) }

@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import Numbering
 import Registry
 import RegistryHTTP
 
@@ -23,8 +24,10 @@ enum Confirmation {
         }
     }
 
-    /// The fields whose values never appear in a page, and so must be entered again after a question.
-    private static let secrets: Set<String> = ["pin", "clientSecret"]
+    /// Whether a field's value never appears in a page, and so must be entered again after a question.
+    private static func isSecret(_ name: String, _ value: String) -> Bool {
+        name == "pin" || name == "clientSecret" || name == "list" && value.contains(where: ",;\t".contains)
+    }
 
     /// Returns a route that first answers a form's `confirm` field. `dryRun` is the version that writes nothing.
     static func asking(before route: PageRoute, dryRun: PageRoute) -> PageRoute {
@@ -41,11 +44,9 @@ enum Confirmation {
         guard request.form.raw(names.text) != nil else { return nil }
         let losses = await losses(of: request, dryRun)
         if request.http.headers[.accept] == "application/json" {
-            // Only the script asks this, because a page with the question would have to contain a list's PINs.
-            let doubts = dryRun.path == "/ports/request" ? PortRequestPages.doubts(request) : []
             return request.json { writer in
                 writer.beginObject()
-                writer.member("losses", losses + doubts)
+                writer.member("losses", losses)
                 writer.endObject()
             }
         }
@@ -56,16 +57,20 @@ enum Confirmation {
             "question": verb + "?", "text": request.form[names.text] ?? "", "verb": verb,
             "action": request.http.uri.path, "back": request.referringPage ?? "/",
             "hasLosses": !losses.isEmpty, "losses": losses.map { ["line": $0] as Model },
-            "fields": fields.filter { !secrets.contains($0.name) }.map {
+            "fields": fields.filter { !isSecret($0.name, $0.value) }.map {
                 ["name": $0.name, "value": $0.value] as Model
             },
-            "secrets": fields.filter { secrets.contains($0.name) && !$0.value.isEmpty }
-                .map { ["name": $0.name, "label": FieldWords.label($0.name)] as Model },
+            "secrets": fields.filter { isSecret($0.name, $0.value) && !$0.value.isEmpty }
+                .map { ["name": $0.name, "label": FieldWords.label($0.name), "isList": $0.name == "list"] as Model },
         ]
         return request.page("confirm", title: verb, model)
     }
 
     private static func losses(of request: PageRequest, _ dryRun: PageRoute) async -> [String] {
+        // A dry run would try the PINs without counting them.
+        if dryRun.path == "/ports/request" {
+            return await PortRequestPages.forecast(request) + PortRequestPages.doubts(request)
+        }
         guard PageRoute.previewed.contains(dryRun.path), let caller = request.caller else { return [] }
         let preview = ChangePreview(for: caller)
         let status: HTTPResponse.Status
@@ -76,6 +81,8 @@ enum Confirmation {
         }
         guard status.code < 500 else { return ["The preview failed, so what would be lost is unknown."] }
         // A form that is refused loses nothing, and submitting it shows why.
-        return status.code < 400 ? LossWords(request: request).lines(preview.entries) : []
+        guard status.code < 400 else { return [] }
+        return await request.site.routes.impact(of: preview).sentences
+            + LossWords(request: request).lines(preview.entries)
     }
 }

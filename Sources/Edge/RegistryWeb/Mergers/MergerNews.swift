@@ -11,15 +11,19 @@ enum MergerNews {
     static func recent(_ request: PageRequest) async -> [Model] {
         guard let caller = request.caller, let ocn = caller.carrier else { return [] }
         // Mergers are indexed by their start. This allows for one that ran as long as it then stays news.
-        return await request.records.mergers(of: ocn, caller: caller, startedAfter: request.now.adding(days: -2 * days))
-            .filter { $0.state == .running || $0.time > request.now.adding(days: -days) }
-            .prefix(recentLimit).map { model($0, request.site) }
+        return await request.site.mergers.summaries(
+            of: ocn,
+            caller: caller,
+            startedAfter: request.now.adding(days: -2 * days)
+        )
+        .filter { $0.state == .running || $0.time > request.now.adding(days: -days) }
+        .prefix(recentLimit).map { model($0, request.site) }
     }
 
     /// All mergers of a carrier, if the visitor can see them.
     static func all(of ocn: OCN, _ request: PageRequest) async -> [Model] {
         guard let caller = request.caller else { return [] }
-        return await request.records.mergers(of: ocn, caller: caller).map { model($0, request.site) }
+        return await request.site.mergers.summaries(of: ocn, caller: caller).map { model($0, request.site) }
     }
 
     private static func model(_ merger: MergerSummary, _ site: Site) -> Model {

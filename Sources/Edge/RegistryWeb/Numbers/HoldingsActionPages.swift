@@ -45,7 +45,7 @@ struct HoldingsActionPages: Sendable {
 
     /// The form fields that are not filters.
     private static let own: Set<String> = [
-        "token", "request", "number", "all", "allTagged", "operation", "field", "value", "run",
+        "token", "request", "number", "all", "allTagged", "allUnrouted", "operation", "field", "value", "run",
     ]
 
     private static func order(_ request: PageRequest) async throws -> Order {
@@ -54,8 +54,8 @@ struct HoldingsActionPages: Sendable {
             throw Explanation.field("operation", "must be selected from the list")
         }
         let selection: Order.Selection
-        // An older node ignores a tag filter, and would select more numbers if the checkbox had its usual name.
-        if form.flag("all") || form.flag("allTagged") {
+        // An older node ignores a newer filter, and would select more numbers if the checkbox had its usual name.
+        if form.flag("all") || form.flag("allTagged") || form.flag("allUnrouted") {
             selection = .holdings(try await HoldingsPages.filters(form, request, limit: 1))
         } else {
             let numbers = form.all("number").compactMap { TelephoneNumber(e164: $0) }

@@ -22,14 +22,14 @@ struct HoldingsPages: Sendable {
         var model: Model = [
             "areaCode": query["areaCode"] ?? "", "q": query["q"] ?? "", "block": query["block"] ?? "",
             "ocn": query["ocn"] ?? "", "reference": query["reference"] ?? "",
-            "customer": query["customer"] ?? "", "tagFilter": query["tag"] ?? "",
+            "customer": query["customer"] ?? "", "tagFilter": query["tag"] ?? "", "lacksRoute": query["route"] != nil,
             "isAdministrator": request.caller?.role.isForAllCarriers ?? false,
             "states": Choices.model(NumberState.self, chosen: query["state"]).filter {
                 $0["value"] as? String != "available"
             },
             "types": Choices.model(LineType.self, chosen: query["type"]),
             "isFiltered": !query.keeping(Self.filterNames).query().isEmpty,
-            "hasRareFilters": !query.keeping(["areaCode", "type", "block", "reference"]).query().isEmpty,
+            "hasRareFilters": !query.keeping(["areaCode", "type", "block", "reference", "route"]).query().isEmpty,
             "canChange": PageRoute.admits(request.caller, .operation(.importNumbers)),
         ]
         func hidden(_ names: Set<String>) -> [Model] {
@@ -134,13 +134,14 @@ struct HoldingsPages: Sendable {
         }
         holdings.reference = values["reference"]
         holdings.tag = values["tag"]
+        holdings.lacksRoute = try values.read("route", "must be none") { $0 == "none" ? true : nil } ?? false
         if let text = values["customer"] { holdings.customer = try await request.customer(named: text) }
         return holdings
     }
 
     /// The names of the filters.
     static let filterNames: Set<String> = [
-        "ocn", "areaCode", "block", "state", "type", "q", "reference", "customer", "tag",
+        "ocn", "areaCode", "block", "state", "type", "q", "reference", "customer", "tag", "route",
     ]
 
     /// Streams every field of the matching numbers, in the format that imports accept.

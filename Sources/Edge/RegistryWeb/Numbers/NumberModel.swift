@@ -29,7 +29,7 @@ struct NumberModel {
         if route.ocn != nil, let carrier = route.carrier {
             model["route"] =
                 [
-                    "to": site.carrier(carrier),
+                    "to": site.carrier(carrier), "fails": site.routes.lacksRoute(record),
                     "lrn": route.routingPrefix?.text ?? route.lrn.map(site.configuration.national) ?? "",
                 ] as Model
         }

@@ -10,6 +10,8 @@ struct BulkChange {
     /// What the registry decided for each record, by the record's name.
     private var entries: [String: ChangePreview.Entry] = [:]
 
+    private(set) var routes = RouteImpact()
+
     init(_ order: Order, _ request: PageRequest) {
         self.order = order
         self.request = request
@@ -21,6 +23,7 @@ struct BulkChange {
         guard let caller = request.caller, order.operation != .allocate else { return try await action() }
         let preview = ChangePreview(for: caller)
         let value = try await preview.observing(action)
+        if order.isDryRun { routes = await request.site.routes.impact(of: preview) }
         for entry in preview.entries { entries[entry.record] = entry }
         return value
     }
@@ -107,6 +110,7 @@ extension OrderPages {
         model["label"] = change.label(done.count)
         let losses = change.losses(among: done)
         model["losses"] = losses
+        model["routes"] = change.routes.sentences.map { ["text": $0] as Model }
         let isBlocked = order.isAllOrNothing && done.count < report.results.count
         model["isBlocked"] = order.isDryRun && isBlocked
         if order.isDryRun, !done.isEmpty, !isBlocked {

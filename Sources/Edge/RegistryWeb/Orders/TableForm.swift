@@ -120,3 +120,10 @@ enum TableForm {
         return Response(status: status, headers: headers, body: .init(byteBuffer: ByteBuffer(bytes: bytes)))
     }
 }
+
+extension TableForm {
+    /// The counts of a preview's rerouted numbers. The script adds them up over the parts of a file.
+    static func counts(_ routes: RouteImpact?) -> [(String, Int)] {
+        routes.map { [("with another route", $0.changed), ("left without a route", $0.lost)] } ?? []
+    }
+}

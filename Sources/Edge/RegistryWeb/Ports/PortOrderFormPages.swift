@@ -47,12 +47,15 @@ struct PortOrderFormPages: Sendable {
             let wasEdited = confirmsCheck && request.form["draft.checked"] != fingerprint
             // An entry that is not a valid phone number prevents the order from being placed, just as a number that is
             // not portable does.
-            let isPlaced = (run == "real" || confirmsCheck) && !wasEdited && (unread.isEmpty || draft.leavesOut)
+            var isPlaced = (run == "real" || confirmsCheck) && !wasEdited && (unread.isEmpty || draft.leavesOut)
             let command = try request.command()
+            // An order that would interrupt calls is placed only from the check that says so.
+            if isPlaced, !confirmsCheck { isPlaced = await portOrders.keepsRoutes(draft, command) }
             let answer = isPlaced ? await portOrders.place(draft, command) : await portOrders.check(draft, command)
             try PortRoutingForm.checkRows(answer, draft.routing)
-            let unused = PortRoutingForm.unusedColumns(of: list)
             let report = try answer.value(request.site, zone: zone)
+            let ignored = PortWarning.losingValues(in: report.ignoredFields).map { " " + $0.detail } ?? ""
+            let unused = PortRoutingForm.unusedColumns(of: list) + ignored
             if let order = report.order?.record {
                 let notice = "Port order submitted for \(PortOrderModel.count(order.count))." + unused
                 return request.redirect(afterPortChange: "/port-orders/" + order.id.uuid, notice: notice)
@@ -61,6 +64,7 @@ struct PortOrderFormPages: Sendable {
             results["moves"] = request.site.clock(draft.dueAt, zone)
             results["hasPIN"] = draft.pin != nil
             results["wasEdited"] = wasEdited
+            results["noRoute"] = PortWarning.noRoute(report.unrouted, at: "the gaining carrier")?.detail
             results["unusedColumns"] = unused
             results["hasRouting"] = report.routing != PortOrderRouting.none
             let free = report.numbers.filter { report.obstacles[$0] == nil }

@@ -61,6 +61,9 @@ struct PortOrderPages: Sendable {
         model["timeline"] = timeline.model(await queue.timeline(of: entry, caller: caller))
         model["nextPort"] = await request.nextPort(after: .order(order.id))
         model["version"] = "\(entry.version)"
+        model["noRoute"] =
+            PortWarning.noRoute(request.site.routes.unrouted(in: order), at: request.site.carrier(order.gaining))?
+            .detail
         // A refused list returns only to its own form, because the other one removes numbers from the order.
         let isRouting = request.ownAddress.hasSuffix("/routing")
         var list: Model = ["csv": request.form.raw("csv") ?? "", "listColumns": ""]

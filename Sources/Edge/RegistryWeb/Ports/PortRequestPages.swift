@@ -73,6 +73,19 @@ struct PortRequestPages: Sendable {
         return reading.flatMap { $0.isDoubtful ? [$0.sentence] : nil } ?? []
     }
 
+    /// Says whom a subscriber is about to move to, and which numbers would have no route.
+    static func forecast(_ request: PageRequest) async -> [String] {
+        guard let gaining = (try? request.ocn("ocn")) ?? request.caller?.carrier,
+            request.records.tables.ocn(gaining) != nil,
+            let changes = try? await PortRoutingForm(request: request).changes()
+        else { return [] }
+        let site = request.site
+        let numbers = ((try? items(request)) ?? []).compactMap { try? site.configuration.api.number($0.number) }
+        let unrouted = site.routes.unrouted(numbers, portedTo: gaining, with: .init(common: changes.applied(to: .none)))
+        let carrier = request.caller?.role.isServed == true ? "The new carrier is \(site.carrier(gaining))." : nil
+        return [carrier, PortWarning.noRoute(unrouted, at: site.carrier(gaining))?.detail].compactMap(\.self)
+    }
+
     private static func items(_ request: PageRequest) throws -> [PortBatch.Item] {
         var items: [PortBatch.Item] = []
         guard request.form["number"] != nil || request.form["pin"] == nil else {
@@ -141,7 +154,9 @@ struct PortRequestPages: Sendable {
         if let port = result.port, let number {
             row["outcome"] = port.state == .completed ? "ported" : PortWords.state(port.state).lowercasedFirst
             row["class"] = PortWords.tag(port.state)
-            row["detail"] = PortWords.result(of: port, number, request.site)
+            row["detail"] =
+                PortWords.result(of: port, number, request.site) + (result.warning.map { " " + $0.detail } ?? "")
+            if result.warning != nil { row["class"] = "tag-warn" }
         } else if let explanation = result.explanation(request) {
             row["outcome"] = explanation.isUnknown ? "outcome unknown" : "not submitted"
             row["class"] = explanation.isUnknown ? "tag-warn" : "tag-bad"

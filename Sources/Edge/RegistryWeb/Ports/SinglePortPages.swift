@@ -1,6 +1,7 @@
 import Hummingbird
 import Numbering
 import Registry
+import RegistryHTTP
 
 /// `/numbers/{number}/port`: the desk's page for the port of one number, with its timeline and its correction.
 struct SinglePortPages: Sendable {
@@ -40,6 +41,9 @@ struct SinglePortPages: Sendable {
         }
         let (routingForm, routing) = (PortRoutingForm(request: request), port.routing(for: caller))
         model["routingFacts"] = routingForm.facts(routing)
+        if request.site.ports.lacksRoute(afterPortOf: entry.record) {
+            model["noRoute"] = PortWarning.noRoute([number], at: request.site.carrier(port.gaining))?.detail
+        }
         if request.site.ports.allowsRouting(of: entry, caller: caller),
             let change = routingForm.model(
                 to: port.gaining,

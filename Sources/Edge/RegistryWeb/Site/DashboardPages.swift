@@ -95,10 +95,15 @@ struct DashboardPages: Sendable {
         ]
     }
 
-    /// Conditions that make a desk miss ports or events.
+    /// Conditions that make a desk miss calls, ports or events.
     private func alerts(_ caller: Caller, _ request: PageRequest) async -> [Model] {
         var alerts: [(text: String, href: String, action: String)] = []
         if let ocn = caller.ocn {
+            if await numbers.hasUnrouted(caller: caller) {
+                let text =
+                    "Some of your numbers have no route, so their calls fail. Give them an LRN or a SIP address, or set a default LRN."
+                alerts.append((text, "/numbers?route=none", "View numbers"))
+            }
             if Recipients(request.records).desk(of: ocn).isEmpty {
                 let text =
                     "Nobody at your company gets email about ports, and unanswered port-outs can be auto-approved."

@@ -19,6 +19,7 @@ package final class Site: Sendable {
     let portReversals: PortReversals
     /// Says where a number's calls go.
     let routes: Routes
+    let mergers: Mergers
     let certificates: Certificates
     /// Counts the block requests that await a decision.
     let blockRequests: BlockRequests
@@ -43,6 +44,7 @@ package final class Site: Sendable {
         portQueue = registry.portQueue
         portReversals = registry.portReversals
         routes = registry.routes
+        mergers = registry.mergers
         certificates = registry.certificates
         blockRequests = registry.blockRequests
         customers = registry.customers

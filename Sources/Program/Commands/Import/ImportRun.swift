@@ -1,6 +1,7 @@
 import ArgumentParser
 import Formats
 import Foundation
+import Numbering
 import NumberingLists
 import RegistryClient
 
@@ -109,6 +110,7 @@ struct ImportRun: Sendable {
         }
         guard let overwritten = summary.overwritten else { return }
         printOverwrites(summary, of: format, with: Terminal.say)
+        for line in summary.routes?.sentences ?? [] { Terminal.say(line) }
         let clearing = summary.cleared.map { " and clear \(Self.values($0))" } ?? ""
         try confirmation.ask(
             "Overwrite \(ProgressText.grouped(overwritten)) of the existing \(format.noun)\(clearing)?"
@@ -207,7 +209,9 @@ struct ImportRun: Sendable {
         if let cleared = summary.cleared {
             table.add([isDryRun ? "would be cleared" : "cleared", Self.values(cleared)])
         }
-        for line in table.lines(withHeader: false) { StandardOutput.write(line: line) }
+        for line in table.lines(withHeader: false) + (summary.routes?.sentences ?? []) {
+            StandardOutput.write(line: line)
+        }
         for rejection in summary.rejections.sorted(by: { ($1.count, $0.code) < ($0.count, $1.code) }) {
             StandardOutput.write(line: TextTable.printable("  " + rejection.text))
         }

@@ -30,6 +30,9 @@ struct HoldingsOptions: ParsableArguments {
     @Option(help: ArgumentHelp("Include only numbers that have exactly this tag.", valueName: "tag"))
     var tag: String?
 
+    @Flag(help: "Include only numbers in service whose calls have no route.")
+    var noRoute = false
+
     var filters: Model<API.NumberFilters> {
         Model {
             $0[text: \.ocn] = ocn
@@ -40,6 +43,7 @@ struct HoldingsOptions: ParsableArguments {
             $0.reference = reference
             $0.customer = customer
             $0.tag = tag
+            $0.route = noRoute ? .missing : nil
         }
     }
 }

@@ -21,15 +21,24 @@ package struct RecordPrinter: Sendable {
         show(record.json)
     }
 
+    /// Reports a response's warnings on standard error, and returns the response without them.
+    @discardableResult
+    static func warn(_ response: JSONValue) -> JSONValue {
+        let details = response["warnings"]?.elements?.compactMap { $0["detail"]?.string } ?? []
+        for detail in details { Terminal.say("Warning: " + detail) }
+        return details.isEmpty ? response : .object((response.members ?? []).filter { $0.name != "warnings" })
+    }
+
     /// Prints all fields of one record.
-    func show(_ record: JSONValue) {
+    func show(_ response: JSONValue) {
+        let record = Self.warn(response)
         if options.quiet {
             StandardOutput.write(line: record[identifier]?.text ?? "")
             return
         }
         switch options.format {
         case .json:
-            StandardOutput.write(line: record.prettyText)
+            StandardOutput.write(line: response.prettyText)
         case .table:
             var table = TextTable(["field", "value"])
             for member in record.members ?? [] where member.value != .null {

@@ -29,8 +29,15 @@ struct PortCheck: AsyncParsableCommand {
     }
 
     /// Checks a number and prints the result. Exits with status 1 if the number is not portable.
-    static func run(_ client: RegistryClient, _ number: String, ocn: String?, _ output: OutputOptions) async throws {
+    static func run(
+        _ client: RegistryClient,
+        _ number: String,
+        ocn: String?,
+        hasRoute: Bool = false,
+        _ output: OutputOptions
+    ) async throws {
         var answer = try await client.v1.ports.check(number) { $0[text: \.ocn] = ocn }
+        if hasRoute { answer.warnings = nil }
         if output.format == .table { answer[text: \.obstacles] = PortOrderPrinter.text(answer.obstacles) }
         RecordPrinter("number", columns: ["number", "isEligible", "obstacles"], output).show(answer)
         if !answer.isEligible { throw ExitStatus.refused.code }

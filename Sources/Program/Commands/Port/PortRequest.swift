@@ -64,7 +64,9 @@ struct PortRequest: AsyncParsableCommand {
     func run() async throws {
         if dryRun {
             if !routing.isEmpty { Terminal.say("Only the real request checks whose LRN and customer these are.") }
-            return try await client.run { try await PortCheck.run($0, number, ocn: ocn, output) }
+            return try await client.run {
+                try await PortCheck.run($0, number, ocn: ocn, hasRoute: self.routing.givesRoute, output)
+            }
         }
         let pin = withoutPIN ? nil : try PortPIN.read(pinFile)
         let routing = try routing.model()
@@ -72,7 +74,14 @@ struct PortRequest: AsyncParsableCommand {
             if confirmation.hasAudience, NumberText(anywhere: number)?.hasCountryCode == false {
                 await ClusterPlans.nameHomeCountry(client)
             }
-            if pinFile != "-" { try confirmation.ask("Port \(number)? Its current carrier will lose it.") }
+            if pinFile != "-" {
+                try await confirmation.review("Port \(number)? Its current carrier will lose it.") {
+                    guard !self.routing.givesRoute else { return [] }
+                    // A key may lack the right to check, and the port itself reports any other problem.
+                    return (try? await client.v1.ports.check(number) { $0[text: \.ocn] = ocn })?.warnings?.map(\.detail)
+                        ?? []
+                }
+            }
             let status = try await client.v1.ports.create(number, id: request.id) {
                 $0.simple = !complex
                 $0[text: \.ocn] = ocn
@@ -82,12 +91,6 @@ struct PortRequest: AsyncParsableCommand {
             }
             PortOptions.show(status, output)
             guard let port = status.number.port else { return }
-            if port.routingNumber == nil, routing?[json: \.routingNumber]?.text == nil {
-                Terminal.say(
-                    "The gaining carrier has no LRN for this number, so switches can't route its calls. Set a default "
-                        + "with `e164 ocn update --lrn`."
-                )
-            }
             if port.state == .cooling {
                 let due = port.dueAt.description
                 Terminal.say(

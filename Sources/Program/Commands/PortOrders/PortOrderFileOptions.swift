@@ -34,7 +34,6 @@ struct PortOrderFileOptions: ParsableArguments, Sendable {
         guard !list.texts.isEmpty else { throw PortOrderPrinter.noNumbers }
         if let doubt = list.doubt { Terminal.complain("\(path): \(doubt). \(NumberFile.columnAdvice)") }
         if let values = list.groups.first?.values {
-            // The losing carrier's export has such columns too, with values that no longer apply.
             let names = PortRouting.Changes.fields.filter(values.keys.contains).map(\.name).joined(separator: ", ")
             Terminal.say("\(path): each row sets its own \(names). To skip a column, use --column NAME=ignore.")
         }

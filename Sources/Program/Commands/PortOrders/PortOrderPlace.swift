@@ -123,7 +123,9 @@ struct PortOrderPlace: AsyncParsableCommand {
             if !dryRun, pinFile != "-" {
                 try await confirmation.review("Place the port order? The numbers' current carrier will lose them.") {
                     let check = try await place(isDryRun: true)
-                    if let lines = PortOrderPrinter.outlook(check, leavingOut: leaveOut) { return lines }
+                    if let lines = PortOrderPrinter.outlook(check, leavingOut: leaveOut) {
+                        return lines + (check.warnings ?? []).map(\.detail)
+                    }
                     // A retry finds its own numbers in an order already, and must still get its original response.
                     guard request.id == nil else { return [noOrder] }
                     printer.show(check)

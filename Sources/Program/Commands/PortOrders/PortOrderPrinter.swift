@@ -22,6 +22,7 @@ struct PortOrderPrinter {
         let numbers = order.numbers
         guard !output.quiet, output.format == .table else {
             if output.format == .csv, !output.quiet {
+                RecordPrinter.warn(order.json)
                 return list(numbers, Self.stateColumns + Self.routingColumns)
             }
             return RecordPrinter("id", columns: PortOrderCommand.columns, output).show(order)

@@ -1,0 +1,32 @@
+import Numbering
+import RegistryContract
+
+/// The warnings about ports, which the API and the console word alike.
+package struct PortWarning: Sendable {
+    private let code: String
+    package let detail: String
+
+    package var model: Model<API.Warning> { Model { ($0.code, $0.detail) = (code, detail) } }
+
+    /// Returns `nil` if there are no numbers.
+    package static func noRoute(_ numbers: [TelephoneNumber], at carrier: String) -> Self? {
+        guard let first = numbers.first else { return nil }
+        let (which, them) = numbers.count == 1 ? ("\(first)", "it") : ("\(first) and \(numbers.count - 1) more", "them")
+        return Self(
+            code: "no-route",
+            detail:
+                "Calls to \(which) have no route after the port. They fail until \(carrier) gives \(them) an LRN or a SIP address, or sets a default LRN for +\(first.callingCode)."
+        )
+    }
+
+    /// Returns `nil` if there are no fields.
+    package static func losingValues(in fields: [NumberField]) -> Self? {
+        guard !fields.isEmpty else { return nil }
+        let names = fields.map { $0 == .routingNumber ? "LRNs" : $0 == .customer ? "customers" : "SIP addresses" }
+        return Self(
+            code: "losing-carriers-values",
+            detail:
+                "The list has the losing carrier's own values, which are not used: \(names.joined(separator: ", "))."
+        )
+    }
+}

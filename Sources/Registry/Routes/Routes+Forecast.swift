@@ -1,0 +1,100 @@
+import Numbering
+import Wire
+
+/// Where the calls of a number in service go.
+struct CallTarget: Equatable {
+    let lrn: TelephoneNumber?
+    let addresses: [UInt8]
+    /// Without an LRN or a SIP address, the dialed digits lead to the block's holder, which is wrong for a ported number.
+    let isReachable: Bool
+
+    init?(_ route: NumberRoute, _ record: NumberRecord) {
+        guard route.ocn != nil else { return nil }
+        (lrn, addresses) = (route.lrn, SIPAddresses.pack(record.reachability, of: record.number))
+        isReachable = lrn != nil || !addresses.isEmpty || !route.isPorted
+    }
+}
+
+/// Tells whether calls reach a number, now and after a port. Like every route, the answers come from the local replica.
+extension Routes {
+    /// Whether a number is in service, but switches get no answer for it.
+    package func lacksRoute(_ record: NumberRecord) -> Bool {
+        let record = settled(record)
+        return record.routingNumber == nil && CallTarget(route(of: record), record)?.isReachable == false
+    }
+
+    /// Whether a number's pending port leaves it without a route, or its completed port did.
+    package func lacksRoute(afterPortOf record: NumberRecord) -> Bool {
+        guard let ported = ported(record) else { return record.portState == .completed && lacksRoute(record) }
+        return lacksRoute(ported)
+    }
+
+    /// Returns the numbers that a port would leave without a route.
+    package func unrouted(_ numbers: [TelephoneNumber], portedTo gaining: OCN, with routing: PortOrderRouting)
+        -> [TelephoneNumber]
+    {
+        let defaults = records.tables.ocn(gaining)?.record.routing
+        return numbers.filter { number in
+            guard defaults?.routingNumber(for: number) == nil,
+                let record = records.local(RegisterKeys.key(number), as: NumberRecord.self)?.record
+            else { return false }
+            return lacksRoute(record.ported(to: gaining, with: routing.routing(of: number)))
+        }
+    }
+
+    /// Returns the numbers that an open order will leave without a route.
+    package func unrouted(in shown: PortOrderRecord) -> [TelephoneNumber] {
+        guard shown.state.isOpen else { return [] }
+        // The losing carrier is shown no SIP addresses.
+        let stored = order(shown.id).flatMap {
+            $0.updatedAt < shown.updatedAt && shown.provenance.operation == .setRouting ? nil : $0
+        }
+        return unrouted(shown.numbers, portedTo: shown.gaining, with: (stored ?? shown).routing)
+    }
+
+    /// Returns the refusal of a port that leaves a number without a route, if the policy requires routes.
+    func refusal(
+        ofPorting numbers: [TelephoneNumber],
+        to gaining: OCN,
+        with routing: @autoclosure () -> PortOrderRouting
+    ) async -> Refusal? {
+        guard records.tables.policy.porting.requiresRoute else { return nil }
+        // The carrier may just have set its default at another node.
+        _ = await records.ask(for: [RegisterKeys.key(gaining)])
+        return unrouted(numbers, portedTo: gaining, with: routing()).first.map { number in
+            let rule =
+                "must include an LRN or a SIP address. Carrier \(gaining) has no default LRN for \(number), and this registry refuses ports that leave a number without a route"
+            return .field(FieldError(field: "routing", value: "", rule: rule))
+        }
+    }
+
+    /// Applies a port that is due.
+    func settled(_ record: NumberRecord) -> NumberRecord {
+        let now = records.now
+        guard record.port?.dueAt ?? .latest <= now, let order = record.boundOrder.flatMap(orderBook.localPortOrder)
+        else { return record.settled(at: now) }
+        return record.settled(at: now, under: order)
+    }
+
+    /// The order book's copy can be older than a routing that the caller has just set.
+    private func order(_ id: Identifier) -> PortOrderRecord? { records.local(RegisterKeys.key(portOrder: id))?.record }
+
+    /// Returns what routing depends on once a pending port has completed, or `nil` if there is none.
+    func ported(_ record: NumberRecord) -> NumberRecord? {
+        guard let port = (record.boundOrder.flatMap(order).map(record.showing) ?? record).port,
+            port.isOpen
+        else { return nil }
+        var ported = record.ported(to: port.gaining, with: port.routing)
+        ported.arrivalLRN = record.gainingRoutingNumber
+        return ported
+    }
+}
+
+extension NumberRecord {
+    func ported(to gaining: OCN, with routing: PortRouting) -> NumberRecord {
+        var record = self
+        (record.ocn, record.port, record.arrivalLRN) = (gaining, nil, nil)
+        (record.routingNumber, record.reachability) = (routing.routingNumber, routing.reachability)
+        return record
+    }
+}

@@ -1,0 +1,148 @@
+import Formats
+import HTTPTypes
+import Numbering
+import Registry
+import RegistryTestSupport
+import Testing
+import Wire
+
+@Suite("Bulk orders check before they act")
+struct BulkSafetyTests {
+    private let api: APIFixture
+    private var verizon: String { api.core.verizonToken }
+    private var root: String { api.core.administratorToken }
+    private let range = #""operation": "allocate", "range": {"first": "+12122200000", "count": 3}"#
+
+    init() async throws { api = try await APIFixture() }
+
+    private func order(_ members: String, key: String? = nil, as token: String? = nil) async throws -> Reply {
+        try await api.ask(.post, "/v1/orders", as: token ?? verizon, "{\(members)}", key: key)
+    }
+
+    private func number(_ line: String) async throws -> JSONValue? {
+        try await api.must(.get, "/v1/numbers/+1212220" + line, as: root).json
+    }
+
+    private func job(_ id: String) async throws -> JSONValue? {
+        await api.core.registry.orders.waitForJobs()
+        return try await api.must(.get, "/v1/orders/" + id, as: verizon).json
+    }
+
+    /// Runs `body` while an order waits at one of its numbers.
+    private func during(_ members: String, at line: String, as token: String? = nil, _ body: () async throws -> Void)
+        async throws -> Reply
+    {
+        let key = RegisterKeys.key(RegistryFixture.number("+1212220" + line))
+        api.core.registers.pause(key)
+        async let placed = order(members, key: "o", as: token)
+        await api.core.registers.arrival(key)
+        try await body()
+        api.core.registers.resume(key)
+        return try await placed
+    }
+
+    @Test(
+        "A filter that is null or names nobody is refused at once",
+        arguments: [#""customer": "1002""#, #""customer": null"#, #""tag": null"#]
+    )
+    func filters(filter: String) async throws {
+        _ = try await order(range)
+        #expect(try await order(#""operation": "release", "where": {\#(filter)}"#, key: "o").status == 422)
+        #expect(try await api.ask(.get, "/v1/orders/o", as: verizon).status == 404)
+        #expect(try await number("0000")?["state"] == "assigned")
+    }
+
+    @Test(
+        "An order that can't be filled writes nothing, as its dry run says",
+        arguments: [
+            #""count": 11, "endsWith": "000""#, #""count": 40, "consecutive": true"#, #""count": 40"#,
+        ]
+    )
+    func unfilled(search: String) async throws {
+        try await api.must(.patch, "/v1/policy", as: root, #"{"settings": {"policy.monthlyFromPool": "30"}}"#)
+        let members = #""operation": "allocate", "allOrNothing": true, "matching": {"block": "1212220", \#(search)}"#
+        let (trial, real) = (try await order(members + #", "dryRun": true"#), try await order(members))
+        #expect(real.json?["state"] == "not-done" && trial.json?["results"] == real.json?["results"], "\(real.text)")
+        #expect(try await number("0000")?["version"]?.integer == 0)
+        #expect(
+            try await order(#""operation": "allocate", "matching": {"areaCode": "212", "count": 30}"#).json?["counts"]?[
+                "done"
+            ]?.integer == 30
+        )
+    }
+
+    @Test("An order that loses a race frees its numbers and quota, keeps a reservation, and needs no right to release")
+    func lostRace() async throws {
+        try await api.must(.patch, "/v1/policy", as: root, #"{"settings": {"policy.monthlyFromPool": "3"}}"#)
+        let key = try await api.must(
+            .post,
+            "/v1/api-keys",
+            as: root,
+            #"{"name": "k", "ocn": "9104", "scopes": ["allocateNumber"]}"#
+        ).json?["token"]?.string
+        let reserved = try await api.must(.post, "/v1/numbers/+12122200001/reserve", as: verizon).json
+        let members = range + #", "allOrNothing": true"#
+        let lost = try await during(members, at: "0002", as: key) {
+            try await api.must(.post, "/v1/numbers/+12122200000/allocate", as: api.core.telnyxToken)
+        }
+        #expect(lost.json?["state"] == "undone" && lost.json?["counts"]?["released"]?.integer == 2, "\(lost.text)")
+        #expect(try await number("0001")?["state_until"] == reserved?["state_until"])
+        #expect(try await !api.must(.get, "/v1/reports/disconnected", as: verizon).text.contains("2122200002"))
+
+        try await api.must(.post, "/v1/numbers/+12122200002/allocate", as: api.core.telnyxToken)
+        #expect(try await api.ask(.get, "/v1/numbers/+12122200002/route").json?["isPorted"] == false)
+        #expect(try await order(members, key: "o").json?["counts"]?["done"]?.integer == 0)
+        #expect(
+            try await order(#""operation": "allocate", "matching": {"areaCode": "415", "count": 3}"#).json?["counts"]?[
+                "done"
+            ]?.integer == 2
+        )
+    }
+
+    @Test("A job ends when its key is revoked or an administrator cancels it", arguments: [true, false])
+    func stoppedJob(isRevoked: Bool) async throws {
+        let key = try await api.must(.post, "/v1/api-keys", as: root, #"{"name": "k", "ocn": "9104"}"#).json
+        let members = #""operation": "allocate", "job": true, "range": {"first": "+12122200000", "count": 1001}"#
+        _ = try await during(members, at: "0000", as: key?["token"]?.string) {
+            let listed = try #require(
+                try await api.must(.get, "/v1/orders", as: root).json?["items"]?.elements?.first?["id"]?.string
+            )
+            for id in ["o", listed] {
+                #expect(try await api.must(.get, "/v1/orders/" + id, as: root).json?["state"] == "working")
+                #expect(try await api.ask(.delete, "/v1/orders/" + id, as: api.core.telnyxToken).status == 404)
+            }
+            try await api.must(
+                .delete,
+                isRevoked ? "/v1/api-keys/\(key?["id"]?.string ?? "")" : "/v1/orders/o",
+                as: root
+            )
+        }
+        let ended = try await job("o")
+        #expect(
+            ended?["state"] == "cancelled"
+                && ended?["problem"]?.string?.contains(isRevoked ? "API key" : "administrator") == true
+        )
+        #expect(try await number("1000")?["state"] == "available")
+    }
+
+    @Test("A job leaves a number alone that has gone to another customer since it was listed")
+    func movedOn() async throws {
+        try await api.must(.post, "/v1/customers", as: verizon, #"{"name": "Acme", "reference": "1001"}"#)
+        _ = try await order(range + #", "fields": {"customer": "1001"}"#)
+        _ = try await during(#""operation": "release", "where": {"customer": "1001"}"#, at: "0000") {
+            try await api.must(.patch, "/v1/numbers/+12122200002", as: verizon, #"{"customer": null}"#)
+        }
+        #expect(try await job("o")?["counts"]?["done"]?.integer == 2)
+        #expect(try await number("0002")?["state"] == "assigned")
+    }
+
+    @Test("A finished job's results stay as they were")
+    func results() async throws {
+        try await api.must(.post, "/v1/numbers/+12122200001/reserve", as: api.core.telnyxToken)
+        _ = try await order(range + #", "job": true"#, key: "o")
+        let first = try await job("o")?["results"]
+        #expect(first?.elements?.map { $0["code"] ?? $0["outcome"] } == ["done", "reserved", "done"])
+        try await api.must(.post, "/v1/numbers/+12122200001/release", as: api.core.telnyxToken)
+        #expect(try await job("o")?["results"] == first)
+    }
+}

@@ -1,0 +1,205 @@
+import Formats
+import HTTPTypes
+import Numbering
+import Registry
+import RegistryTestSupport
+import Testing
+
+@Suite("A working number keeps its route")
+struct RouteGuardTests {
+    private let api: APIFixture
+    private var verizon: String { api.core.verizonToken }
+    private var telnyx: String { api.core.telnyxToken }
+    private var root: String { api.core.administratorToken }
+    private let number = "+12127360001"
+    private let british = "+442079460150"
+    private let block = "/v1/blocks/1212736-0"
+    private let range = "/v1/blocks/442079460100-442079460199"
+
+    /// Verizon has a block with an LRN and a number in each of two countries. No carrier has a default.
+    init() async throws {
+        api = try await APIFixture()
+        try await api.must(.post, "/v1/countries", as: root, TestPlans.britain())
+        try await api.must(.post, "/v1/ocns", as: root, #"{"ocn": "6529", "company": "T-Mobile"}"#)
+        for (path, number, lrn) in [(block, number, "+12129990000"), (range, british, "+44512345")] {
+            try await api.must(.post, "/v1/blocks", as: root, #"{"block": "\#(path.dropFirst(11))", "ocn": "9104"}"#)
+            try await api.must(.patch, path, as: verizon, body(lrn))
+            try await api.must(.post, "/v1/numbers/\(number)/allocate", as: verizon)
+        }
+    }
+
+    private func body(_ lrn: String) -> String { #"{"routingNumber": "\#(lrn)"}"# }
+    private func lrn(_ number: String) async throws -> String? {
+        try await api.ask(.get, "/v1/numbers/\(number)/route").json?["lrn"]?.string
+    }
+    private func warnings(_ reply: Reply) -> [String] {
+        reply.json?["warnings"]?.elements?.compactMap { $0["code"]?.string } ?? []
+    }
+    private func order(_ more: String = "") -> String {
+        #"{"numbers": ["\#(number)"], "dueAt": "\#(api.core.clock.now.adding(days: 14))"\#(more)}"#
+    }
+
+    private func merge(_ members: String) async throws {
+        try await api.must(.post, "/v1/mergers", as: root, "{\(members)}")
+        await api.core.registry.mergers.workOnce()
+    }
+
+    @Test("A former holder keeps its LRN, and only it can change or clear that")
+    func keptLRN() async throws {
+        let moved = try await api.must(.post, block + "/transfer", as: root, #"{"ocn": "073H"}"#)
+        #expect(moved.json?["keptRoutingNumbers"] == ["9104": "+12129990000"])
+        try await api.must(.patch, block, as: telnyx, body("+13129990000"))
+        #expect(try await lrn(number) == "+12129990000")
+        #expect(
+            try await api.must(.patch, block, as: verizon, body("+12129990001")).json?["routingNumber"]
+                == "+13129990000"
+        )
+        #expect(try await lrn(number) == "+12129990001")
+        #expect(
+            try await api.must(.patch, block + "?preview=true&dryRun=true", as: verizon, body("")).json?["routes"]?[
+                "lost"
+            ]?.integer == 1
+        )
+        try await api.must(.patch, block, as: verizon, body(""))
+        #expect(try await api.ask(.patch, block, as: verizon, body("+12129990001")).status == 403)
+    }
+
+    @Test("A list that still names a merger's seller leaves the block with the buyer")
+    func oldList() async throws {
+        try await merge(#""from": "9104", "to": "073H", "blocks": ["1212736-0"]"#)
+        let report = try await api.ask(
+            .post,
+            "/v1/blocks/import",
+            as: root,
+            "NPA,NXX,X,OCN\n212,736,0,9104\n",
+            headers: [.contentType: "text/csv"]
+        )
+        #expect(report.json?["unchanged"]?.integer == 1)
+        #expect(try await api.must(.get, block, as: root).json?["ocn"] == "073H")
+    }
+
+    @Test(
+        "A number, a block and a port refuse the same LRNs",
+        arguments: [
+            ("+445123456", "a form that"), ("+16465550100", "begin with +44"), ("+44599999", "belongs to 6529"),
+        ]
+    )
+    func oneRule(lrn: String, reason: String) async throws {
+        try await api.must(.patch, "/v1/ocns/6529", as: root, body("+44599999"))
+        let replies = [
+            try await api.ask(.patch, "/v1/numbers/" + british, as: verizon, body(lrn)),
+            try await api.ask(.post, "/v1/numbers/+442079460151/allocate", as: verizon, body(lrn)),
+            try await api.ask(
+                .post,
+                "/v1/orders",
+                as: verizon,
+                #"{"operation": "update", "numbers": ["\#(british)"], "fields": \#(body(lrn))}"#
+            ),
+            try await api.ask(.patch, range, as: verizon, body(lrn)),
+            try await api.ask(.post, "/v1/numbers/\(british)/port", as: telnyx, #"{"routing": \#(body(lrn))}"#),
+        ]
+        for reply in replies { #expect(reply.text.contains(reason), "\(reply.text)") }
+    }
+
+    @Test("A block's prefix is its holder's, a buyer can use the seller's, and sharing a default gets a warning")
+    func owners() async throws {
+        let port = "/v1/numbers/\(british)/port"
+        #expect(
+            try await api.ask(.post, port, as: telnyx, #"{"routing": \#(body("+44512345"))}"#).text.contains(
+                "belongs to 9104"
+            )
+        )
+        #expect(warnings(try await api.must(.patch, "/v1/ocns/6529", as: root, body("+44512345"))) == ["shared-lrn"])
+        #expect(warnings(try await api.must(.patch, "/v1/ocns/6529", as: root, body("+44599999"))) == [])
+        try await merge(#""from": "6529", "to": "073H""#)
+        try await api.must(.post, port, as: telnyx, #"{"routing": \#(body("+44599999"))}"#)
+    }
+
+    @Test("A pending port keeps the seller's default LRN through a merger", arguments: [true, false])
+    func pendingPort(isOrder: Bool) async throws {
+        await api.core.setDefaultLRNs()
+        try await api.must(.patch, "/v1/ocns/6529", as: root, body("+14159990000"))
+        try await api.must(
+            .post,
+            isOrder ? "/v1/port-orders" : "/v1/numbers/\(number)/port",
+            as: telnyx,
+            isOrder ? order() : "{}"
+        )
+        try await merge(#""from": "073H", "to": "6529""#)
+        await api.passDueDate()
+        #expect(try await lrn(number) == "+13129990000")
+    }
+
+    @Test("A rival's request doesn't take away the LRN that a number was ported with")
+    func rivalRequest() async throws {
+        await api.core.setDefaultLRNs()
+        try await api.must(.post, "/v1/numbers/\(number)/port/hand-over", as: verizon, #"{"ocn": "073H"}"#)
+        try await api.must(.patch, "/v1/ocns/073H", as: telnyx, body(""))
+        try await api.must(.post, "/v1/numbers/\(number)/port", as: verizon, "{}")
+        #expect(try await lrn(number) == "+13129990000")
+    }
+
+    @Test("A port without a route gets a warning, and its number is listed until it has one")
+    func warning() async throws {
+        func unrouted() async throws -> [JSONValue?] {
+            try await api.must(.get, "/v1/numbers?route=none", as: telnyx).json?["items"]?.elements?.map {
+                $0["number"]
+            } ?? []
+        }
+        #expect(
+            warnings(try await api.must(.post, "/v1/port-orders", as: telnyx, order(#", "dryRun": true"#))) == [
+                "no-route"
+            ]
+        )
+        await api.core.setDefaultLRNs()
+        for (number, expected) in [(number, []), (british, ["no-route"])] {
+            #expect(warnings(try await api.must(.get, "/v1/numbers/\(number)/portability", as: telnyx)) == expected)
+            #expect(warnings(try await api.must(.post, "/v1/numbers/\(number)/port", as: telnyx, "{}")) == expected)
+        }
+        await api.passDueDate()
+        await api.core.registry.runDueWork()
+        #expect(try await unrouted() == [.string(british)])
+        try await api.must(.patch, "/v1/numbers/" + british, as: telnyx, #"{"reachability": "sip:sbc.example.net"}"#)
+        #expect(try await unrouted() == [])
+    }
+
+    @Test("The policy turns the warning into a refusal, which uses up no PIN")
+    func required() async throws {
+        try await api.must(.patch, "/v1/policy", as: root, #"{"settings": {"porting.requireRoute": "true"}}"#)
+        let port = "/v1/numbers/\(number)/port"
+        let pin = try await api.must(.post, "/v1/numbers/\(number)/pin", as: verizon).json?["pin"]?.string ?? ""
+        try await api.must(.post, "/v1/numbers/\(british)/port", as: telnyx, #"{"routing": \#(body("+44500000"))}"#)
+        for (path, token, body) in [
+            (port, telnyx, "{}"), (port, telnyx, #"{"pin": "\#(pin)"}"#),
+            (port + "/hand-over", verizon, #"{"ocn": "073H"}"#),
+            ("/v1/port-orders", telnyx, order()), ("/v1/numbers/\(british)/port/routing", telnyx, body("")),
+        ] {
+            #expect(try await api.ask(.post, path, as: token, body).json?["field"] == "routing", "\(path)")
+        }
+        try await api.must(
+            .post,
+            port,
+            as: telnyx,
+            #"{"pin": "\#(pin)", "routing": {"reachability": "sip:sbc.example.net"}}"#
+        )
+    }
+
+    @Test("An order's rows don't carry the losing carrier's values into the port")
+    func export() async throws {
+        await api.core.setDefaultLRNs()
+        let customer =
+            try await api.must(.post, "/v1/customers", as: verizon, #"{"name": "Acme"}"#).json?["id"]?.string ?? ""
+        let values =
+            #""routingNumber": "+12129990005", "reachability": "sip:old.example.net", "customer": "\#(customer)""#
+        try await api.must(.patch, "/v1/numbers/" + number, as: verizon, "{\(values)}")
+        let body = order(#", "numberRouting": [{"numbers": ["\#(number)"], "cnam": "NEW", \#(values)}]"#)
+        let placed = try await api.ask(.post, "/v1/port-orders", as: telnyx, body, key: "o")
+        #expect(
+            warnings(placed) == ["losing-carriers-values"]
+                && placed.json?["numbers"]?.elements?.first?["routing"] == ["cnam": "NEW"]
+        )
+        #expect(
+            try await api.ask(.post, "/v1/port-orders", as: telnyx, body, key: "o").json?["id"] == placed.json?["id"]
+        )
+    }
+}

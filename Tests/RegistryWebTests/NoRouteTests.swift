@@ -1,0 +1,55 @@
+import HTTPTypes
+import Numbering
+import Registry
+import RegistryTestSupport
+import Testing
+
+@Suite("What the console says about a port without a route")
+struct NoRouteTests {
+    private let web: WebFixture
+    private let number = "+12127360777"
+
+    init() async throws {
+        web = try await WebFixture()
+        let request = RegistryFixture.request("a", web.core.telnyxCaller)
+        _ = await web.core.registry.numbers.allocate(RegistryFixture.number(number), to: nil, changes: .none, request)
+    }
+
+    @Test("Both forms ask first, and the question has no PIN in it")
+    func question() async throws {
+        let asked = try await web.post(
+            "/ports/request",
+            as: .carrier,
+            ["list": number + ",7Q4M-K2XD-9F3T-5", "confirm": ""]
+        )
+        #expect(asked.text.contains("have no route after the port") && !asked.text.contains("7Q4M"))
+        let order = try await web.post(
+            "/port-orders/new",
+            as: .carrier,
+            ["csv": number, "due": "2026-02-20T22:00", "run": "real"]
+        )
+        #expect(order.location == nil && order.text.contains("have no route after the port"))
+        let own = try await web.post(
+            "/ports/request",
+            as: .subscriber,
+            ["number": "\(WebFixture.number)", "ocn": "073H", "confirm": "Sure?"]
+        )
+        #expect(own.text.contains("The new carrier is Telnyx LLC") && own.text.contains("have no route"))
+        let routed = ["number": number, "routingNumber": "+12129990000", "confirm": ""]
+        #expect(try await web.post("/ports/request", as: .carrier, routed).status == 303)
+    }
+
+    @Test("The home page, the list and the number's page say so until it has a route")
+    func afterward() async throws {
+        let request = RegistryFixture.request("h", web.core.telnyxCaller)
+        _ = await web.core.registry.ports.handOver(RegistryFixture.number(number), to: RegistryFixture.verizon, request)
+        for isShown in [true, false] {
+            for (path, text) in [
+                ("/home", "have no route"), ("/numbers?route=none", "0777"), ("/numbers/" + number, "Calls fail"),
+            ] {
+                #expect(try await web.ask(.get, path, as: .carrier).text.contains(text) == isShown, "\(path)")
+            }
+            await web.core.setDefaultLRNs()
+        }
+    }
+}
