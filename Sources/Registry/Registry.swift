@@ -99,7 +99,7 @@ public final class Registry: Sendable {
         records: Records,
         scheduler: Scheduler,
         blockHolders: BlockHolders,
-        quota: PoolQuota? = nil,
+        original: Registry? = nil,
         audit: any ClusterAudit,
         backup: any ClusterBackup,
         certificates: any NumberCertificateChecking,
@@ -116,7 +116,8 @@ public final class Registry: Sendable {
         secrets = Secrets(records: records, hasher: hasher)
         let ended = EndedCertificates(records: records, checker: certificates)
         self.certificates = Certificates(records: records, ended: ended, checker: certificates, signer: revocation)
-        let quota = quota ?? PoolQuota(records: records)
+        // A dry run sees the state of the registry that it stands in for.
+        let quota = original?.numbers.quota ?? PoolQuota(records: records)
         orderBook = OrderBook(records: records)
         customers = Customers(records: records)
         routes = Routes(records: records, orderBook: orderBook)
@@ -138,7 +139,7 @@ public final class Registry: Sendable {
         erasures = Erasures(
             records: records,
             customers: customers,
-            reversals: portReversals,
+            holds: original?.erasures.holds ?? LegalHolds(records: records),
             noticeSources: noticeSources
         )
         mergers = Mergers(records: records, erasures: erasures, scheduler: scheduler)
@@ -194,7 +195,7 @@ public final class Registry: Sendable {
             records: Records(forDryRunsOf: records),
             scheduler: Scheduler(),
             blockHolders: blockHolders,
-            quota: numbers.quota,
+            original: self,
             audit: NoAudit(),
             backup: NoBackup(),
             certificates: numbers.certificates,

@@ -225,7 +225,10 @@ struct LifeCycleCommandTests {
             (Caller(role: .ocnManager, ocn: Fixture.verizon, actor: "m"), ["carrier_port"]),
             (
                 Fixture.administrator,
-                ["subscriber_port", "carrier_port", "registry_port", "registry_update", "registry_release"]
+                [
+                    "subscriber_port", "carrier_port", "registry_port", "registry_update", "registry_release",
+                    "legal_hold",
+                ]
             ),
         ] as [(Caller, [String])]
     )

@@ -160,6 +160,6 @@ struct NumberFieldTests {
     @Test("No two locks share a name or a bit")
     func locks() {
         #expect(Set(NumberLocks.named.map(\.name)).count == NumberLocks.named.count)
-        #expect(NumberLocks.named.reduce(into: NumberLocks()) { $0.formUnion($1.lock) }.rawValue == 0b1_1111)
+        #expect(NumberLocks.named.reduce(into: NumberLocks()) { $0.formUnion($1.lock) }.rawValue == 0b11_1111)
     }
 }

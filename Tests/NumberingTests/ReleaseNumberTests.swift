@@ -49,6 +49,8 @@ struct ReleaseNumberTests {
         expected.stateUntil = record.stateUntil
         expected.provenance = record.provenance
         expected.requests = record.requests
+        expected.tenure = TenureMark()
+        expected.tenure?.change = .newOwner
         #expect(record == expected)
     }
 

@@ -161,7 +161,9 @@ struct ErasureTests {
         #expect(try await api.ask(.post, number + "/erase", as: verizon).code == "locked")
         api.core.clock.advance(days: 40)
         #expect(await api.core.registry.erasures.applyRetention(days: 30))
-        #expect(try await send(.post, number + "/erase", as: root)["versions"] == .number("2"))
+        #expect(
+            try await send(.post, number + "/erase", as: root, #"{"overrideHold": true}"#)["versions"] == .number("2")
+        )
     }
 
     @Test("No key gets the scope by default; an unrestricted administrator's key can erase and can grant it")

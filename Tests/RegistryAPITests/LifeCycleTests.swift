@@ -80,7 +80,7 @@ struct LifeCycleTests {
         #expect(unknown["value"] == .string("padlock"))
     }
 
-    @Test("A list of strings can be as long as its limit, but no longer", arguments: [(5, 200), (6, 422)])
+    @Test("A list of strings can be as long as its limit, but no longer", arguments: [(6, 200), (7, 422)])
     func longestList(count: Int, status: Int) async throws {
         let api = try await APIFixture()
         let token = api.core.verizonToken

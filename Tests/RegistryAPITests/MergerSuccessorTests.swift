@@ -136,7 +136,7 @@ struct MergerSuccessorTests: MergerFixture {
         for event in ["port-requested", "port-order-requested"] {
             #expect(await owned.notified(of: event).contains(.mail(try #require(MailAddress("cat@acme.example")))))
         }
-        for action in ["/pin", "/release", "/lock"] {
+        for action in ["/pin", "/release"] {
             #expect(try await api.ask(.post, OwnedNumber.path + action, as: owned.acme).status == 403)
         }
 
@@ -148,7 +148,7 @@ struct MergerSuccessorTests: MergerFixture {
         )
         try await api.must(.post, "/v1/customers/\(customer)/ports/stop", as: owned.acme, "{}")
         let locks = try await api.must(.post, "/v1/customers/\(customer)/lock", as: owned.acme)
-        #expect(locks["counts"]?["rejected"] == 2, "\(locks.text)")
+        #expect(locks["counts"]?["done"] == 3, "\(locks.text)")
         #expect(try [OwnedNumber.number, "+12127360002"].map { try record($0).portState } == [.cancelled, .cancelled])
     }
 

@@ -59,7 +59,8 @@ struct MergerTests: MergerFixture {
             #expect(new.provenance.operation == .mergeCarriers)
             (old.ocn, old.originalOCN, old.allocatedBy) = (RegistryFixture.telnyx, RegistryFixture.telnyx, nil)
             old.customer = old.customer.flatMap { CustomerID("073H-\($0.code)") }
-            old.provenance = new.provenance
+            (old.provenance, old.tenure) = (new.provenance, new.tenure)
+            #expect(new.tenure?.change == .sameOwner)
             #expect(new == old)
         }
         #expect(try await api.must(.get, "/v1/blocks/1212736-0", as: root)["ocn"]?.string == "073H")
@@ -99,7 +100,7 @@ struct MergerTests: MergerFixture {
         #expect(first["moved"]?["customers"] == 1 && first["moved"]?["users"] == 0, "\(first.text)")
         #expect(try record("+12127370001").ocn == RegistryFixture.verizon)
         #expect(try await api.ask(.post, "/v1/numbers/+12127370001/lock", as: owned.acme).status == 200)
-        #expect(try await api.ask(.post, OwnedNumber.path + "/lock", as: owned.acme).status == 403)
+        #expect(try await api.ask(.post, OwnedNumber.path + "/pin", as: owned.acme).status == 403)
 
         #expect(try await merge("1212737-0")["moved"]?["users"] == 1)
         #expect(try record("+12127370001").customer == record(OwnedNumber.number).customer)

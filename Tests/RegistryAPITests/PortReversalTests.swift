@@ -63,6 +63,7 @@ struct PortReversalTests {
         #expect(after.provenance.operation == .reversePort && after.port?.isReversed == true)
         (before.pin, before.password, before.sessionGeneration) = (nil, nil, after.sessionGeneration)
         (before.port, before.provenance, before.requests) = (after.port, after.provenance, after.requests)
+        before.tenure = after.tenure
         #expect(after == before)
         #expect(try await api.ask(.get, "/v1/session", as: subscriber).status == 401)
         for pin in [pin, laterPIN] { #expect(try await owned.port(with: pin).code == "wrong-pin") }

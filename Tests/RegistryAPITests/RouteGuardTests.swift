@@ -64,6 +64,33 @@ struct RouteGuardTests {
         #expect(try await api.ask(.patch, block, as: verizon, body("+12129990001")).status == 403)
     }
 
+    @Test("A node that is catching up asks who holds a block before it allocates")
+    func returningNode() async throws {
+        let stale = await api.lagging()
+        _ = try await api.ask(
+            .post,
+            "/v1/blocks/import",
+            as: root,
+            "NPA,NXX,X,OCN\n212,736,0,073H\n",
+            headers: [.contentType: "text/csv"]
+        )
+        api.core.registers.setBehind(true)
+        #expect(try await stale.ask(.post, "/v1/numbers/+12127360002/allocate", as: verizon).code == "block-held")
+    }
+
+    @Test("One carrier's changes to a port's routing don't keep the other from answering, and none is applied twice")
+    func flood() async throws {
+        let port = "/v1/numbers/\(number)/port"
+        api.core.clock.advance(seconds: 500)
+        #expect(try await api.ask(.post, port, as: telnyx, "{}", key: "first").status == 202)
+        for _ in 0..<62 { try await api.must(.post, port + "/routing", as: telnyx, body("+13129990000")) }
+        #expect(try await api.ask(.post, port + "/routing", as: telnyx, body("")).status == 429)
+        try await api.must(.post, port + "/reject", as: verizon, #"{"cause": "not-authorised"}"#)
+        // The rejection has evicted the request, and the allocation before it is now over ten minutes old.
+        api.core.clock.advance(seconds: 200)
+        #expect(try await api.ask(.post, port, as: telnyx, "{}", key: "first").status == 429)
+    }
+
     @Test("A list that still names a merger's seller leaves the block with the buyer")
     func oldList() async throws {
         try await merge(#""from": "9104", "to": "073H", "blocks": ["1212736-0"]"#)

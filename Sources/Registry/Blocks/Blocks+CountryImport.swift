@@ -29,7 +29,7 @@ extension Blocks {
                 continue
             }
             lines[row.prefix] = line
-            let checked = await records.retryingOnStaleData(about: row.prefix.numbers.lowerBound) {
+            let checked = await records.deciding(about: row.prefix.numbers.lowerBound) {
                 check(row, beside: taken, context)
             }
             switch await checked.flatMap({ await holders.holder(of: row, adding: addsOCNs) }) {
@@ -68,7 +68,7 @@ extension Blocks {
     }
 
     private func command(for row: ListedBlock, holder: OCN?, _ context: CommandContext) -> Command<BlockRecord> {
-        var put = blockPut(row.prefix, holder: holder, context: context)
+        var put = blockPut(row.prefix, holder: holder, addsHolder: row.holderName != nil, context: context)
         (put.isFenced, put.availability, put.routingNumber) = (false, row.availability, row.routingNumber)
         return Command(key: RegisterKeys.key(row.prefix)) { [put] current, version in
             guard let current, current.holder == holder, current.availability == row.availability,

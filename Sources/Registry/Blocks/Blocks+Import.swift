@@ -56,7 +56,7 @@ extension Blocks {
         // Import the thousands-blocks before the CO codes. Consecutive thousands-blocks are sent as one message, and a
         // CO code between them would split that message.
         let rows = all.filter { $0.prefix.thousandsDigit != nil } + all.filter { $0.prefix.thousandsDigit == nil }
-        let answers = await records.runInBulk(grants(of: rows, context: context))
+        let answers = await records.runInBulk(grants(of: rows, addsOCNs: addsOCNs, context: context))
         for (row, answer) in zip(rows, answers) {
             report.note(answer, line: row.line, request: request)
         }
@@ -109,7 +109,7 @@ extension Blocks {
         }
     }
 
-    private func grants(of rows: [BlockImportRow], context: CommandContext) -> [Command<BlockRecord>] {
+    private func grants(of rows: [BlockImportRow], addsOCNs: Bool, context: CommandContext) -> [Command<BlockRecord>] {
         var kinds: [GrantKind: GrantDecision] = [:]
         return rows.map { row in
             let kind = GrantKind(holder: row.ocn, areaCode: row.prefix.areaCode)
@@ -117,7 +117,7 @@ extension Blocks {
             if let known = kinds[kind] {
                 decide = known
             } else {
-                decide = grant(like: row, context: context)
+                decide = grant(like: row, addsOCNs: addsOCNs, context: context)
                 kinds[kind] = decide
             }
             return Command(key: RegisterKeys.key(row.prefix)) { decide(row, $0, $1) }
@@ -134,8 +134,8 @@ extension Blocks {
 
     /// Returns a decision function for all blocks that one carrier receives in one area code. The carrier and the area
     /// code are looked up only once.
-    private func grant(like row: BlockImportRow, context: CommandContext) -> GrantDecision {
-        var common = blockPut(row.prefix, holder: row.ocn, context: context)
+    private func grant(like row: BlockImportRow, addsOCNs: Bool, context: CommandContext) -> GrantDecision {
+        var common = blockPut(row.prefix, holder: row.ocn, addsHolder: addsOCNs, context: context)
         // Skip the two-phase deactivation, because an import of a million blocks cannot wait for every node to confirm
         // each block.
         common.isFenced = false

@@ -100,7 +100,7 @@ public final class Blocks: Sendable {
             case .correct: .correction
             }
         let key = RegisterKeys.key(prefix)
-        let decided = await records.retryingOnStaleData(about: prefix.numbers.lowerBound) {
+        let decided = await records.deciding(about: prefix.numbers.lowerBound) {
             var put = blockPut(prefix, holder: change.holder, context: context)
             put.purpose = purpose
             put.mustExist = mustExist
@@ -145,7 +145,7 @@ public final class Blocks: Sendable {
         return buyers.contains(holder) ? holder : listed
     }
 
-    func blockPut(_ prefix: BlockPrefix, holder: OCN?, context: CommandContext) -> PutBlock {
+    func blockPut(_ prefix: BlockPrefix, holder: OCN?, addsHolder: Bool = false, context: CommandContext) -> PutBlock {
         let area = records.tables.areaCode(of: prefix.numbers.lowerBound)
         var put = PutBlock(
             context: context,
@@ -155,6 +155,14 @@ public final class Blocks: Sendable {
             areaCode: area.map { AreaCodeStanding(status: $0.status, kind: $0.kind) },
             policy: policy
         )
+        // The carriers that a dry run adds are stored nowhere.
+        if addsHolder, records.isDryRun, put.holderRecord == nil, let holder {
+            var draft = OCNDraft()
+            draft.company = "\(holder)"
+            if case .write(let added) = OCNs.command(holder, draft, mustExist: false, context: context).decide(nil, 0) {
+                put.holderRecord = added
+            }
+        }
         // A lagging node can miss an overlap. `BlockMap` then still gives each number one block.
         put.overlapped = records.tables.foreignBlocks.overlapping(prefix)
         put.keptAfter = records.tables.foreignBlocks.keptLRNs(in: prefix.numbers).map(\.since).max() ?? .epoch

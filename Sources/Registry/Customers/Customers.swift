@@ -56,7 +56,8 @@ public final class Customers: Sendable {
         return await records.run(RegisterKeys.key(id), put.decide)
     }
 
-    /// Removes a customer that has no numbers or pending port-ins, and disables its users' accounts.
+    /// Removes a customer that has no numbers or pending port-ins, and disables its users' accounts. If a merger has
+    /// split the customer, its users move to the other carrier instead.
     public func remove(_ id: CustomerID, _ request: RegistryRequest) async -> Answer<Versioned<CustomerRecord>> {
         if let denial = denial(of: request.caller, id) { return .rejected(denial) }
         guard await !hasNumbers(id) else { return .rejected(.hasNumbers) }
@@ -68,9 +69,19 @@ public final class Customers: Sendable {
         for account in records.tables.accounts where account.record.customer == id && !account.record.isDisabled {
             let context = records.context(records.ownRequest(of: request.caller))
             let carrier = records.tables.ocn(id.ocn)?.record
+            var heir: CustomerID?
+            for other in account.record.linkedCustomers where heir == nil {
+                let answer = await records.latest(RegisterKeys.key(other), as: CustomerRecord.self)
+                guard case .done(let found, _) = answer else { return answer.withoutValue() ?? .unreadable }
+                if found?.record.isRemoved == false { heir = other }
+            }
+            let move = heir.map {
+                MergerStep(splitCustomer: id, movingTo: $0.ocn, context: records.context(records.ownRequest))
+            }
             let close = Command<AccountRecord>(key: RegisterKeys.key(account.record.mail)) { current, version in
                 // The account may have been erased or moved to another customer in the meantime.
                 guard let current, current.customer == id else { return .refuse(.notFound) }
+                if let move { return move.move(current, of: id) }
                 return PutAccount(
                     context: context,
                     mail: current.mail,
@@ -99,6 +110,13 @@ public final class Customers: Sendable {
             rows.compactMap(RegistryIndex.read).contains { row in
                 records.local(RegisterKeys.key(row.number), as: NumberRecord.self)?.record.customer == id
             }
+        }
+    }
+
+    /// Returns what to tell a carrier that removes a customer, if a port could still give that customer a number.
+    package func warning(aboutRemoving id: CustomerID) async -> String? {
+        await RevivablePorts(records: records).number(returningTo: id).map {
+            "The port of \($0) can still be resubmitted or reversed, and the number would then have no customer."
         }
     }
 

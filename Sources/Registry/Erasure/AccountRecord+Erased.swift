@@ -4,14 +4,8 @@ import Wire
 extension AccountRecord {
     /// Commands treat an erased account as missing: the account cannot be enabled again, and its email address is
     /// available for a new account.
-    static func decide(
-        _ current: AccountRecord?,
-        _ version: UInt64,
-        at now: Timestamp,
-        under order: PortOrderRecord?,
-        by command: (AccountRecord?, UInt64) -> Decision<AccountRecord>
-    ) -> Decision<AccountRecord> {
-        command(current?.isErased == true ? nil : current, version)
+    static func guarding(_ command: Command<Self>, at now: Timestamp) -> Command<Self> {
+        Command(key: command.key) { command.decide($0?.isErased == true ? nil : $0, $1) }
     }
 }
 

@@ -14,6 +14,7 @@ extension Erasures {
         if let denial = denial(of: caller, for: caller.carrier) { return .rejected(denial) }
         let key = RegisterKeys.key(mail)
         if let failure = await check(key, request, { scope(of: $0, $1, caller) }) { return failure }
+        if let failure = await checkHolds(naming: [mail.text], request) { return failure }
         return await erase(accounts: [mail], caller).map { report in
             var report = report
             report.accounts = 0

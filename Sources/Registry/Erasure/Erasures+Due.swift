@@ -18,7 +18,7 @@ extension Erasures {
             guard let order = PortOrderRecord(content: current.content), !order.state.isOpen, order.changedAt <= cutoff,
                 await isNeeded([rule], key, current, as: PortOrderRecord.self)
             else { return nil }
-            return await erase(portOrder: id, overridesHolds: false, records.ownRequest)
+            return await erase(portOrder: id, records.ownRequest)
         }
         if RegisterKeys.kind(of: key) == .session {
             let rule = ErasureRule(.formerSubscribers, through: current.number)
@@ -50,8 +50,9 @@ extension Erasures {
         func isDue(_ account: AccountRecord) -> Bool {
             account.isDisabled && !account.isErased && account.updatedAt <= cutoff
         }
+        guard case .done(let held, _) = await holds.people() else { return false }
         var addresses: [MailAddress] = []
-        for account in records.tables.accounts.map(\.record) where isDue(account) {
+        for account in records.tables.accounts.map(\.record) where isDue(account) && !held.contains(account.mail.text) {
             // This node may not have heard yet that the account was enabled again.
             let answer = await records.latest(RegisterKeys.key(account.mail), as: AccountRecord.self)
             guard case .done(let latest?, _) = answer else { return false }

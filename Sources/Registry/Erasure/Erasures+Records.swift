@@ -62,7 +62,8 @@ extension Erasures {
                 isPrepared = true
                 await noticeSources.prepareErasure(of: key, current, writtenAt: record.provenance.time, records)
             }
-            let next = record.successor(ordering: rules, version: current.number, records.context(request))
+            var next = record.successor(ordering: rules, version: current.number, records.context(request))
+            next.follow(record, version: current.number)
             let earlier = ErasureCodec.rules(in: current.content)
             let content = ErasureCodec.content(
                 next.content(over: current.content),
@@ -118,6 +119,14 @@ extension Erasures {
         return (report, rules)
     }
 
+    /// Refuses if a held number's history names one of these email addresses or customer codes.
+    func checkHolds(naming people: [String], _ request: RegistryRequest) async -> Answer<ErasureReport>? {
+        guard request.respectsHolds else { return nil }
+        return await holds.people().flatMap {
+            $0.isDisjoint(with: people) ? Answer.done((), isReplay: false) : .rejected(.locked(.holds))
+        }.withoutValue()
+    }
+
     /// Refuses if one of the numbers is under a legal hold. The numbers are read from a quorum, because an erasure
     /// can't be undone and this node may not have heard of a hold yet.
     func checkHolds(on numbers: [TelephoneNumber]) async -> Answer<Void> {
@@ -134,7 +143,7 @@ extension Erasures {
                     let known = records.registers.local(change.key)?.version.number ?? 0
                     guard known + 1 >= accepted.version.number else { return .unavailable(.overloaded) }
                     if await Tenures.read(change.key, in: records, through: accepted.version).isOnHold {
-                        return .rejected(.locked(.registryUpdate))
+                        return .rejected(.locked(.holds))
                     }
                 case .unchanged(nil): break
                 case .refused(let reason): return .unavailable(reason)

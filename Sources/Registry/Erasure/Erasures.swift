@@ -11,15 +11,15 @@ import Wire
 public final class Erasures: Sendable {
     let records: Records
     let customers: Customers
-    let reversals: PortReversals
+    package let holds: LegalHolds
     let noticeSources: NoticeSources
     /// Whether this node is searching its store for an email address. A node runs only one such search at a time.
     let isSearching = Atomic(false)
 
-    init(records: Records, customers: Customers, reversals: PortReversals, noticeSources: NoticeSources) {
+    init(records: Records, customers: Customers, holds: LegalHolds, noticeSources: NoticeSources) {
         self.records = records
         self.customers = customers
-        self.reversals = reversals
+        self.holds = holds
         self.noticeSources = noticeSources
     }
 
@@ -45,27 +45,28 @@ public final class Erasures: Sendable {
         if let denial = denial(of: caller, for: caller.carrier) { return .rejected(denial) }
         let key = RegisterKeys.key(number)
         return await eraseRecord(key, request) { (_: NumberRecord, current) in
-            let plan = await plan(key, current, before: cutoff ?? .latest)
+            let plan = await plan(key, current, before: cutoff ?? .latest, for: caller.carrier)
             if let carrier = caller.carrier, !plan.involves(carrier) { return .failure(.notHolder) }
-            // Only an explicit request from an administrator can override a legal hold.
-            if plan.tenures.isOnHold, caller.role != .systemAdministrator || cutoff != nil {
-                return .failure(.locked(.registryUpdate))
-            }
+            if plan.tenures.isOnHold, request.respectsHolds { return .failure(.locked(.holds)) }
             return .success(ErasureScope(rules: plan.rules(for: caller.carrier), plan: plan))
         }
     }
 
-    func plan(_ key: RegisterKey, _ current: Version, before cutoff: Timestamp) async -> NumberErasurePlan {
+    func plan(_ key: RegisterKey, _ current: Version, before cutoff: Timestamp, for carrier: OCN? = nil) async
+        -> NumberErasurePlan
+    {
         var plan = NumberErasurePlan(cutoff: cutoff, earlier: ErasureCodec.rules(in: current.content))
         await records.forEachVersion(of: key, current, through: current.number) { (record: NumberRecord, version) in
             plan.read(record, version: version)
         }
         if records.isTimeCertain { plan.expireReservation(by: records.now) }
-        if let port = plan.tenures.reversiblePort, let number = RegisterKeys.number(key) {
-            // Reversals are read locally. A lagging node can miss one that was requested just before the deadline, and
-            // erase the subscriber data that the reversal would restore.
-            plan.isPortReversible = await reversals.isReversible(port.id, of: number)
+        let revivable = RevivablePorts(records: records)
+        if let port = plan.tenures.reversiblePort, !plan.tenures.isBackByMerger, let number = RegisterKeys.number(key) {
+            plan.isPortReversible = await revivable.isReversible(port.id, of: number)
         }
+        plan.keepsLatestPort =
+            NumberRecord(content: current.content)?.port.map { revivable.needsRouting($0, despite: carrier) } ?? false
+        plan.erasesCarrierNotes = records.upgradeNeeded(for: .fifth) == nil
         return plan
     }
 
@@ -74,12 +75,6 @@ public final class Erasures: Sendable {
     /// Erases the subscriber's details, the reference and the remarks of a finished port order. Both the gaining and
     /// the losing carrier can request this erasure.
     public func erase(portOrder id: Identifier, _ request: RegistryRequest) async -> Answer<ErasureReport> {
-        await erase(portOrder: id, overridesHolds: request.caller.role == .systemAdministrator, request)
-    }
-
-    func erase(portOrder id: Identifier, overridesHolds: Bool, _ request: RegistryRequest) async -> Answer<
-        ErasureReport
-    > {
         let caller = request.caller
         if let denial = denial(of: caller, for: caller.carrier) { return .rejected(denial) }
         // Reading the port order records any deadline that has passed. If that write fails, the check below treats the
@@ -98,8 +93,15 @@ public final class Erasures: Sendable {
             return .success(ErasureScope(rules: [ErasureRule(.portOrder, through: version)]))
         }
         if let failure = await check(key, request, scope) { return failure }
-        return await checkHolds(on: overridesHolds ? [] : numbers).flatMap { _ in
-            await eraseRecord(key, request) { scope($0, $1.number) }
+        return await checkHolds(on: request.respectsHolds ? numbers : []).flatMap { _ in
+            await eraseRecord(key, request) { (order: PortOrderRecord, current) in
+                guard await RevivablePorts(records: records).needsRouting(order, despite: caller.carrier) else {
+                    return scope(order, current.number)
+                }
+                let rule =
+                    "has routing that its gaining carrier can still resubmit, so only that carrier can erase it within 30 days"
+                return .failure(.notYet("order", rule))
+            }
         }
     }
 
@@ -129,6 +131,7 @@ public final class Erasures: Sendable {
             guard case .done(let latest, _) = answer else { return answer.withoutValue() ?? .unavailable(.noQuorum) }
             if let user = latest?.record, user.customer == id, user.isDisabled { users.append(user) }
         }
+        if let failure = await checkHolds(naming: [id.code] + users.map(\.mail.text), request) { return failure }
         return await erase(accounts: users.map(\.mail), caller).flatMap { people in
             let last = RegistryRequest(id: request.id, caller: caller)
             return await eraseRecord(key, last) { scope($0, $1.number) }.map { report in
@@ -179,4 +182,8 @@ extension Refusal {
     static func notYet(_ name: String, _ rule: String) -> Refusal {
         .field(FieldError(field: name, value: "", rule: rule))
     }
+}
+
+extension RegistryRequest {
+    var respectsHolds: Bool { !overridesHold || caller.role != .systemAdministrator }
 }

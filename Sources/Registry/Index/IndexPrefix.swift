@@ -76,6 +76,8 @@ package enum IndexPrefix: String, CaseIterable, Sendable {
     /// `customer " " subject`: a pending port (`digits`) or a port order (`id`) with routing, by each customer that
     /// the routing names, or by an empty text.
     case routedPort = "eR"
+    /// `digits`: a number whose record shows a legal hold.
+    case legalHold = "eH"
 
     // MARK: Port reversals
 

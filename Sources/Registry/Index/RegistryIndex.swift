@@ -21,17 +21,21 @@ public enum RegistryIndex {
     public static func rows(of key: RegisterKey, _ version: Version) -> [[UInt8]] {
         switch RegisterKeys.kind(of: key) {
         case .number:
-            guard let listing = listing(version.content), listing.state != .available else { return [] }
+            guard let listing = listing(version.content), listing.state != .available || listing.hasProtection else {
+                return []
+            }
             // Decode the full record only if the number has port protection data, or is aging or reserved. All other
             // numbers cause no notices and have no PIN, contact or expiration.
             guard listing.hasProtection || listing.state == .aging || listing.state == .reserved,
                 let record = NumberRecord(content: version.content)
             else { return rows(of: listing) }
+            let hold = record.isOnHold ? [IndexPrefix.legalHold.row(record.number.digits)] : []
+            guard record.state != .available else { return hold }
             let more = [
                 noticeRow(of: record, version: version.number), pinRow(of: record), subscriberRow(of: record),
                 expirationRow(of: record),
             ]
-            return rows(of: listing) + more.compactMap(\.self)
+            return rows(of: listing) + hold + more.compactMap(\.self)
         case .block:
             return (try? RecordCodec.decodeBlockListing(version.content)).map { rows(of: $0) } ?? []
         case .customer:

@@ -1,4 +1,5 @@
 import Numbering
+import Paxos
 import Replication
 import Wire
 
@@ -99,6 +100,34 @@ struct CarrierMergers {
             }
         }
         return numbers
+    }
+
+    /// Gives a carrier its record of a customer back if a merger has moved it, and returns whether it did.
+    func restore(_ removed: Versioned<CustomerRecord>) async throws -> Bool {
+        let id = removed.record.id
+        let versions = await records.registers.history(
+            RegisterKeys.key(id),
+            removed.version - min(removed.version - 1, 8)...removed.version
+        )
+        let removal = versions.compactMap { CustomerRecord(content: $0.content)?.provenance }.last {
+            $0.operation != .eraseData
+        }
+        let mergers = await known()
+        guard removal?.operation == .mergeCarriers, let merger = mergers.first(where: { $0.scope.source == id.ocn })
+        else { return false }
+        for buyer in mergers.buyers(of: [id.ocn]) {
+            let back = MergerInventory(records: records, id: merger.id, scope: .init(source: buyer, target: id.ocn))
+            let moved = MergerScope(source: id.ocn, target: buyer).successor(of: id)
+            if back.customer(moved)?.isRemoved == false { return try await !back.copy([moved], known: [:]).isEmpty }
+        }
+        return false
+    }
+
+    /// Returns the earliest time at which a merger can count as ended. Mergers that share a carrier are ordered by their
+    /// ends, and the clocks of the nodes that ran them can differ.
+    func earliestEnd(of scope: MergerScope) async throws -> Timestamp? {
+        let others = try await all(of: scope.source) + all(of: scope.target)
+        return others.filter { $0.record.state != .running }.map(\.record.end).max()?.adding(milliseconds: 1)
     }
 
     // MARK: - Reading

@@ -48,13 +48,13 @@ extension MergerInventory {
         Dictionary(grouping: records.tables.accounts.map(\.record).filter { $0.ocn == scope.source }, by: \.customer)
     }
 
-    /// The old carrier's customers with an enabled user who has not moved, or is not linked to the receiving carrier.
-    var customersWithUsersLeft: Set<CustomerID> {
+    /// The old carrier's customers with an enabled user who is not linked to the receiving carrier.
+    var customersWithUnlinkedUsers: Set<CustomerID> {
         let users = records.tables.accounts.map(\.record).filter { !$0.isDisabled }
         return Set(
             users.flatMap { user in
                 user.customers.filter {
-                    $0.ocn == scope.source && ($0 == user.customer || !user.customers.contains(scope.successor(of: $0)))
+                    $0.ocn == scope.source && !user.customers.contains(scope.successor(of: $0))
                 }
             }
         )

@@ -59,20 +59,24 @@ struct MergerInventory {
     }
 
     /// Visits the numbers in the merger's scope with a single-number port to the old carrier that is pending or can be
-    /// resubmitted.
+    /// tried again.
     func forPortIns(_ body: ([NumberRecord]) async throws -> Void) async throws {
         func isWanted(_ record: NumberRecord) -> Bool {
             guard let port = record.port, port.order == nil, port.gaining == scope.source, predates(record) else {
                 return false
             }
             let isBetweenCarriers = record.ocn == scope.source || record.ocn == scope.target
-            return port.isOpen || port.needsCorrection && isRecent(port.changedAt) && !isBetweenCarriers
+            return port.isOpen || revivable.isRevivable(port) && !isBetweenCarriers
         }
         let source = scope.source
         for prefix in [
             RegistryIndex.ports(.gaining, isEnded: false, of: source), RegistryIndex.failedPorts(of: source),
         ] {
             try await forPorts(under: prefix) { try await body($0.filter(isWanted)) }
+        }
+        let ended = RegistryIndex.ports(.gaining, isEnded: true, of: source)
+        try await forPorts(under: ended, before: RegistryIndex.newestFirst(revivable.restorableSince)) { page in
+            try await body(page.filter { isWanted($0) && $0.port?.needsCorrection == false })
         }
     }
 
@@ -83,19 +87,20 @@ struct MergerInventory {
         }
     }
 
-    private func forPorts(under prefix: [UInt8], _ body: ([NumberRecord]) async throws -> Void) async throws {
+    private func forPorts(
+        under prefix: [UInt8],
+        before end: [UInt8] = [0xFF],
+        _ body: ([NumberRecord]) async throws -> Void
+    ) async throws {
         try await forRows(prefix) { rows in
-            let listed = rows.compactMap {
+            let listed = rows.prefix { $0.dropFirst(prefix.count).lexicographicallyPrecedes(end) }.compactMap {
                 TelephoneNumber(utf8: $0.dropFirst(prefix.count + RegistryIndex.timeLength))
             }
             try await body(await numbers(listed.filter(scope.covers)))
         }
     }
 
-    /// Whether a port that failed at this time can still be resubmitted.
-    private func isRecent(_ time: Timestamp) -> Bool {
-        records.now < time.adding(days: records.tables.policy.current.policy.porting.resubmissionDays)
-    }
+    private var revivable: RevivablePorts { RevivablePorts(records: records) }
 
     /// Returns the records of the numbers that are not available.
     func numbers(_ numbers: [TelephoneNumber]) async -> [NumberRecord] {
@@ -191,7 +196,7 @@ struct MergerInventory {
     func sourceOrders() async throws -> [PortOrderRecord] {
         let open = PortsQuery.Side.allCases.map { RegistryIndex.portOrders($0, isEnded: false, of: scope.source) }
         return try await orders(under: open + [RegistryIndex.failedPortOrders(of: scope.source)]).filter {
-            predates($0) && ($0.state.isOpen || isRecent($0.changedAt))
+            predates($0) && ($0.state.isOpen || revivable.isRevivable($0))
         }
     }
 
@@ -201,7 +206,7 @@ struct MergerInventory {
         }
     }
 
-    /// Returns the unanswered reversals that would return numbers to the old carrier.
+    /// Returns the unanswered reversals in which the old carrier takes part.
     func reversals() async throws -> [PortReversalRecord] {
         try await ids(under: [RegistryIndex.openReversals(of: scope.source)])
             .compactMap { records.local(RegisterKeys.key(portReversal: $0), as: PortReversalRecord.self)?.record }

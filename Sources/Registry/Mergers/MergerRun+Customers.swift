@@ -42,7 +42,12 @@ extension MergerRun {
             merger.moved[.customers] += fresh.count
             await withDiscardingTaskGroup { [erasures, records] group in
                 // The next survey finds a record whose erasure failed.
-                for id in leaving { group.addTask { _ = await erasures.erase(.id(id), records.ownRequest) } }
+                for id in leaving {
+                    var request = records.ownRequest
+                    // The receiving carrier's record has all that a legal hold needs.
+                    request.overridesHold = true
+                    group.addTask { [request] in _ = await erasures.erase(.id(id), request) }
+                }
             }
             try await save()
         }

@@ -76,6 +76,8 @@ extension MergerRun {
                 step.move(reversal: current)
             }
         }
-        merger.moved[.ports] += try await write(moves).count { $0.port.losing == scope.target }
+        merger.moved[.ports] += try await write(moves).count {
+            [$0.port.losing, $0.port.gaining].contains(scope.target)
+        }
     }
 }

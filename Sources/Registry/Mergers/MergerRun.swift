@@ -72,6 +72,7 @@ final class MergerRun {
         try await save()
         merger.remaining = try await move(survey(recounting: isResumed), recounting: isResumed).counts
         if scope.isWhole { try await moveListedNames() }
+        merger.endedAt = try await CarrierMergers(records: records).earliestEnd(of: scope)
         merger.state = .completed
         try await save()
     }

@@ -96,7 +96,7 @@ extension MergerInventory {
         owners: Set<CustomerID>,
         heartbeat: () async throws -> Void
     ) async throws {
-        let (users, withUsersLeft) = (users, customersWithUsersLeft)
+        let (users, withUnlinkedUsers) = (users, customersWithUnlinkedUsers)
         let directory = Customers(records: records)
         for record in try await customers() {
             let id = record.id
@@ -108,9 +108,17 @@ extension MergerInventory {
                 let isUnerased = record.provenance.operation == .mergeCarriers && !record.isErased
                 if isShared, try await isStillNeeded(id) {
                     survey.orphans.insert(id)
-                } else if isUnerased || isShared && withUsersLeft.contains(id) {
+                } else if isUnerased
+                    || isShared
+                        && (withUnlinkedUsers.contains(id) || users[id, default: []].contains { !$0.isDisabled })
+                {
                     survey.customers.append(id)
                 }
+                continue
+            }
+            // The node that copied the customer didn't know of one of its users.
+            if completedAt != nil, isShared, withUnlinkedUsers.contains(id) {
+                survey.customers.append(id)
                 continue
             }
             // After a partial merger, a customer that the old carrier still has is its own.

@@ -37,19 +37,26 @@ enum NumberAction: Sendable {
 }
 
 extension Numbers {
+    /// Returns the numbers whose history shows a hold that the action lifts. If this node has not heard of a hold that the
+    /// record doesn't show, the hold stays until the administrator repeats the request.
+    func holds(liftedBy action: NumberAction, among list: [TelephoneNumber], _ caller: Caller) async -> Set<
+        TelephoneNumber
+    > {
+        guard case .unlock(let locks?) = action, !locks.isDisjoint(with: .holds), caller.role == .systemAdministrator
+        else { return [] }
+        var held: Set<TelephoneNumber> = []
+        for number in list where await Tenures.read(RegisterKeys.key(number), in: records).isOnHold {
+            held.insert(number)
+        }
+        return held
+    }
+
     func perform(
         _ action: NumberAction,
         on number: TelephoneNumber,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<NumberRecord>> {
-        var isOnHold = false
-        if case .unlock(let locks?) = action, locks.contains(.registryUpdate),
-            request.caller.role == .systemAdministrator
-        {
-            // If this node has not heard of the hold, the command is an ordinary unlock. A hold that has outlasted the
-            // lock then stays in force until the administrator repeats the request.
-            isOnHold = await Tenures.read(RegisterKeys.key(number), in: records).isOnHold
-        }
+        let isOnHold = await holds(liftedBy: action, among: [number], request.caller).contains(number)
         let command = action.command(on: number, records.context(request), isOnHold: isOnHold)
         guard let exit = action.exit(orderBook, request.caller) else { return await records.run(command) }
         return await exit.run(command, on: number)

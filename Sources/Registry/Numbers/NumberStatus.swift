@@ -15,6 +15,8 @@ public struct AvailableNumber: Hashable, Sendable {
     public let version: UInt64
     /// The only carrier that can allocate the number, or `nil` if the number is in the open pool.
     public let blockHolder: OCN?
+    /// The locks that put its earlier history under a legal hold.
+    package var holds: NumberLocks = []
 }
 
 extension FieldError {

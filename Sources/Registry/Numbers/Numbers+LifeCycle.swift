@@ -14,10 +14,8 @@ extension Numbers {
         _ request: RegistryRequest
     ) async -> Answer<Versioned<NumberRecord>> {
         guard let ocn = ocn ?? request.caller.ocn else { return .rejected(.field(.missingOCN)) }
-        let generation = records.inFlight.enter()
-        defer { records.inFlight.leave(generation) }
         let context = records.context(request)
-        return await records.retryingOnStaleData(about: number) {
+        return await records.deciding(about: number) {
             let reserve = ReserveNumber(
                 context: context,
                 claim: claim(of: ocn, to: number),
@@ -40,10 +38,8 @@ extension Numbers {
         for ocn: OCN?,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<NumberRecord>> {
-        let generation = records.inFlight.enter()
-        defer { records.inFlight.leave(generation) }
         let context = records.context(request)
-        return await records.retryingOnStaleData(about: number) {
+        return await records.deciding(about: number) {
             let set = SetAdministrative(
                 context: context,
                 claim: claim(of: ocn ?? request.caller.ocn, to: number),
@@ -63,9 +59,7 @@ extension Numbers {
         _ request: RegistryRequest
     ) async -> Answer<Versioned<NumberRecord>> {
         guard let ocn = ocn ?? request.caller.ocn else { return .rejected(.field(.missingOCN)) }
-        let generation = records.inFlight.enter()
-        defer { records.inFlight.leave(generation) }
-        return await records.retryingOnStaleData(about: number) {
+        return await records.deciding(about: number) {
             let reclaim = ReclaimNumber(context: records.context(request), claim: claim(of: ocn, to: number))
             return await records.run(RegisterKeys.key(number), reclaim.decide)
         }
@@ -92,7 +86,7 @@ extension Numbers {
         delegate: OCN?,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<NumberRecord>> {
-        await records.retryingOnStaleData(about: number) {
+        await records.deciding(about: number) {
             let set = SetIntermediate(
                 context: records.context(request),
                 number: number,

@@ -3,14 +3,15 @@ import Replication
 import Wire
 
 extension Numbers {
-    /// Prepares for a batch of allocations. If this node's reference data would cause an allocation to be refused, that
-    /// data is refreshed with a quorum read.
+    /// Returns the records that would refuse some of a batch of allocations, according to this node.
     ///
     /// `others` lists additional carriers that the changes refer to.
-    func inform(about claims: some Sequence<(number: TelephoneNumber, ocn: OCN?)>, _ others: [OCN] = []) async {
+    func doubts(about claims: some Sequence<(number: TelephoneNumber, ocn: OCN?)>, _ others: [OCN] = []) -> Set<
+        RegisterKey
+    > {
         var facts: [BlockPrefix: CodeFacts] = [:]
         var grounds: Set<RegisterKey> = []
-        let policy = policy
+        let (policy, isBehind) = (policy, records.isBehind)
         for ocn in others { grounds.formUnion(records.grounds(against: ocn)) }
         var last: (block: BlockPrefix?, ocn: OCN?) = (nil, nil)
         for (number, ocn) in claims {
@@ -27,10 +28,11 @@ extension Numbers {
             }
             if isRefused, facts.areaCode?.status != .open { grounds.formUnion(number.areaCodeKeys) }
             let isAnothers = facts.blockHolder.map { $0 != ocn } ?? false
-            if isAnothers || facts.isBlockChanging || policy.refusalByBlock(of: number, facts: facts) != nil {
+            if isBehind || isAnothers || facts.isBlockChanging || policy.refusalByBlock(of: number, facts: facts) != nil
+            {
                 grounds.formUnion(records.tables.blockKeys(of: number))
             }
         }
-        _ = await records.ask(for: grounds)
+        return grounds
     }
 }

@@ -49,8 +49,6 @@ public final class Numbers: Sendable {
         _ request: RegistryRequest
     ) async -> Answer<Versioned<NumberRecord>> {
         guard let ocn = ocn ?? request.caller.ocn else { return .rejected(.field(.missingOCN)) }
-        let generation = records.inFlight.enter()
-        defer { records.inFlight.leave(generation) }
         var changes = await located(changes, for: CollectionOfOne(number))
         do throws(FieldError) {
             changes = try await customers.naming(
@@ -64,7 +62,7 @@ public final class Numbers: Sendable {
         }
         let named = changes
         let rule = await routes.rule(for: changes.routingNumber, at: ocn, routing: number)
-        return await records.retryingOnStaleData(about: number) {
+        return await records.deciding(about: number) {
             var allocate = allocation(
                 of: number,
                 to: ocn,
@@ -105,7 +103,7 @@ public final class Numbers: Sendable {
         let update = updating(number, changes: changes, context: context)
         let rule = await routes.rule(for: changes.routingNumber, at: request.caller.carrier, routing: number)
         let command = Command(key: RegisterKeys.key(number), decide: update.decide).obeying(rule)
-        return await records.retryingOnStaleData(about: number) {
+        return await records.deciding(about: number) {
             if let refusal = earlyRefusal(refusal ?? self.refusal(of: update.changes), of: command) {
                 return .rejected(refusal)
             }
@@ -151,7 +149,11 @@ public final class Numbers: Sendable {
                 }
             }
             guard entry.record.isAvailable(at: records.now) else { return .done(.held(entry), isReplay: false) }
-            return await available(number, version: entry.version, consistency)
+            return await available(number, version: entry.version, consistency).map { status in
+                guard case .available(var number) = status else { return status }
+                number.holds = entry.record.locks.intersection(.holds)
+                return .available(number)
+            }
         case .done(nil, _):
             return await available(number, version: 0, consistency)
         case .rejected, .unknown, .unavailable, .unreadable:
@@ -188,7 +190,7 @@ public final class Numbers: Sendable {
         _ consistency: Consistency
     ) async -> Answer<NumberStatus> {
         guard consistency == .linearizable else { return available(number, version: version) }
-        return await records.retryingOnStaleData(about: number) { available(number, version: version) }
+        return await records.deciding(about: number) { available(number, version: version) }
     }
 
     private func available(_ number: TelephoneNumber, version: UInt64) -> Answer<NumberStatus> {

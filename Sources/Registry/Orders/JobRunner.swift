@@ -118,10 +118,9 @@ struct JobRunner {
             limit: job.total
         )
         for part in await orders.pick(query, count: job.total, besides: []).parts(of: OrderJob.partSize) {
-            let items = await orders.counted(
-                try await orders.items(job.order(.numbers([])), Array(part), job.request),
-                inTrialAfter: job.quota
-            )
+            let items = try await orders.deciding(job.order(.numbers([])), Array(part), job.request) {
+                await orders.counted($0, inTrialAfter: job.quota)
+            }
             guard !items.contains(where: \.isUnavailable) else { throw .unavailable }
             job.quota += items.count(where: \.usesQuota)
             job.counts.possible += items.count { $0.refusal == nil }
@@ -130,8 +129,6 @@ struct JobRunner {
     }
 
     private func results(of job: inout OrderJob) async throws(OrderError) -> [OrderReport.Result] {
-        let generation = records.inFlight.enter()
-        defer { records.inFlight.leave(generation) }
         let count = min(OrderJob.partSize, job.total - job.position)
         let (part, order) = (job.position / OrderJob.partSize, job.order(.numbers([])))
         let numbers: [TelephoneNumber]
@@ -146,16 +143,17 @@ struct JobRunner {
             return numbers.compactMap { number in outcomes[number].map { .init(number: number, outcome: $0) } }
         }
 
-        await orders.inform(about: order, numbers, job.request)
-        var items = try await orders.items(order, numbers, job.request)
-        if case .holdings(let query) = job.selection {
-            for index in items.indices {
-                items[index].command = items[index].command.whileHeld(as: job.resolved(query), at: records.now)
+        return try await orders.deciding(order, numbers, job.request) { listed in
+            var items = listed
+            if case .holdings(let query) = job.selection {
+                for index in items.indices {
+                    items[index].command = items[index].command.whileHeld(as: job.resolved(query), at: records.now)
+                }
             }
+            guard job.step == .checking else { return await orders.decide(items) }
+            defer { job.quota += items.count(where: \.usesQuota) }
+            return await orders.dryRun(of: items, spent: job.quota)
         }
-        guard job.step == .checking else { return await orders.decide(items) }
-        defer { job.quota += items.count(where: \.usesQuota) }
-        return await orders.dryRun(of: items, spent: job.quota)
     }
 
     private func take(_ results: [OrderReport.Result], _ job: inout OrderJob) {

@@ -34,12 +34,18 @@ extension Orders {
         if let denial = records.denial(of: .importNumbers, caller: request.caller, resource: resource) {
             return .rejected(denial)
         }
-        let generation = records.inFlight.enter()
-        defer { records.inFlight.leave(generation) }
-        await numbers.inform(
+        let doubts = numbers.doubts(
             about: rows.lazy.map { ($0.number, $0.ocn ?? request.caller.ocn) },
             rows.compactMap(\.changes.alternativeProvider)
         )
+        return await records.deciding(confirming: doubts) {
+            await write(rows, listsOverwrites: listsOverwrites, request)
+        }
+    }
+
+    private func write(_ rows: [NumberImportRow], listsOverwrites: Bool, _ request: RegistryRequest) async -> Answer<
+        ImportReport
+    > {
         let customers = await numbers.customers.ids(
             of: rows.lazy.map { ($0.changes.customer, request.caller.customerDirectory(for: $0.ocn)) },
             for: request.caller

@@ -53,12 +53,21 @@ extension Orders {
         for (ocn, count) in counts { await numbers.refund(count, to: ocn) }
     }
 
-    /// If this node's reference data would cause the order to be refused, refreshes that data with a quorum read.
-    func inform(about order: Order, _ numbers: [TelephoneNumber], _ request: RegistryRequest) async {
-        let others = order.changes.alternativeProvider.map { [$0] } ?? []
-        let claims = order.operation == .allocate ? numbers : []
-        let ocn = order.ocn ?? request.caller.ocn
-        await self.numbers.inform(about: claims.lazy.map { ($0, ocn) }, others)
+    /// Builds an order's commands for some numbers, and passes them to `work`, which tries or runs them.
+    func deciding<Value>(
+        _ order: Order,
+        _ list: [TelephoneNumber],
+        _ request: RegistryRequest,
+        _ work: ([Item]) async -> Value
+    ) async throws(OrderError) -> Value {
+        let (claims, ocn) = (order.operation == .allocate ? list : [], order.ocn ?? request.caller.ocn)
+        let doubts = numbers.doubts(
+            about: claims.lazy.map { ($0, ocn) },
+            order.changes.alternativeProvider.map { [$0] } ?? []
+        )
+        return try await records.deciding(confirming: doubts) { () async throws(OrderError) in
+            await work(try await items(order, list, request))
+        }
     }
 
     /// Returns an order's fields, with its postal code located and its customer resolved.
@@ -75,7 +84,7 @@ extension Orders {
         }
     }
 
-    func items(
+    private func items(
         _ order: Order,
         _ numbers: [TelephoneNumber],
         _ request: RegistryRequest
@@ -101,16 +110,20 @@ extension Orders {
                 let command = Command(key: RegisterKeys.key(number), decide: update.decide).obeying(rule)
                 return Item(number: number, command: command, refusal: self.numbers.earlyRefusal(refusal, of: command))
             }
-        case .lock: return items(.lock(order.locks), numbers, context)
-        case .unlock: return items(.unlock(order.locks), numbers, context)
-        case .suspend: return items(.suspend, numbers, context)
-        case .resume: return items(.resume, numbers, context)
+        case .lock: return await items(.lock(order.locks), numbers, context)
+        case .unlock: return await items(.unlock(order.locks), numbers, context)
+        case .suspend: return await items(.suspend, numbers, context)
+        case .resume: return await items(.resume, numbers, context)
         }
     }
 
-    private func items(_ action: NumberAction, _ numbers: [TelephoneNumber], _ context: CommandContext) -> [Item] {
+    private func items(_ action: NumberAction, _ numbers: [TelephoneNumber], _ context: CommandContext) async -> [Item]
+    {
+        let held = await self.numbers.holds(liftedBy: action, among: numbers, context.caller)
         let exit = action.exit(self.numbers.orderBook, context.caller)
-        return numbers.map { Item(number: $0, command: action.command(on: $0, context), exit: exit) }
+        return numbers.map {
+            Item(number: $0, command: action.command(on: $0, context, isOnHold: held.contains($0)), exit: exit)
+        }
     }
 
     /// Builds the allocations. Data that the numbers share is looked up and stored only once.

@@ -56,33 +56,33 @@ extension Orders {
         if let denial = records.denial(of: .takeOverNumber, caller: request.caller, resource: .common) {
             return .rejected(denial)
         }
-        let generation = records.inFlight.enter()
-        defer { records.inFlight.leave(generation) }
-        await numbers.inform(
+        let doubts = numbers.doubts(
             about: rows.lazy.map { ($0.number, $0.ocn) },
             rows.compactMap(\.entry.changes.alternativeProvider)
         )
-        var report = InventoryMigrationReport()
-        let items = migrationItems(rows, from: source, context: records.context(request), &report.rows)
-        if isDryRun {
-            let (answers, routes) = await numbers.routes.surveying(if: true, for: request.caller) {
-                await records.dryRun(items.map(\.command))
-            }
-            report.rows.routes = routes
-            for (item, answer) in zip(items, answers) { note(answer, of: item, in: &report) }
-        } else {
-            let answers = await records.run(items.map(\.command))
-            for (item, answer) in zip(items, answers) {
-                report.rows.note(answer, line: item.line, request: request)
-                switch answer {
-                case .done(let entry, _): count(entry.record, of: item, in: &report)
-                case .rejected: countPresent(item, in: &report)
-                case .unknown, .unavailable, .unreadable: break
+        return await records.deciding(confirming: doubts) {
+            var report = InventoryMigrationReport()
+            let items = migrationItems(rows, from: source, context: records.context(request), &report.rows)
+            if isDryRun {
+                let (answers, routes) = await numbers.routes.surveying(if: true, for: request.caller) {
+                    await records.dryRun(items.map(\.command))
+                }
+                report.rows.routes = routes
+                for (item, answer) in zip(items, answers) { note(answer, of: item, in: &report) }
+            } else {
+                let answers = await records.run(items.map(\.command))
+                for (item, answer) in zip(items, answers) {
+                    report.rows.note(answer, line: item.line, request: request)
+                    switch answer {
+                    case .done(let entry, _): count(entry.record, of: item, in: &report)
+                    case .rejected: countPresent(item, in: &report)
+                    case .unknown, .unavailable, .unreadable: break
+                    }
                 }
             }
+            report.rows.problems.sort { $0.line < $1.line }
+            return .done(report, isReplay: false)
         }
-        report.rows.problems.sort { $0.line < $1.line }
-        return .done(report, isReplay: false)
     }
 
     private struct MigrationItem {

@@ -21,7 +21,7 @@ extension Orders {
         let unplaced = OrderReport(state: .notDone, results: isRefused ? trial.map(\.skipped) : trial.withoutReplaced)
         guard !order.isDryRun else { return unplaced }
         // No plan is stored for an order with a problem that affects every number, such as an unknown customer.
-        _ = try await items(order, [], request)
+        _ = try await changes(of: order, [], request)
 
         var digest = RequestDigest()
         digest.combine("\(ocn) \(count) \(query.place) \(query.pattern)")
@@ -88,7 +88,7 @@ extension Orders {
     private func allocate(_ picked: [TelephoneNumber], for order: Order, _ request: RegistryRequest)
         async throws(OrderError) -> [OrderReport.Result]
     {
-        let results = await decide(try await items(order, picked, request))
+        let results = try await deciding(order, picked, request, decide)
         // Reusing a request ID with different fields must not allocate a second set of numbers.
         for case .rejected(.requestIDReused(let operation)) in results.map(\.outcome) {
             throw .refused(.requestIDReused(operation))
@@ -107,8 +107,7 @@ extension Orders {
         var (excluded, trial) = (tried, [OrderReport.Result]())
         for _ in 0..<Self.pickingRounds {
             let picked = await pick(query, count: count, besides: excluded)
-            await inform(about: order, picked, request)
-            trial = await dryRun(of: try await items(order, picked, request))
+            trial = try await deciding(order, picked, request) { await dryRun(of: $0) }
             let lost = trial.filter(\.outcome.isLost)
             if lost.isEmpty { break }
             excluded.formUnion(lost.map(\.number))

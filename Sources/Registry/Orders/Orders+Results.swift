@@ -46,9 +46,10 @@ extension Orders {
         case .range: numbers = job.numbers(from: first, count: count)
         case .matching, .holdings: numbers = planned(job, from: first, count: count)
         }
-        guard let ordered = try? await items(job.order(.numbers([])), numbers, job.request) else { return [] }
-        if job.step.isTrial { return await dryRun(of: ordered) }
-        return ordered.map { known($0, isUndone: isUndone) }
+        let results = try? await deciding(job.order(.numbers([])), numbers, job.request) { items in
+            job.step.isTrial ? await dryRun(of: items) : items.map { known($0, isUndone: isUndone) }
+        }
+        return results ?? []
     }
 
     /// Returns a job's numbers from its stored plans, as known to this node.

@@ -24,8 +24,6 @@ public final class Orders: Sendable {
     /// returns the same result, because each number's record stores the request ID.
     public func place(_ order: Order, _ request: RegistryRequest) async throws(OrderError) -> OrderReport {
         if let error = order.flaw { throw .refused(.field(error)) }
-        let generation = records.inFlight.enter()
-        defer { records.inFlight.leave(generation) }
         switch order.selection {
         case .numbers(let numbers):
             return try await carryOut(order, Self.withoutDuplicates(numbers), request)
@@ -81,16 +79,15 @@ public final class Orders: Sendable {
         _ request: RegistryRequest
     ) async throws(OrderError) -> OrderReport {
         try check(numbers.count)
-        await inform(about: order, numbers, request)
-        let items = try await items(order, numbers, request)
+
         if order.isDryRun || order.isAllOrNothing {
-            let trial = await dryRun(of: items)
+            let trial = try await deciding(order, numbers, request) { await dryRun(of: $0) }
             let isRefused = order.isAllOrNothing && !trial.allSatisfy(\.outcome.isDone)
             if isRefused { ChangePreview.current?.discard() }
             if order.isDryRun { return OrderReport(state: .notDone, results: trial) }
             if isRefused { return OrderReport(state: .notDone, results: trial.map(\.skipped)) }
         }
-        let results = await decide(items)
+        let results = try await deciding(order, numbers, request, decide)
         guard order.isAllOrNothing, order.operation == .allocate else {
             return OrderReport(state: .done, results: results)
         }

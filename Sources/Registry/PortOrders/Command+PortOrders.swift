@@ -3,44 +3,18 @@ import Replication
 import Wire
 
 /// Makes every command on a number account for the number's port order, so that commands need not know about orders.
-extension Command {
-    /// Runs the command. If it turns out to depend on a port order, reads that order and runs the command again.
-    func runUnderOrder(in records: Records) async -> Answer<Versioned<Record>> {
-        var answer = await records.attempt(under(nil, at: records.now))
-        // A number can move to a different port order between attempts.
-        for _ in 0..<3 {
-            guard case .rejected(.portOrderUnread(let id)) = answer else { break }
-            switch await PortOrderRecord.latest(id, in: records) {
-            case .done(let order, _): answer = await records.attempt(under(order.record, at: records.now))
-            case let other: return other.withoutValue() ?? answer
-            }
-        }
-        return answer
-    }
+extension NumberRecord {
+    static func guarding(_ command: Command<Self>, at now: Timestamp) -> Command<Self> { command.under(nil, at: now) }
 
-    /// Does the same for many commands.
-    static func underOrders<Result>(
-        _ commands: [Command],
-        in records: Records,
-        _ refusal: (Result) -> Refusal?,
-        _ attempt: ([Command]) async -> [Result]
-    ) async -> [Result] {
-        let start = records.now
-        var results = await attempt(commands.map { $0.under(nil, at: start) })
-        var orders: [Identifier: PortOrderRecord] = [:]
-        var open: [(index: Int, command: Command)] = []
-        for (index, result) in results.enumerated() {
-            guard case .portOrderUnread(let id) = refusal(result) else { continue }
-            if orders[id] == nil, case .done(let order, _) = await PortOrderRecord.latest(id, in: records) {
-                orders[id] = order.record
-            }
-            if let order = orders[id] { open.append((index, commands[index].under(order, at: records.now))) }
+    static func dependency(of refusal: Refusal, in records: Records) async -> Answer<Command<Self>.Variant>? {
+        guard case .portOrderUnread(let id) = refusal else { return nil }
+        return await PortOrderRecord.latest(id, in: records).map { order in
+            { @Sendable in $0.under(order.record, at: records.now) }
         }
-        guard !open.isEmpty else { return results }
-        for (entry, result) in zip(open, await attempt(open.map(\.command))) { results[entry.index] = result }
-        return results
     }
+}
 
+extension Command<NumberRecord> {
     /// Wraps this command for one order. `order` is `nil` if the port order has not been read yet.
     func under(_ order: PortOrderRecord?, at now: Timestamp) -> Command {
         Command(key: key) { [decide] current, version in
@@ -49,7 +23,16 @@ extension Command {
     }
 }
 
-extension PortOrderRecord {
+extension PortOrderRecord: StoredRecord {
+    init?(content: [UInt8]) {
+        guard let record = try? RecordCodec.decodePortOrder(content) else { return nil }
+        self = record
+    }
+
+    func content(over base: [UInt8]?) -> [UInt8] { RecordCodec.encode(self, over: base) }
+
+    func isOvertaken(by time: Timestamp) -> Bool { nextEventAt.map { $0 <= time } ?? false }
+
     /// Returns an order from a quorum read. Any time-based transitions that are due are written first, because they
     /// take effect only after they are written.
     static func latest(_ id: Identifier, in records: Records) async -> Answer<Versioned<PortOrderRecord>> {

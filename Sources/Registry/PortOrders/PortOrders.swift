@@ -22,7 +22,10 @@ public final class PortOrders: Sendable {
     /// most of the numbers. Other carriers' numbers are reported with their carrier so that they can be ordered
     /// separately.
     public func check(_ draft: PortOrderDraft, _ request: RegistryRequest) async -> Answer<PortOrderReport> {
-        await plan(draft, request).map(\.report)
+        guard let gaining = draft.ocn ?? request.caller.ocn else { return .rejected(.field(.missingOCN)) }
+        return await records.deciding(confirming: records.grounds(against: gaining)) {
+            await plan(draft, to: gaining, request).map(\.report)
+        }
     }
 
     /// Whether a draft gives every number a route, as far as can be told without counting a wrong PIN twice.
@@ -37,9 +40,7 @@ public final class PortOrders: Sendable {
     /// A draft's report, and the command that places the draft if there is a losing carrier.
     private typealias Plan = (report: PortOrderReport, place: PlacePortOrder)
 
-    private func plan(_ draft: PortOrderDraft, _ request: RegistryRequest) async -> Answer<Plan> {
-        guard let gaining = draft.ocn ?? request.caller.ocn else { return .rejected(.field(.missingOCN)) }
-        _ = await records.ask(for: records.grounds(against: gaining))
+    private func plan(_ draft: PortOrderDraft, to gaining: OCN, _ request: RegistryRequest) async -> Answer<Plan> {
         let listed = draft.numbers.map { [TelephoneNumber].sortedOnce($0) }
         let place = place(draft, listed ?? [], to: gaining, from: gaining, request)
         if let refusal = place.refusal(at: records.now) { return .rejected(refusal) }
@@ -100,6 +101,15 @@ public final class PortOrders: Sendable {
         var plan: Plan = (PortOrderReport(order: nil, numbers: [], obstacles: [:], losing: nil), place)
         if var inherited = earlier?.routing(forCorrecting: place.numbers) {
             let removed = ports.numbers.customers.removed(among: inherited.customers)
+            // A number whose own customer is gone must not go to the order's, so each of the others gets that as its own.
+            if let common = inherited.common.customer, !removed.subtracting([common]).isEmpty {
+                inherited = PortOrderRouting(common: inherited.common, numbers: place.numbers) { [inherited] number in
+                    var own = inherited.own(of: number)
+                    own.customer = own.customer ?? common
+                    return own
+                }
+                inherited.common.customer = nil
+            }
             inherited.updateValues { if $0.customer.map(removed.contains) == true { $0.customer = nil } }
             plan.place.inheritedRouting = inherited
         }
@@ -156,9 +166,14 @@ public final class PortOrders: Sendable {
     /// `order` is `nil`.
     public func place(_ draft: PortOrderDraft, _ request: RegistryRequest) async -> Answer<PortOrderReport> {
         guard let gaining = draft.ocn ?? request.caller.ocn else { return .rejected(.field(.missingOCN)) }
-        // Register this command as in progress, as single ports do, so that an OCN's deactivation waits for it.
-        let generation = records.inFlight.enter()
-        defer { records.inFlight.leave(generation) }
+        return await records.deciding(confirming: records.grounds(against: gaining)) {
+            await store(draft, to: gaining, request)
+        }
+    }
+
+    private func store(_ draft: PortOrderDraft, to gaining: OCN, _ request: RegistryRequest) async -> Answer<
+        PortOrderReport
+    > {
         let numbers = [TelephoneNumber].sortedOnce(draft.numbers ?? [])
         let key = RegisterKeys.key(portOrder: Self.id(of: request))
         // On a retry, the numbers may already be bound or ported, so only the port order's record shows what the
@@ -170,7 +185,7 @@ public final class PortOrders: Sendable {
         case .done(nil, _): break
         case let other: return other.withoutValue() ?? .unavailable(.noQuorum)
         }
-        let planned = await self.plan(draft, request)
+        let planned = await self.plan(draft, to: gaining, request)
         guard case .done(let plan, _) = planned else { return planned.map(\.report) }
         var (report, place) = plan
         guard report.losing != nil, report.obstacles.count < report.numbers.count,

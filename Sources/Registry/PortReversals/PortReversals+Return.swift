@@ -16,25 +16,26 @@ extension PortReversals {
         guard case .done(let entry, let isReplay) = answer, entry.record.state == .approved,
             !records.isDryRun || ChangePreview.current != nil
         else { return answer }
-        // Register this work as in progress, as ports do, so that an OCN's deactivation waits for it.
-        let generation = records.inFlight.enter()
-        defer { records.inFlight.leave(generation) }
-        var skipped: [String: [TelephoneNumber]] = [:]
-        var receivers: Set<OCN> = []
-        for part in entry.record.numbers.parts(of: OrderBook.partSize) {
-            guard let refusals = try? await giveBack(Array(part), entry.record, to: &receivers) else { return answer }
-            for number in part {
-                if let refusal = refusals[number] { skipped[refusal.code, default: []].append(number) }
+        return await records.deciding(confirming: records.grounds(against: entry.record.port.losing)) {
+            var skipped: [String: [TelephoneNumber]] = [:]
+            var receivers: Set<OCN> = []
+            for part in entry.record.numbers.parts(of: OrderBook.partSize) {
+                guard let refusals = try? await giveBack(Array(part), entry.record, to: &receivers) else {
+                    return answer
+                }
+                for number in part {
+                    if let refusal = refusals[number] { skipped[refusal.code, default: []].append(number) }
+                }
             }
+            // A preview needs only the numbers.
+            guard !records.isDryRun else { return answer }
+            await closeObsoleteRequests(about: entry.record.port)
+            var finish = FinishReversal(context: records.context(records.ownRequest), skipped: skipped)
+            if receivers.count == 1 { finish.losing = receivers.first }
+            let key = RegisterKeys.key(portReversal: entry.record.id)
+            guard case .done(let finished, _) = await records.run(key, finish.decide) else { return answer }
+            return .done(finished, isReplay: isReplay)
         }
-        // A preview needs only the numbers.
-        guard !records.isDryRun else { return answer }
-        await closeObsoleteRequests(about: entry.record.port)
-        var finish = FinishReversal(context: records.context(records.ownRequest), skipped: skipped)
-        if receivers.count == 1 { finish.losing = receivers.first }
-        let key = RegisterKeys.key(portReversal: entry.record.id)
-        guard case .done(let finished, _) = await records.run(key, finish.decide) else { return answer }
-        return .done(finished, isReplay: isReplay)
     }
 
     /// Returns the refusals of the numbers that stay, or throws if the work must be tried again later. `receivers` gains
@@ -105,7 +106,12 @@ extension PortReversals {
         var customers: Set<CustomerID> = []
         for id in Set(formers.compactMap(\.customer)) {
             let customer = try await records.latest(RegisterKeys.key(id), as: CustomerRecord.self).value()
-            if customer?.record.isRemoved == false { customers.insert(id) }
+            guard let customer else { continue }
+            if !customer.record.isRemoved {
+                customers.insert(id)
+            } else if try await mergers.restore(customer) {
+                customers.insert(id)
+            }
         }
         // A merger that has started since may be the reason that a customer is gone, and changes who gets the numbers.
         guard try await mergers.successions(at: port, of: losers).map(\.count) == chains.map(\.count) else {

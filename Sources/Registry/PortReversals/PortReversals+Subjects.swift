@@ -19,17 +19,4 @@ extension PortReversals {
             records.local(RegisterKeys.key(portReversal: $0))
         }
     }
-
-    /// Whether a reversal of a number's port can still be requested, or is under way.
-    func isReversible(_ port: CompletedPort, of number: TelephoneNumber) async -> Bool {
-        if records.now < port.reversibleUntil(records.tables.policy.current.policy.porting) { return true }
-        for case let subject? in [.number(number), port.order.map(ReversalSubject.order)] {
-            if await reversals(about: subject).contains(where: {
-                $0.record.port == port && $0.record.isOpen(at: records.now)
-            }) {
-                return true
-            }
-        }
-        return false
-    }
 }

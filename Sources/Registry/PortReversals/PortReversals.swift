@@ -83,7 +83,7 @@ public final class PortReversals: Sendable {
     /// Returns the ID for a request that follows `attempt` closed requests to reverse the same port.
     private static func id(of subject: ReversalSubject, _ port: CompletedPort, attempt: Int) -> Identifier {
         let time = port.portedAt.millisecondsSinceEpoch
-        return Identifier(hashing: "port reversal \(subject) \(port.gaining) \(port.losing) \(time) \(attempt)")
+        return Identifier(hashing: "port reversal \(subject) \(port.firstGaining) \(port.losing) \(time) \(attempt)")
     }
 
     /// Stores a new request for those of the numbers that can be returned.
@@ -129,7 +129,10 @@ public final class PortReversals: Sendable {
             return await PortOrderRecord.latest(id, in: records).flatMap { entry in
                 let order = entry.record
                 return await succeeded(CompletedPort(order, at: records.now), order.numbers).flatMap { port in
-                    guard order.isReadable(by: caller) || caller.isCarrier(port?.losing) else {
+                    guard
+                        order.isReadable(by: caller) || caller.isCarrier(port?.losing)
+                            || caller.isCarrier(port?.gaining)
+                    else {
                         return .rejected(.notFound)
                     }
                     guard let port else { return .rejected(.portState(order.state.portState)) }
@@ -142,7 +145,10 @@ public final class PortReversals: Sendable {
                     return .rejected(.notAssigned)
                 }
                 return await succeeded(CompletedPort(record.port), [number]).flatMap { port in
-                    guard record.shows(.port, to: caller) || caller.isCarrier(port?.losing) else {
+                    guard
+                        record.shows(.port, to: caller) || caller.isCarrier(port?.losing)
+                            || caller.isCarrier(port?.gaining)
+                    else {
                         return .rejected(.notHolder)
                     }
                     guard let port else { return .rejected(.portState(record.portState)) }
@@ -152,15 +158,20 @@ public final class PortReversals: Sendable {
         }
     }
 
-    /// Returns a port with the losing carrier's successor in its place, if all of the numbers have the same one. A
+    /// Returns a port with each carrier's successor in its place, if all of the numbers have the same one. A
     /// running merger does that itself.
     private func succeeded(_ port: CompletedPort?, _ numbers: [TelephoneNumber]) async -> Answer<CompletedPort?> {
         guard var port else { return .done(nil, isReplay: false) }
-        guard let chains = try? await mergers.successions(at: port, of: numbers.map { ($0, port.losing) }) else {
-            return .unavailable(.noQuorum)
+        for side in [\CompletedPort.losing, \.gaining] {
+            let carrier = port[keyPath: side]
+            guard let chains = try? await mergers.successions(at: port, of: numbers.map { ($0, carrier) }) else {
+                return .unavailable(.noQuorum)
+            }
+            let successors = Set(chains.map { $0.last { $0.state != .running }?.scope.target ?? carrier })
+            if successors.count == 1, let successor = successors.first, successor != port.losing {
+                port[keyPath: side] = successor
+            }
         }
-        let successors = Set(chains.map { $0.last { $0.state != .running }?.scope.target ?? port.losing })
-        if successors.count == 1, let successor = successors.first { port.losing = successor }
         return .done(port, isReplay: false)
     }
 

@@ -71,33 +71,31 @@ public final class Ports: Sendable {
         if let denial = records.denial(of: .requestPort, caller: request.caller, resource: resource) {
             return .rejected(denial)
         }
-        // Register this command as in progress, as allocations do, so that an OCN's deactivation waits for it.
-        let generation = records.inFlight.enter()
-        defer { records.inFlight.leave(generation) }
-        _ = await records.ask(for: records.grounds(against: gaining))
-        var port = RequestPort(
-            context: records.context(request),
-            number: number,
-            gaining: gaining,
-            gainingRecord: records.tables.ocn(gaining)?.record,
-            proof: nil,
-            isSimple: isSimple,
-            policy: policy,
-            calendar: calendar(of: number),
-            details: details
-        )
-        switch await prepared(routing, of: number, to: gaining, request) {
-        case .done(let routing, _): port.routing = routing
-        case let other: return other.withoutValue() ?? .unreadable
+        return await records.deciding(confirming: records.grounds(against: gaining)) {
+            var port = RequestPort(
+                context: records.context(request),
+                number: number,
+                gaining: gaining,
+                gainingRecord: records.tables.ocn(gaining)?.record,
+                proof: nil,
+                isSimple: isSimple,
+                policy: policy,
+                calendar: calendar(of: number),
+                details: details
+            )
+            switch await prepared(routing, of: number, to: gaining, request) {
+            case .done(let routing, _): port.routing = routing
+            case let other: return other.withoutValue() ?? .unreadable
+            }
+            let unrouted = await refusal(ofRouting: routing, of: number, to: gaining)
+            guard let pin else {
+                let asked = port
+                return await records.run(RegisterKeys.key(number), unless: unrouted, asked.decide)
+            }
+            if port.gainingRecord == nil { return .rejected(.ocnUnknown(gaining)) }
+            if let unrouted, !numbers.customers.isRetry(request, on: number) { return .rejected(unrouted) }
+            return await counting(gaining, request) { await tryPIN(pin, &port) }
         }
-        let unrouted = await refusal(ofRouting: routing, of: number, to: gaining)
-        guard let pin else {
-            let asked = port
-            return await records.run(RegisterKeys.key(number), unless: unrouted, asked.decide)
-        }
-        if port.gainingRecord == nil { return .rejected(.ocnUnknown(gaining)) }
-        if let unrouted, !numbers.customers.isRetry(request, on: number) { return .rejected(unrouted) }
-        return await counting(gaining, request) { await tryPIN(pin, &port) }
     }
 
     /// Checks a PIN that a carrier submitted. A wrong PIN is counted against the carrier, and the response to a wrong
@@ -180,9 +178,7 @@ public final class Ports: Sendable {
     ) async -> Answer<Versioned<NumberRecord>> {
         let prepared = await prepared(routing, of: number, to: ocn, request)
         guard case .done(let routing, _) = prepared else { return prepared.withoutValue() ?? .unreadable }
-        let generation = records.inFlight.enter()
-        defer { records.inFlight.leave(generation) }
-        return await records.retryingOnStaleData(about: number) {
+        return await records.deciding(about: number) {
             var handOver = HandOverNumber(
                 context: records.context(request),
                 number: number,
@@ -211,10 +207,6 @@ public final class Ports: Sendable {
         } catch {
             return .rejected(.field(error))
         }
-        // Reopening a port must not bypass an OCN's deactivation, so register this command as in progress, as port
-        // requests do.
-        let generation = records.inFlight.enter()
-        defer { records.inFlight.leave(generation) }
         // The local record only chooses where to try first. An order refuses a number that has left it, and a number's
         // record refuses the step if the number is in an order.
         if let order = orderBook.localNumber(RegisterKeys.key(number), at: records.now)?.boundOrder {
@@ -233,7 +225,7 @@ public final class Ports: Sendable {
         let removed = numbers.customers.removed(among: Set([closed?.routing.customer].compactMap(\.self)))
         let prepared = await prepared(routing, of: number, to: gaining, request)
         guard case .done(let routing, _) = prepared else { return prepared.withoutValue() ?? .unreadable }
-        let answer: Answer<Versioned<NumberRecord>> = await records.retryingOnStaleData(about: number) {
+        let answer: Answer<Versioned<NumberRecord>> = await records.deciding(about: number) {
             var move = move(of: number, step, to: gaining, request)
             move.routing = routing
             move.removedCustomers = removed

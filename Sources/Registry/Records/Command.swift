@@ -7,6 +7,8 @@ import Replication
 /// `decide` must depend only on its arguments and captured values. `decide` runs on every attempt. If nothing was
 /// written, `decide` runs once more on the version that a quorum agreed on, to determine why the command wrote nothing.
 struct Command<Record: StoredRecord>: Sendable {
+    typealias Variant = @Sendable (Command) -> Command
+
     let key: RegisterKey
     let decide: @Sendable (Record?, UInt64) -> Decision<Record>
 
@@ -19,7 +21,8 @@ struct Command<Record: StoredRecord>: Sendable {
             // Leave an unreadable record unchanged. `answer` reports that the record is unreadable.
             let current = base.map { Record(content: $0.content) }
             if case .some(.none) = current { return nil }
-            guard case .write(let record) = decide(current ?? nil, base?.number ?? 0) else { return nil }
+            guard case .write(var record) = decide(current ?? nil, base?.number ?? 0) else { return nil }
+            if let base, let former = current ?? nil { record.follow(former, version: base.number) }
             let content = record.content(over: base?.content)
             written?.note(record, content)
             return content

@@ -3,7 +3,7 @@ import Synchronization
 /// Counts commands in progress. A deactivation uses the count to wait for commands that started before this node
 /// learned of the deactivation.
 ///
-/// A command calls `enter` before it reads the reference tables, and calls `leave` when it has an outcome.
+/// Only `Records.deciding` enters and leaves.
 final class CommandsInFlight: Sendable {
     private struct State {
         /// The generation that newly entering commands belong to.

@@ -39,7 +39,8 @@ extension StoredRecord {
         case is AreaCodeRecord, is OCNRecord, is SessionRecord: .first
         case is CustomerRecord, is BlockRequestRecord, is HookRecord, is CarrierCertificate: .second
         case let record as PolicyRecord: record.policy.porting.requiresRoute ? .fifth : .third
-        case is MergerRecord, is PortReversalRecord: .third
+        case let reversal as PortReversalRecord: reversal.port.gaining == reversal.port.firstGaining ? .third : .fifth
+        case is MergerRecord: .third
         default: .current
         }
     }
@@ -49,6 +50,7 @@ extension NumberRecord {
     /// The first release would drop a port's order when it rewrites the port. It would also keep the LRN
     /// when the number changes hands. Every release before the fourth level would complete a port without its routing.
     fileprivate var contentLevel: FeatureLevel {
+        if locks.contains(.legalHold) { return .fifth }
         if port?.hasPendingRouting == true { return .fourth }
         return max(routingNumber != nil || port?.order != nil ? .second : .first, port?.details.featureLevel ?? .first)
     }

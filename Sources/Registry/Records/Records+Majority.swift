@@ -14,30 +14,8 @@ extension Records {
         case impossible(Outcome.Refusal)
     }
 
-    /// The maximum number of attempts. Each attempt can reveal one more stale record: the carrier, the plan, the
-    /// area code or the block.
-    private static let attempts = 5
     /// The maximum number of records to read concurrently.
     private static let questions = 256
-
-    /// Runs `attempt`, and retries it if it was rejected because of stale reference data.
-    ///
-    /// `number` determines which area code and block to refresh.
-    func retryingOnStaleData<Value>(
-        about number: TelephoneNumber,
-        _ attempt: () async -> Answer<Value>
-    ) async -> Answer<Value> {
-        var answer = await attempt()
-        for _ in 1..<Self.attempts {
-            guard case .rejected(let refusal) = answer else { return answer }
-            switch await ask(for: refusal.grounds(number, tables)) {
-            case .news: answer = await attempt()
-            case .nothingNew: return answer
-            case .impossible(let reason): return .unavailable(reason)
-            }
-        }
-        return answer
-    }
 
     /// Returns an OCN's record, using a quorum read if this node has none.
     public func ocn(_ ocn: OCN) async -> Versioned<OCNRecord>? {
@@ -118,7 +96,7 @@ extension Records {
 extension Refusal {
     /// Returns the keys of the reference data and block records that this refusal is based on. The set is empty if the
     /// refusal is based on the number's own record or on the built-in plan.
-    fileprivate func grounds(_ number: TelephoneNumber, _ tables: ReferenceData) -> Set<RegisterKey> {
+    func grounds(_ number: TelephoneNumber, _ tables: ReferenceData) -> Set<RegisterKey> {
         switch self {
         case .ocnUnknown(let ocn), .ocnInactive(let ocn): ocn.isAllocatable ? [RegisterKeys.key(ocn)] : []
         case .areaCodeClosed: number.areaCodeKeys

@@ -19,10 +19,39 @@ extension Records {
     }
 
     func run<Record>(_ command: Command<Record>) async -> Answer<Versioned<Record>> {
-        await restricted(command).runUnderOrder(in: self)
+        let command = restricted(command)
+        var answer = await attempt(Record.guarding(command, at: now))
+        // The record can come to depend on another one between attempts.
+        for _ in 0..<3 {
+            guard let refusal = answer.refusal, let dependency = await Record.dependency(of: refusal, in: self) else {
+                break
+            }
+            answer = await dependency.flatMap { await attempt($0(command)) }
+        }
+        return answer
     }
 
-    /// Runs a command once, without resolving port orders.
+    /// Attempts many commands, and then once more those that depend on another record.
+    private func resolving<Record, Result>(
+        _ asked: [Command<Record>],
+        _ refusal: (Result) -> Refusal?,
+        _ attempt: ([Command<Record>]) async -> [Result]
+    ) async -> [Result] {
+        let (commands, start) = (restricted(asked), now)
+        var results = await attempt(commands.map { Record.guarding($0, at: start) })
+        var known: [Refusal: Answer<Command<Record>.Variant>] = [:]
+        var open: [(index: Int, command: Command<Record>)] = []
+        for (index, result) in results.enumerated() {
+            guard let refusal = refusal(result) else { continue }
+            if known[refusal] == nil { known[refusal] = await Record.dependency(of: refusal, in: self) }
+            if case .done(let variant, _) = known[refusal] { open.append((index, variant(commands[index]))) }
+        }
+        guard !open.isEmpty else { return results }
+        for (entry, result) in zip(open, await attempt(open.map(\.command))) { results[entry.index] = result }
+        return results
+    }
+
+    /// Runs a command once, without reading any record that it depends on.
     func attempt<Record>(_ command: Command<Record>) async -> Answer<Versioned<Record>> {
         let written = WrittenRecord<Record>()
         let change = command.observed.change(noting: written)
@@ -36,7 +65,7 @@ extension Records {
 
     /// Runs commands concurrently and returns their answers in the same order.
     func run<Record>(_ commands: [Command<Record>]) async -> [Answer<Versioned<Record>>] {
-        let answers = await Command.underOrders(restricted(commands), in: self, { $0.refusal }) { commands in
+        let answers = await resolving(commands, { $0.refusal }) { commands in
             zip(commands, await outcomes(of: commands)).map { $0.answer($1) }
         }
         for case .done(let entry, _) in answers { take(entry) }
@@ -45,7 +74,7 @@ extension Records {
 
     /// Runs commands in bulk without reading the new records back, for callers that do not need them.
     func runInBulk<Record>(_ commands: [Command<Record>]) async -> [BulkAnswer<Record>] {
-        await Command.underOrders(restricted(commands), in: self, { $0.refusal }) { commands in
+        await resolving(commands, { $0.refusal }) { commands in
             zip(commands, await outcomes(of: commands)).map { command, outcome in
                 guard case .chosen(let accepted) = outcome else { return .other(command.answer(outcome)) }
                 return .written(version: accepted.version.number)
@@ -75,7 +104,7 @@ extension Records {
 
     /// Returns the result that a command would have, based on a quorum read. Nothing is written.
     func dryRun<Record>(_ commands: [Command<Record>]) async -> [Answer<Record?>] {
-        await Command.underOrders(restricted(commands), in: self, { $0.refusal }) { commands in
+        await resolving(commands, { $0.refusal }) { commands in
             let changes = commands.map { (key: $0.key, change: Change.identity) }
             let outcomes = await registers.propose(changes, timeout: limits.batchTimeout)
             return zip(commands, outcomes).map { $0.observed.dryRun($1) }

@@ -7,6 +7,8 @@ public struct RegistryRequest: Hashable, Sendable {
     /// The version that the caller expects (`If-Match`). Use 0 to require that no record exists, or `nil` to accept any
     /// version.
     public var expectedVersion: UInt64?
+    /// Whether a system administrator has chosen to erase data that is under a legal hold.
+    package var overridesHold = false
 
     public init(id: RequestID, caller: Caller, expectedVersion: UInt64? = nil) {
         self.id = id

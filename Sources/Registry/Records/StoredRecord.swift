@@ -17,32 +17,22 @@ protocol StoredRecord: RegistryRecord {
     /// Whether a time-based transition has occurred by `time`.
     func isOvertaken(by time: Timestamp) -> Bool
 
-    /// Applies a command to a record that a port order may govern.
-    ///
-    /// `order` is the port order that governs the record, or `nil` if the order has not been read yet.
-    static func decide(
-        _ current: Self?,
-        _ version: UInt64,
-        at now: Timestamp,
-        under order: PortOrderRecord?,
-        by command: (Self?, UInt64) -> Decision<Self>
-    ) -> Decision<Self>
+    /// Completes a decided record with what follows from the version that it replaces, whichever command decided it.
+    mutating func follow(_ former: Self, version: UInt64)
+
+    /// Adds what every command on this kind of record must heed, such as another record that `dependency` then reads.
+    static func guarding(_ command: Command<Self>, at now: Timestamp) -> Command<Self>
+
+    /// Reads the record that a refusal asks for, and returns what gives it to a command. Most refusals ask for none.
+    static func dependency(of refusal: Refusal, in records: Records) async -> Answer<Command<Self>.Variant>?
 }
 
 extension StoredRecord {
     func enter(_ tables: ReferenceData, version: UInt64) {}
-
     func isOvertaken(by time: Timestamp) -> Bool { false }
-
-    static func decide(
-        _ current: Self?,
-        _ version: UInt64,
-        at now: Timestamp,
-        under order: PortOrderRecord?,
-        by command: (Self?, UInt64) -> Decision<Self>
-    ) -> Decision<Self> {
-        command(current, version)
-    }
+    mutating func follow(_ former: Self, version: UInt64) {}
+    static func guarding(_ command: Command<Self>, at now: Timestamp) -> Command<Self> { command }
+    static func dependency(of refusal: Refusal, in records: Records) async -> Answer<Command<Self>.Variant>? { nil }
 }
 
 extension NumberRecord: StoredRecord {
@@ -116,17 +106,6 @@ extension CarrierCertificate: StoredRecord {
     func content(over base: [UInt8]?) -> [UInt8] { RecordCodec.encode(self, over: base) }
 
     func enter(_ tables: ReferenceData, version: UInt64) { tables.note(self, version) }
-}
-
-extension PortOrderRecord: StoredRecord {
-    init?(content: [UInt8]) {
-        guard let record = try? RecordCodec.decodePortOrder(content) else { return nil }
-        self = record
-    }
-
-    func content(over base: [UInt8]?) -> [UInt8] { RecordCodec.encode(self, over: base) }
-
-    func isOvertaken(by time: Timestamp) -> Bool { nextEventAt.map { $0 <= time } ?? false }
 }
 
 extension AccountRecord: StoredRecord {

@@ -12,7 +12,7 @@ extension Routes {
     }
 
     /// Runs commands and, if they are a dry run, returns what they would do to calls.
-    func surveying<Value>(if isDryRun: Bool, for caller: Caller, _ commands: () async -> Value) async -> (
+    package func surveying<Value>(if isDryRun: Bool, for caller: Caller, _ commands: () async -> Value) async -> (
         Value, RouteImpact?
     ) {
         guard isDryRun else { return (await commands(), nil) }

@@ -37,14 +37,18 @@ extension Oracle {
         let isVacant = ["aging", "available"].contains(model.facts.state)
         let kept = model.versions.filter { $0.holder == model.present.holder && !isVacant || !isOwn($0.facts.carrier) }
         let keptValues = Mark.candidates(in: kept.flatMap(\.facts.values).joined(separator: " "))
-        if let port = model.port, !model.facts.hasOpenPort, isOwn(port.gaining) || isOwn(model.facts.carrier) {
+        if let port = model.port, !model.facts.hasOpenPort, party == .carrier(port.gaining) {
             numbers[number]?.port?.routing.own = port.routing.own.filter { $0.key == "routingNumber" }
+        }
+        // A port that can be tried again keeps its routing, unless its gaining carrier erases it.
+        let waiting = numbers[number]?.port.flatMap {
+            $0.routing.own.keys.contains { $0 != "routingNumber" } ? $0 : nil
         }
         erase { text, place in
             switch place {
             case .number(number, _): !keptValues.contains(text)
             case .port([number], let gaining, let losing, nil):
-                !model.facts.hasOpenPort && (isOwn(gaining) || isOwn(losing))
+                waiting == nil && !model.facts.hasOpenPort && (isOwn(gaining) || isOwn(losing))
             default: false
             }
         }

@@ -41,8 +41,15 @@ extension Oracle {
     }
 
     /// The receiving carrier may see the customers and users that it got. A removed customer leaves no data behind.
-    func observe(_ move: MergedRecord) {
-        guard let (from, to) = merger else { return report(.merger("moved a record although nobody had asked"), "") }
+    func observe(_ move: MergedRecord, during exchange: Exchange?) {
+        var carriers = merger
+        // The users of a split customer move when their own carrier removes it.
+        if case .userMoved(_, let heir) = move, let exchange, exchange.request.route == "DELETE /v1/customers/{id}",
+            isUser(.customer(exchange.subject), of: heir)
+        {
+            carriers = (String(exchange.subject.prefix(4)), String(heir.prefix(4)))
+        }
+        guard let (from, to) = carriers else { return report(.merger("moved a record although nobody had asked"), "") }
         switch move {
         case .customerCopied(let id):
             customerCarriers[id] = to

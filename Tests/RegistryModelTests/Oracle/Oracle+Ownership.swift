@@ -46,7 +46,7 @@ extension Oracle {
 
     func isOwner(_ party: Party, of number: String) -> Bool {
         guard let period = numbers[number]?.present, period.isInService else { return false }
-        return party == .subscriber(of: number, owner: period.owner) || party == period.customer.map(Party.customer)
+        return party == .subscriber(of: number, owner: period.owner) || isUser(party, of: period.customer)
     }
 
     func isCarrierOrAdministrator(_ party: Party, of number: String) -> Bool {

@@ -76,7 +76,7 @@ final class Oracle {
             learnMerger(exchange)
             learnReversal(exchange)
         }
-        effects.merged.forEach(observe)
+        for move in effects.merged { observe(move, during: exchange) }
         for facts in effects.numbers { observe(facts, during: exchange) }
         if exchange.tookEffect {
             exchange.newClient = learnCredentials(exchange)
@@ -98,7 +98,7 @@ final class Oracle {
     func timePassed(to time: Timestamp, _ effects: Effects) {
         now = time
         let before = numbers
-        effects.merged.forEach(observe)
+        for move in effects.merged { observe(move, during: nil) }
         for facts in effects.numbers { observe(facts, during: nil) }
         checkService(effects, nil, before: before)
         checkMessages(effects, nil, before: before)

@@ -43,6 +43,9 @@ extension Ledger {
         // Only lifting it ends a hold, whatever the record shows.
         isHeld = new.locks.contains(.registryUpdate) || isHeld && operation != .unlockNumber
 
+        if isHeld == new.locks.isDisjoint(with: [.registryUpdate, .legalHold]) {
+            report(.keptData, "the record does not show whether there is a hold")
+        }
         recentTenures.insert(tenure)
         stored[write.key, default: []].formUnion(Self.values(in: new) + details)
         for value in Self.values(in: new) {
@@ -179,12 +182,14 @@ extension Ledger {
         let lost = stored.updateValue(left, forKey: key)?.subtracting(left) ?? []
         guard !lost.isEmpty else { return }
         let isRetention = author.actor.hasPrefix("node:")
-        if isHeld, isRetention || author.role != .systemAdministrator {
+        if isHeld {
             report(.keptData, "\(RegisterKeys.number(key) == nil ? "an order" : "the number") was erased under hold")
         }
         if !isVacant, lost.contains(where: { origins[$0] == tenure }) {
             report(.keptData, "a value of the current tenure was erased")
-        } else if isRetention, isReversible, let port, !lost.isDisjoint(with: Self.values(in: port.before)) {
+        } else if isRetention, isReversible, let port, !port.hasMergerFollowed,
+            !lost.isDisjoint(with: Self.values(in: port.before))
+        {
             report(.keptData, "retention erased what a reversal would restore")
         }
     }

@@ -14,14 +14,14 @@ struct Ledger {
     struct Port {
         /// The losing carrier, or the carrier that has taken its place.
         var losing: OCN
-        let gaining: OCN
+        var gaining: OCN
         let order: Identifier?
         let time: Timestamp
         let tenure: Int
         /// The last version before the port, without what has been erased from it.
         var before: NumberRecord
         let versionBefore: Int
-        /// Whether a merger has moved the number, or has joined the port's two carriers.
+        /// Whether a merger has joined the port's two carriers, or was stopped while it moved the number.
         var hasMergerFollowed = false
     }
 
@@ -29,6 +29,7 @@ struct Ledger {
         var record: MergerRecord
         /// The value of `writeCount` when it started.
         let start: Int
+        var hasBegun = false
         var rivals: Set<Identifier> = []
         /// Whether a later merger has given the old carrier something again.
         var isSuperseded = false
@@ -158,27 +159,29 @@ struct Ledger {
         let (source, target) = (record.scope.source, record.scope.target)
         let line = "merger of \(source) into \(target) is \(record.state)"
         guard let index = mergers.firstIndex(where: { $0.record.id == record.id }) else {
-            var merger = Merger(record: record, start: writeCount)
-            for (index, other) in mergers.enumerated() {
-                let scope = other.record.scope
-                // Two carriers can be merged into a third at once.
-                guard other.record.state == .running,
-                    scope.source == source || scope.source == target || scope.target == source
-                else { continue }
-                merger.rivals.insert(other.record.id)
-                mergers[index].rivals.insert(record.id)
-            }
-            mergers.append(merger)
+            mergers.append(Merger(record: record, start: writeCount))
             return line
         }
         let former = exchange(&mergers[index].record, with: record)
         // A merger that loses its claim is stopped before it does anything.
         guard former.state == .running else { return nil }
+        if record.state == .stopped, source == port?.gaining, mergers[index].hasBegun { port?.hasMergerFollowed = true }
         guard record.state != .stopped else { return line }
-        for earlier in 0..<index where mergers[earlier].record.scope.source == target {
+        // A merger whose node died before its claim waits for the others, so it runs only from its first step.
+        mergers[index].hasBegun = true
+        for (place, other) in mergers.enumerated()
+        where place != index && other.hasBegun && other.record.state == .running {
+            let scope = other.record.scope
+            // Two carriers can be merged into a third at once.
+            guard scope.source == source || scope.source == target || scope.target == source else { continue }
+            mergers[index].rivals.insert(other.record.id)
+            mergers[place].rivals.insert(record.id)
+        }
+        for earlier in mergers.indices where mergers[earlier].hasBegun && mergers[earlier].record.scope.source == target
+        {
             mergers[earlier].isSuperseded = true
         }
-        if source == port?.gaining || source == port?.losing && target == port?.gaining {
+        if [source, target].allSatisfy([port?.gaining, port?.losing].contains) {
             port?.hasMergerFollowed = true
         }
         guard record.state == .completed else { return nil }
@@ -187,6 +190,7 @@ struct Ledger {
         }
         // Every partial merger in these tests covers the number.
         if port?.losing == source { port?.losing = target }
+        if port?.gaining == source { port?.gaining = target }
         if rejected?.gaining == source { rejected?.gaining = target }
         return line
     }

@@ -10,7 +10,24 @@ import Testing
 struct OwnershipTests {
     private static let environment = ProcessInfo.processInfo.environment
     private static let depth = environment["E164_TEST_DEPTH"].flatMap { Int($0) } ?? (Budget.isDeep ? 3 : 2)
-    private static let sequence = environment["E164_TEST_SEQUENCE"]
+    private static let sequences =
+        environment["E164_TEST_SEQUENCE"]?.split(separator: ",").map(String.init) ?? pastFailures
+    /// The shortest form of each walk that has ever failed. A seed leads elsewhere when an operation is added.
+    private static let pastFailures = [
+        "port customer subscriber contact erasure",
+        "failedPort@dies1 contact@with:wait:15",
+        "merger@hurried buyout@lagging",
+        "order@dies3 merger",
+        "partialMerger@dies1 restMerger@lagging",
+        "partialMerger@dies5 erasure@with:request:50 partialMerger@lagging port reversal",
+        "port@hurried reversal@dies1 port@hurried reversal",
+        "release@hurried erasure@lagging",
+        "rivalMerger@hurried merger@lagging",
+        "routedOrder wait@lagging subscriber@hurried retention@with:reversal:99",
+        "routedPort contact@lagging customer@lagging erasure policy@with:reversal:94",
+        "routedPort partialMerger@lagging customerLeaves@lagging retention",
+        "routedPort@lagging order@hurried rivalMerger@hurried merger allocate@lagging",
+    ]
 
     /// The operations that a test starts with: all of them, or those in `E164_TEST_FIRST`.
     private static func first(of operations: [OwnershipOperation]) -> [OwnershipOperation] {
@@ -101,7 +118,7 @@ struct OwnershipTests {
     @Test("Random walks with lagging nodes, races and deaths")
     func walks() async throws {
         var explorer = Explorer()
-        for seed in Budget.seeds(brief: 2, deep: 40) {
+        for seed in Budget.seeds(brief: 2, deep: 80) {
             var random = SplitMix64(seed: SplitMix64.mixed(seed))
             func pick<Element>(_ all: [Element]) -> Element { all[Int(random.next() % UInt64(all.count))] }
             // Little can happen to a number that is out of service, so ports and reversals are more frequent.
@@ -121,11 +138,11 @@ struct OwnershipTests {
         explorer.report()
     }
 
-    @Test("The sequence in E164_TEST_SEQUENCE")
+    @Test("The sequences in E164_TEST_SEQUENCE, or else those that once failed")
     func chosenSequence() async throws {
         var explorer = Explorer()
-        for text in Self.sequence?.split(separator: ",") ?? [] {
-            try await explorer.finish(explorer.follow(Step.sequence(String(text))))
+        for text in Self.sequences {
+            try await explorer.finish(explorer.follow(Step.sequence(text)))
         }
         explorer.report()
     }

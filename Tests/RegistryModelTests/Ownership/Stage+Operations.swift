@@ -221,7 +221,7 @@ extension Stage {
             )
         }
         try await eraseAsCarriers(on: node)
-        guard !ledger.isHeld else { return }
+
         let reply = try await post("erase", as: cast.administrator, to: node)
         if !ledger.isTroubled, reply.json?["remainingVersions"]?.integer == 0 { ledger.checkErasure() }
     }

@@ -54,7 +54,7 @@ extension Stage {
             let state = reversal["state"]?.string
             if state == "approved" { ledger.report(.nothingPending, "an approved reversal is unfinished") }
             guard state == "requested" else { continue }
-            for other in all where other["portedAt"] == reversal["portedAt"] {
+            for other in all where ["portedAt", "gaining"].allSatisfy({ other[$0] == reversal[$0] }) {
                 if other["state"]?.string == "completed" {
                     ledger.report(.nothingPending, "a request to reverse a reversed port is open")
                 } else if other["state"]?.string == "requested", other["requestedBy"] != reversal["requestedBy"] {

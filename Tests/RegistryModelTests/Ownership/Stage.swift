@@ -85,6 +85,7 @@ actor Stage {
 
     /// Does all background work, and checks the invariants.
     func settle() async throws -> Situation {
+        let seen = situation.seenNoticeRows
         let node = await node(situation.home)
         try await work(on: node)
         // Another node takes over a job after half a minute.
@@ -99,6 +100,8 @@ actor Stage {
             if ledger.writeCount == writes { break }
         }
         await sendNotices()
+        // A node that has erased a notice's recipient still knows it, even if that node was lagging.
+        if let straggler = nodes[Self.straggler] { await sendNotices(of: straggler, besides: seen) }
         let sent = situation.sent
         ledger.checkSettled(sent: sent, on: node.id.rawValue)
         (situation.sent, situation.isSettled) = ([], true)
@@ -203,14 +206,18 @@ actor Stage {
     private func sendNotices() async {
         let (seen, home) = (situation.seenNoticeRows, await node(situation.home))
         for node in [home] + nodes.values.filter({ $0.id != home.id && $0.isCurrent && !supervisor.isDead($0.id) }) {
-            for batch in await node.server.registry.messages.notices(since: .epoch, seen: seen) {
-                situation.seenNoticeRows.insert(batch.row)
-                for notice in batch.notices {
-                    situation.sent.append((notice.event.name, notice.address.text))
-                    situation.trace.append(
-                        "        node \(node.id.rawValue): \(notice.event.name) to \(notice.address.text)"
-                    )
-                }
+            await sendNotices(of: node, besides: seen)
+        }
+    }
+
+    private func sendNotices(of node: Node, besides seen: Set<[UInt8]>) async {
+        for batch in await node.server.registry.messages.notices(since: .epoch, seen: seen) {
+            situation.seenNoticeRows.insert(batch.row)
+            for notice in batch.notices {
+                situation.sent.append((notice.event.name, notice.address.text))
+                situation.trace.append(
+                    "        node \(node.id.rawValue): \(notice.event.name) to \(notice.address.text)"
+                )
             }
         }
     }

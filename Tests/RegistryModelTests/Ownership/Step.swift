@@ -35,7 +35,7 @@ enum OwnershipOperation: String, CaseIterable {
     case quarantine
     /// A legal hold is placed or lifted.
     case hold
-    /// Each carrier erases what it can. So does an administrator, unless there is a legal hold.
+    /// Each carrier erases what it can. So does an administrator, who overrides no legal hold.
     case erasure
     /// A day passes, and then a retention period of one day is applied.
     case retention

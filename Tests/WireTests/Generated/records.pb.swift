@@ -875,6 +875,15 @@ nonisolated struct WireNumber: @unchecked Sendable {
     set {_uniqueStorage()._arrivalCarrier = newValue}
   }
 
+  var tenure: WireNumber.Tenure {
+    get {_storage._tenure ?? WireNumber.Tenure()}
+    set {_uniqueStorage()._tenure = newValue}
+  }
+  /// Returns true if `tenure` has been explicitly set.
+  var hasTenure: Bool {_storage._tenure != nil}
+  /// Clears the value of `tenure`. Subsequent reads from it will return its default value.
+  mutating func clearTenure() {_uniqueStorage()._tenure = nil}
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   nonisolated enum State: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -1149,6 +1158,25 @@ nonisolated struct WireNumber: @unchecked Sendable {
       .business,
     ]
 
+  }
+
+  /// What one version says about its tenure. See TenureMark.
+  nonisolated struct Tenure: Sendable {
+    // SwiftProtobuf.Message conformance is added in an extension below. See the
+    // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+    // methods supported on all messages.
+
+    var version: UInt64 = 0
+
+    var change: UInt32 = 0
+
+    var storesPort: Bool = false
+
+    var ownValues: UInt32 = 0
+
+    var unknownFields = SwiftProtobuf.UnknownStorage()
+
+    init() {}
   }
 
   init() {}
@@ -2648,6 +2676,12 @@ nonisolated struct WirePortReversal: @unchecked Sendable {
   var answeredBy: WirePort.Party {
     get {_storage._answeredBy}
     set {_uniqueStorage()._answeredBy = newValue}
+  }
+
+  /// The carrier that has bought the gaining carrier, and answers for it.
+  var gainingSuccessor: UInt32 {
+    get {_storage._gainingSuccessor}
+    set {_uniqueStorage()._gainingSuccessor = newValue}
   }
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -4322,7 +4356,7 @@ nonisolated extension WireDeactivation: SwiftProtobuf.Message, SwiftProtobuf._Me
 
 nonisolated extension WireNumber: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Number"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}number\0\u{1}gusi\0\u{1}state\0\u{3}state_until\0\u{1}ocn\0\u{3}created_at\0\u{3}original_ocn\0\u{3}allocated_by_index\0\u{3}allocated_by\0\u{1}type\0\u{1}cnam\0\u{3}location_zip\0\u{1}location\0\u{1}locks\0\u{3}ported_from\0\u{1}certificate\0\u{1}otc\0\u{1}rao\0\u{1}bsp\0\u{1}collect\0\u{3}alt_spid\0\u{3}service_indicator\0\u{1}reachability\0\u{3}business_class\0\u{1}notes\0\u{1}tags\0\u{2}\u{2}password\0\u{4}\u{11}access_code\0\u{3}password_attempts\0\u{3}session_generation\0\u{1}contacts\0\u{2}\u{9}pin\0\u{3}port_protection\0\u{1}port\0\u{1}reference\0\u{3}routing_number\0\u{3}gaining_routing_number\0\u{1}customer\0\u{3}arrival_routing_number\0\u{3}arrival_carrier\0\u{c}\u{1e}\u{1}\u{c} \u{1}")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}number\0\u{1}gusi\0\u{1}state\0\u{3}state_until\0\u{1}ocn\0\u{3}created_at\0\u{3}original_ocn\0\u{3}allocated_by_index\0\u{3}allocated_by\0\u{1}type\0\u{1}cnam\0\u{3}location_zip\0\u{1}location\0\u{1}locks\0\u{3}ported_from\0\u{1}certificate\0\u{1}otc\0\u{1}rao\0\u{1}bsp\0\u{1}collect\0\u{3}alt_spid\0\u{3}service_indicator\0\u{1}reachability\0\u{3}business_class\0\u{1}notes\0\u{1}tags\0\u{2}\u{2}password\0\u{4}\u{11}access_code\0\u{3}password_attempts\0\u{3}session_generation\0\u{1}contacts\0\u{2}\u{9}pin\0\u{3}port_protection\0\u{1}port\0\u{1}reference\0\u{3}routing_number\0\u{3}gaining_routing_number\0\u{1}customer\0\u{3}arrival_routing_number\0\u{3}arrival_carrier\0\u{1}tenure\0\u{c}\u{1e}\u{1}\u{c} \u{1}")
 
   fileprivate class _StorageClass {
     var _provenance: WireProvenance? = nil
@@ -4368,6 +4402,7 @@ nonisolated extension WireNumber: SwiftProtobuf.Message, SwiftProtobuf._MessageI
     var _customer: String? = nil
     var _arrivalRoutingNumber: UInt64 = 0
     var _arrivalCarrier: UInt32 = 0
+    var _tenure: WireNumber.Tenure? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -4421,6 +4456,7 @@ nonisolated extension WireNumber: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       _customer = source._customer
       _arrivalRoutingNumber = source._arrivalRoutingNumber
       _arrivalCarrier = source._arrivalCarrier
+      _tenure = source._tenure
     }
   }
 
@@ -4482,6 +4518,7 @@ nonisolated extension WireNumber: SwiftProtobuf.Message, SwiftProtobuf._MessageI
         case 66: try { try decoder.decodeSingularStringField(value: &_storage._customer) }()
         case 67: try { try decoder.decodeSingularUInt64Field(value: &_storage._arrivalRoutingNumber) }()
         case 68: try { try decoder.decodeSingularFixed32Field(value: &_storage._arrivalCarrier) }()
+        case 69: try { try decoder.decodeSingularMessageField(value: &_storage._tenure) }()
         default: break
         }
       }
@@ -4623,6 +4660,9 @@ nonisolated extension WireNumber: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       if _storage._arrivalCarrier != 0 {
         try visitor.visitSingularFixed32Field(value: _storage._arrivalCarrier, fieldNumber: 68)
       }
+      try { if let v = _storage._tenure {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 69)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -4675,6 +4715,7 @@ nonisolated extension WireNumber: SwiftProtobuf.Message, SwiftProtobuf._MessageI
         if _storage._customer != rhs_storage._customer {return false}
         if _storage._arrivalRoutingNumber != rhs_storage._arrivalRoutingNumber {return false}
         if _storage._arrivalCarrier != rhs_storage._arrivalCarrier {return false}
+        if _storage._tenure != rhs_storage._tenure {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -4702,6 +4743,51 @@ nonisolated extension WireNumber.ServiceIndicator: SwiftProtobuf._ProtoNameProvi
 
 nonisolated extension WireNumber.BusinessClass: SwiftProtobuf._ProtoNameProviding {
   static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0BUSINESS_CLASS_NONE\0\u{1}RESIDENTIAL\0\u{1}BUSINESS\0")
+}
+
+nonisolated extension WireNumber.Tenure: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  static let protoMessageName: String = WireNumber.protoMessageName + ".Tenure"
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}version\0\u{1}change\0\u{3}stores_port\0\u{3}own_values\0")
+
+  mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.version) }()
+      case 2: try { try decoder.decodeSingularUInt32Field(value: &self.change) }()
+      case 3: try { try decoder.decodeSingularBoolField(value: &self.storesPort) }()
+      case 4: try { try decoder.decodeSingularUInt32Field(value: &self.ownValues) }()
+      default: break
+      }
+    }
+  }
+
+  func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.version != 0 {
+      try visitor.visitSingularUInt64Field(value: self.version, fieldNumber: 1)
+    }
+    if self.change != 0 {
+      try visitor.visitSingularUInt32Field(value: self.change, fieldNumber: 2)
+    }
+    if self.storesPort != false {
+      try visitor.visitSingularBoolField(value: self.storesPort, fieldNumber: 3)
+    }
+    if self.ownValues != 0 {
+      try visitor.visitSingularUInt32Field(value: self.ownValues, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  static func ==(lhs: WireNumber.Tenure, rhs: WireNumber.Tenure) -> Bool {
+    if lhs.version != rhs.version {return false}
+    if lhs.change != rhs.change {return false}
+    if lhs.storesPort != rhs.storesPort {return false}
+    if lhs.ownValues != rhs.ownValues {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
 }
 
 nonisolated extension WireSubscriberContacts: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
@@ -6409,7 +6495,7 @@ nonisolated extension WireMerger.Conflict: SwiftProtobuf.Message, SwiftProtobuf.
 
 nonisolated extension WirePortReversal: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".PortReversal"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}gaining\0\u{1}losing\0\u{1}order\0\u{3}ported_at\0\u{3}is_whole_order\0\u{1}cause\0\u{1}state\0\u{1}numbers\0\u{1}skipped\0\u{3}requested_by\0\u{3}requested_at\0\u{3}respond_by\0\u{3}answered_by\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}gaining\0\u{1}losing\0\u{1}order\0\u{3}ported_at\0\u{3}is_whole_order\0\u{1}cause\0\u{1}state\0\u{1}numbers\0\u{1}skipped\0\u{3}requested_by\0\u{3}requested_at\0\u{3}respond_by\0\u{3}answered_by\0\u{3}gaining_successor\0")
 
   fileprivate class _StorageClass {
     var _provenance: WireProvenance? = nil
@@ -6428,6 +6514,7 @@ nonisolated extension WirePortReversal: SwiftProtobuf.Message, SwiftProtobuf._Me
     var _requestedAt: UInt64 = 0
     var _respondBy: UInt64 = 0
     var _answeredBy: WirePort.Party = .none
+    var _gainingSuccessor: UInt32 = 0
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -6454,6 +6541,7 @@ nonisolated extension WirePortReversal: SwiftProtobuf.Message, SwiftProtobuf._Me
       _requestedAt = source._requestedAt
       _respondBy = source._respondBy
       _answeredBy = source._answeredBy
+      _gainingSuccessor = source._gainingSuccessor
     }
   }
 
@@ -6488,6 +6576,7 @@ nonisolated extension WirePortReversal: SwiftProtobuf.Message, SwiftProtobuf._Me
         case 14: try { try decoder.decodeSingularUInt64Field(value: &_storage._requestedAt) }()
         case 15: try { try decoder.decodeSingularUInt64Field(value: &_storage._respondBy) }()
         case 16: try { try decoder.decodeSingularEnumField(value: &_storage._answeredBy) }()
+        case 17: try { try decoder.decodeSingularFixed32Field(value: &_storage._gainingSuccessor) }()
         default: break
         }
       }
@@ -6548,6 +6637,9 @@ nonisolated extension WirePortReversal: SwiftProtobuf.Message, SwiftProtobuf._Me
       if _storage._answeredBy != .none {
         try visitor.visitSingularEnumField(value: _storage._answeredBy, fieldNumber: 16)
       }
+      if _storage._gainingSuccessor != 0 {
+        try visitor.visitSingularFixed32Field(value: _storage._gainingSuccessor, fieldNumber: 17)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -6573,6 +6665,7 @@ nonisolated extension WirePortReversal: SwiftProtobuf.Message, SwiftProtobuf._Me
         if _storage._requestedAt != rhs_storage._requestedAt {return false}
         if _storage._respondBy != rhs_storage._respondBy {return false}
         if _storage._answeredBy != rhs_storage._answeredBy {return false}
+        if _storage._gainingSuccessor != rhs_storage._gainingSuccessor {return false}
         return true
       }
       if !storagesAreEqual {return false}

@@ -114,6 +114,7 @@ extension ErasureRule.Subject: WireCoded {
         case .portOrder: 3
         case .account: 4
         case .emailAddress: 5
+        case .carrierNotes: 6
         }
     }
 

@@ -44,6 +44,18 @@ extension NumberListing {
 }
 
 extension RecordCodec {
+    /// Whether the content, if it is a number's, shows a legal hold. This is quick enough for every version in a store.
+    package static func showsHold(_ bytes: UnsafeRawBufferPointer) throws(WireError) -> Bool {
+        var reader = ProtobufReader(bytes)
+        while let tag = try reader.tag() {
+            if case .varint(17) = tag {
+                return !NumberLocks(rawValue: try reader.number("locks")).isDisjoint(with: .holds)
+            }
+            try reader.skip(tag)
+        }
+        return false
+    }
+
     /// Decodes only the record's indexed fields.
     public static func decodeListing(_ bytes: [UInt8]) throws(WireError) -> NumberListing {
         try decode(bytes, "number") { (reader) throws(WireError) in try reader.numberListing() }

@@ -99,6 +99,7 @@ private struct NumberFields {
     var reference: String?
     var routingNumber: TelephoneNumber?
     var gainingRoutingNumber: TelephoneNumber?
+    var tenure: TenureMark?
     var arrival: (lrn: TelephoneNumber?, carrier: OCN?) = (nil, nil)
     var customer: CustomerID?
     var pin: PortingPIN?
@@ -164,6 +165,7 @@ private struct NumberFields {
         case .varint(64): routingNumber = try reader.telephoneNumber("routing_number")
         case .varint(67): arrival.lrn = try reader.telephoneNumber("arrival_routing_number")
         case .fixed32(68): arrival.carrier = try reader.ocn("arrival_carrier")
+        case .bytes(69): tenure = try reader.tenure()
         case .varint(65): gainingRoutingNumber = try reader.telephoneNumber("gaining_routing_number")
         case .bytes(66): customer = try reader.customerID("customer")
         default: return false
@@ -209,6 +211,7 @@ private struct NumberFields {
         record.reference = reference
         record.routingNumber = routingNumber
         record.gainingRoutingNumber = gainingRoutingNumber
+        record.tenure = tenure
         if arrival.carrier == record.ocn { record.arrivalLRN = arrival.lrn }
         record.customer = customer
         if let pin { record.pin = pin }
@@ -220,5 +223,22 @@ private struct NumberFields {
         if let portProtection { record.portProtection = portProtection }
         if let port { record.port = port }
         return record
+    }
+}
+
+extension ProtobufReader {
+    fileprivate mutating func tenure() throws(WireError) -> TenureMark {
+        var (reader, mark) = (try message(), TenureMark())
+        while let tag = try reader.tag() {
+            switch tag {
+            case .varint(1): mark.version = try reader.varint()
+            // When in doubt, less is shown and less is erased.
+            case .varint(2): mark.change = TenureMark.Change(rawValue: try reader.number("tenure.change")) ?? .doubtful
+            case .varint(3): mark.storesPort = try reader.varint() != 0
+            case .varint(4): mark.ownValues = try reader.number("tenure.own_values")
+            default: try reader.skip(tag)
+            }
+        }
+        return mark
     }
 }

@@ -2,7 +2,7 @@ import Numbering
 
 extension ProtobufWriter {
     /// The highest known field number of each kind of record.
-    static let lastNumberField: UInt32 = 68
+    static let lastNumberField: UInt32 = 69
     static let lastBlockField: UInt32 = 12
     static let lastAreaCodeField: UInt32 = 14
     static let lastOCNField: UInt32 = 92
@@ -52,6 +52,14 @@ extension ProtobufWriter {
         if let lrn = record.arrivalLRN {
             varint(67, lrn.value)
             ocn(68, record.ocn)
+        }
+        if let mark = record.tenure {
+            message(69) {
+                $0.varint(1, mark.version)
+                $0.varint(2, UInt64(mark.change.rawValue))
+                $0.varint(3, mark.storesPort ? 1 : 0)
+                $0.varint(4, UInt64(mark.ownValues))
+            }
         }
     }
 

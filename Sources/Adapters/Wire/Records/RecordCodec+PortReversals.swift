@@ -1,14 +1,14 @@
 import Numbering
 
 extension RecordCodec {
-    private static let lastPortReversalField: UInt32 = 16
+    private static let lastPortReversalField: UInt32 = 17
 
     /// Encodes the record, preserving any fields in `base` that a newer release wrote.
     public static func encode(_ record: PortReversalRecord, over base: [UInt8]? = nil) -> [UInt8] {
         var writer = ProtobufWriter(capacity: 256 + 2 * record.numbers.count)
         writer.write(record.provenance, record.requests)
         writer.presentBytes(3, high: record.id.high, low: record.id.low)
-        writer.ocn(4, record.port.gaining)
+        writer.ocn(4, record.port.firstGaining)
         writer.ocn(5, record.port.losing)
         if let order = record.port.order { writer.presentBytes(6, high: order.high, low: order.low) }
         writer.varint(7, record.port.portedAt.millisecondsSinceEpoch)
@@ -26,6 +26,7 @@ extension RecordCodec {
         writer.varint(14, record.requestedAt.millisecondsSinceEpoch)
         writer.varint(15, record.respondBy.millisecondsSinceEpoch)
         writer.code(16, record.answeredBy)
+        if record.port.gaining != record.port.firstGaining { writer.ocn(17, record.port.gaining) }
         return finish(&writer, base, lastKnownField: lastPortReversalField)
     }
 
@@ -40,6 +41,7 @@ extension ProtobufReader {
         var id: Identifier?
         var order: Identifier?
         var gaining: OCN?
+        var successor: OCN?
         var losing: OCN?
         var (portedAt, requestedAt, respondBy) = (Timestamp.epoch, Timestamp.epoch, Timestamp.epoch)
         var isWholeOrder = false
@@ -66,6 +68,7 @@ extension ProtobufReader {
             case .varint(14): requestedAt = try time("requested_at")
             case .varint(15): respondBy = try time("respond_by")
             case .varint(16): answeredBy = try optionalCode("answered_by")
+            case .fixed32(17): successor = try ocn("gaining_successor")
             default: try skip(tag)
             }
         }
@@ -90,6 +93,7 @@ extension ProtobufReader {
         record.requests = try head.resolvedRequests()
         record.skipped = skipped
         record.answeredBy = answeredBy
+        if let successor { record.port.gaining = successor }
         return record
     }
 

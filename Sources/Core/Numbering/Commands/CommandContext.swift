@@ -37,7 +37,7 @@ public struct CommandContext: Hashable, Sendable {
     /// Returns the decision for an idempotent retry, or `nil` if the request ID is not among this requester's recent
     /// requests in the record.
     ///
-    /// If a record has changed too often to list every recent request, the record accepts only changes that specify an
+    /// If a record has changed too often to list every recent request, its busiest requester must specify an
     /// expected version. Requiring a version ensures that a retry of a request that is no longer listed fails instead
     /// of being applied twice.
     ///
@@ -52,7 +52,9 @@ public struct CommandContext: Hashable, Sendable {
             return nil
         }
         guard let entry = current.requests.entry(for: requestID, of: requester) else {
-            guard expectedVersion == nil, let end = current.requests.crowdedUntil(now, at: node) else {
+            guard expectedVersion == nil, let end = current.requests.crowdedUntil(now, at: node),
+                current.requests.mayHaveForgotten(requester)
+            else {
                 return nil
             }
             return .refuse(.tooManyChanges(until: end))

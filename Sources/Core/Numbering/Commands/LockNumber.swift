@@ -17,7 +17,12 @@ public struct LockNumber: Sendable {
 
     /// Decides the outcome from the number's current record and version (`nil` and 0 if it has no record).
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
-        context.decideLock(.lockNumber, locks, current: current, version: version) { $0.union(locks) }
+        guard let current, current.isVacant, !locks.isEmpty, locks.isSubset(of: .holds),
+            context.caller.role == .systemAdministrator
+        else {
+            return context.decideLock(.lockNumber, locks, current: current, version: version) { $0.union(locks) }
+        }
+        return context.decideHold(.lockNumber, locks, current: current, version: version) { $0.union(locks) }
     }
 }
 
@@ -39,30 +44,27 @@ public struct UnlockNumber: Sendable {
 
     /// Decides the outcome from the number's current record and version (`nil` and 0 if it has no record).
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
-        guard let current, liftsLastingHold(of: current) else {
+        // Either name lifts the hold, except that a hold of its own outlasts the update lock.
+        var lifted = locks
+        if locks.contains(.legalHold)
+            || locks.contains(.registryUpdate) && current?.locks.contains(.registryUpdate) == false
+        {
+            lifted.formUnion(.holds)
+        }
+        guard let current, context.caller.role == .systemAdministrator, !locks.isDisjoint(with: .holds),
+            current.isOnHold ? current.isVacant : isOnHold
+        else {
             return context.decideLock(.unlockNumber, locks, current: current, version: version) {
-                $0.subtracting(locks)
+                $0.subtracting(lifted)
             }
         }
-        let digest = context.digest(of: .unlockNumber, locks)
-        if let answer = context.replay(of: .unlockNumber, digest: digest, in: current) { return answer }
-        if let refusal = context.denial(of: .unlockNumber, resource: current.resource)
-            ?? context.mismatch(with: version, of: current.provenance)
-        {
-            return .refuse(refusal)
-        }
-        var record = current.settled(at: context.now)
-        record.locks.subtract(locks)
-        context.sign(&record, operation: .unlockNumber, digest: digest, version: version, previous: current.provenance)
-        record.provenance.source = LegalHold.liftMark
-        return .write(record)
+        return context.decideHold(.unlockNumber, locks, current: current, version: version) { $0.subtracting(lifted) }
     }
+}
 
-    /// Whether the command lifts a hold that has outlasted the number's service.
-    private func liftsLastingHold(of current: NumberRecord) -> Bool {
-        isOnHold && context.caller.role == .systemAdministrator && locks.contains(.registryUpdate)
-            && (!current.locks.contains(.registryUpdate) || current.stateUntil != nil)
-    }
+extension NumberRecord {
+    /// Whether the number is available, reserved or aging, in which states it takes no other lock than a hold.
+    fileprivate var isVacant: Bool { state == .available || stateUntil != nil }
 }
 
 extension CommandContext {
@@ -82,6 +84,28 @@ extension CommandContext {
         var digest = digest(of: operation)
         digest.combine("\(locks.rawValue)")
         return digest
+    }
+
+    /// Places or lifts a legal hold, whatever the number's state.
+    fileprivate func decideHold(
+        _ operation: Operation,
+        _ locks: NumberLocks,
+        current: NumberRecord,
+        version: UInt64,
+        change: (NumberLocks) -> NumberLocks
+    ) -> Decision<NumberRecord> {
+        let digest = digest(of: operation, locks)
+        if let answer = replay(of: operation, digest: digest, in: current) { return answer }
+        if let refusal = denial(of: operation, resource: current.resource)
+            ?? mismatch(with: version, of: current.provenance)
+        {
+            return .refuse(refusal)
+        }
+        var record = current.settled(at: now)
+        record.locks = change(record.locks)
+        sign(&record, operation: operation, digest: digest, version: version, previous: current.provenance)
+        if operation == .unlockNumber { record.provenance.source = LegalHold.liftMark }
+        return .write(record)
     }
 
     fileprivate func decideLock(

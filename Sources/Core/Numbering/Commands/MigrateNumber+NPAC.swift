@@ -117,7 +117,8 @@ extension MigrateNumber {
         guard Self.routedStates.contains(present.state), staysWithCarrier || present.state != .administrative else {
             return .state(present.state)
         }
-        let locks = staysWithCarrier ? present.locks.intersection(.registryUpdate) : present.locks
+        let locks =
+            staysWithCarrier ? present.locks.intersection(.registryUpdate) : present.locks.subtracting(.legalHold)
         guard locks.isEmpty else { return .locked(locks) }
         guard entry.isDeletion else { return nil }
         var route = present.emptied(

@@ -116,7 +116,7 @@ public struct MigrateNumber: Sendable {
         record.createdAt = entry.since ?? record.createdAt
         record.portedFrom = entry.portedFrom ?? record.portedFrom
         record.originalOCN = entry.originalOCN ?? record.originalOCN
-        record.locks = entry.locks ?? record.locks
+        record.locks = entry.locks?.union(record.locks.intersection(.legalHold)) ?? record.locks
         // Clear the subscriber's and carrier's port locks, as a release would.
         if isTemporary { record.locks.subtract([.subscriberPort, .carrierPort]) }
         entry.changes.keepingDigits(of: record).apply(to: &record)

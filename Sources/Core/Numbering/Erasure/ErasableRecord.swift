@@ -50,9 +50,18 @@ extension NumberRecord: ErasableRecord {
         case .portDetails:
             let isParty = rule.carrier == nil || rule.carrier == port?.gaining || rule.carrier == port?.losing
             if isParty { port = port?.publicFacts }
+        case .carrierNotes:
+            if rule.carrier == nil || rule.carrier == ocn { self = withoutCarrierNotes }
         case .customer, .portOrder, .account, .emailAddress:
             break
         }
+    }
+
+    var withoutCarrierNotes: NumberRecord {
+        var record = self
+        (record.notes, record.tags, record.reference) = (nil, [], nil)
+        (record.otc, record.rao, record.bsp) = (nil, nil, nil)
+        return record
     }
 
     /// A copy of the record without personal data. Only the fields to keep are copied, so that any field added to the
@@ -68,6 +77,7 @@ extension NumberRecord: ErasableRecord {
         record.routingNumber = routingNumber
         record.gainingRoutingNumber = gainingRoutingNumber
         record.arrivalLRN = arrivalLRN
+        record.tenure = tenure
         // Keep the certificate, because the revocation list is built from the certificates in earlier versions.
         record.certificate = certificate
         record.sessionGeneration = sessionGeneration

@@ -16,6 +16,8 @@ public struct ErasureRule: Hashable, Sendable {
         case account
         /// The email address of an erased account, where it appears in a record that the account modified or owned.
         case emailAddress
+        /// A carrier's notes, tags, reference and billing fields from before the number was ported away with its owner.
+        case carrierNotes
     }
 
     public var subject: Subject

@@ -7,8 +7,14 @@ public struct NumberErasurePlan: Sendable {
     /// Whether the latest port can still be reversed, in which case the tenure that a reversal would resume is kept.
     public var isPortReversible = false
 
+    /// Whether the port in the latest version can be tried again, and so keeps its data.
+    package var keepsLatestPort = false
+    /// Whether every node can read the rule for `carrierNotes`.
+    package var erasesCarrierNotes = false
     private let cutoff: Timestamp
     private var portsThrough: UInt64 = 0
+    /// The last version before the latest port was requested.
+    private var beforeLatestPort: UInt64 = 0
     private var carriers: Set<OCN> = []
 
     /// - Parameters:
@@ -21,6 +27,10 @@ public struct NumberErasurePlan: Sendable {
 
     /// Updates the plan with the next version of the number's record.
     public mutating func read(_ record: NumberRecord, version: UInt64) {
+        let former = tenures.last?.record.port
+        if (record.port?.requestedAt, record.port?.gaining) != (former?.requestedAt, former?.gaining) {
+            beforeLatestPort = version - 1
+        }
         tenures.read(record, version: version)
         carriers.formUnion([record.ocn, record.port?.gaining, record.port?.losing].compactMap(\.self))
         if record.port.map({ !$0.isOpen && $0.changedAt <= cutoff }) ?? (record.updatedAt <= cutoff) {
@@ -47,14 +57,32 @@ public struct NumberErasurePlan: Sendable {
             let holders = Set(tenures.spans.compactMap(\.carrier)).sorted { $0.description < $1.description }
             rules += holders.map(ownersRule).filter { $0.through > rules[0].through }
         }
-        rules.append(ErasureRule(.portDetails, through: portsThrough, carrier: carrier))
+        rules.append(
+            ErasureRule(
+                .portDetails,
+                through: min(portsThrough, keepsLatestPort ? beforeLatestPort : .max),
+                carrier: carrier
+            )
+        )
+        let final = tenures.ports.dropLast(isPortReversible ? 1 : 0).last {
+            $0.reversedIn == nil && $0.id.portedAt <= cutoff
+        }
+        // A version that is missing may have reversed the port.
+        if erasesCarrierNotes, let final,
+            !tenures.spans.contains(where: { $0.tenure == nil && $0.versions.upperBound > final.version })
+        {
+            rules.append(ErasureRule(.carrierNotes, through: final.version - 1, carrier: carrier))
+        }
         return rules.filter { $0.through > 0 }
     }
 
     /// Whether a version has data about a former owner or a finished port, even if that data can't be erased yet.
     public func hasPastData(_ record: NumberRecord, version: UInt64) -> Bool {
         let hasDetails = version <= portsThrough && record.port != record.port?.publicFacts
-        return hasDetails || tenures.hasFormerOwnersData(record, version: version)
+        let hasNotes =
+            tenures.ports.contains { $0.reversedIn == nil && version < $0.version }
+            && record != record.withoutCarrierNotes
+        return hasDetails || hasNotes || tenures.hasFormerOwnersData(record, version: version)
     }
 
     /// A rule covers all of a carrier's versions up to some version, so it must stop before the first that has to stay.

@@ -78,8 +78,11 @@ public struct MergeNumber: Sendable {
         if record.originalOCN == scope.source { record.originalOCN = scope.target }
         record.customer = record.customer.map(scope.successor)
         record.allocatedBy = nil
-        // A port that has failed can still be restored or resubmitted. A completed port stays as it happened.
-        if let port = record.port, port.state != .completed, port.losing == scope.source, port.gaining != scope.target {
+        // A port that has failed can still be restored or resubmitted. A completed port stays as it happened, and so
+        // does an order's that has ended.
+        if let port = record.port, port.state != .completed, port.losing == scope.source, port.gaining != scope.target,
+            port.isOpen || port.order == nil
+        {
             record.port?.losing = scope.target
         }
         return record

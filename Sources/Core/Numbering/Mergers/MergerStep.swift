@@ -18,6 +18,14 @@ public struct MergerStep: Sendable {
         pinMark = mark + ", LRN kept"
     }
 
+    /// Creates the step that moves a split customer's users once their own carrier has removed the customer.
+    package init(splitCustomer id: CustomerID, movingTo carrier: OCN, context: CommandContext) {
+        self.context = context
+        scope = MergerScope(source: id.ocn, target: carrier)
+        mark = "removal of a split customer at \(id.ocn)"
+        pinMark = mark
+    }
+
     func provenance(after previous: Provenance?, isPinned: Bool = false) -> Provenance {
         var provenance = context.provenance(of: .mergeCarriers, after: previous)
         provenance.source = isPinned ? pinMark : mark
@@ -98,14 +106,19 @@ public struct MergerStep: Sendable {
 
     /// Whether the receiving carrier takes the old carrier's place in a reversal that nobody has answered.
     public func moves(_ reversal: PortReversalRecord) -> Bool {
-        reversal.state(at: context.now) == .requested && reversal.port.losing == scope.source
-            && reversal.port.gaining != scope.target && reversal.numbers.allSatisfy(scope.covers)
+        reversal.state(at: context.now) == .requested
+            && [reversal.port.losing, reversal.port.gaining].contains(scope.source)
+            && !scope.joins(reversal.port.gaining, reversal.port.losing) && reversal.numbers.allSatisfy(scope.covers)
     }
 
     public func move(reversal current: PortReversalRecord?) -> Decision<PortReversalRecord> {
         guard var record = current else { return .refuse(.notFound) }
         guard moves(record) else { return .repeated(record) }
-        record.port.losing = scope.target
+        if record.port.losing == scope.source {
+            record.port.losing = scope.target
+        } else {
+            record.port.gaining = scope.target
+        }
         record.provenance = provenance(after: record.provenance)
         return .write(record)
     }

@@ -71,7 +71,7 @@ public struct SaveMerger: Sendable {
         record.moved = merger.moved
         record.provenance = context.provenance(of: .mergeCarriers, after: current.provenance)
         if record.state == .completed {
-            record.endedAt = record.updatedAt
+            record.endedAt = max(record.updatedAt, merger.endedAt ?? .epoch)
             record.deactivation = Deactivation(began: version + 1)
         }
         return .write(record)

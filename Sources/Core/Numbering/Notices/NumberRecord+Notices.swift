@@ -1,7 +1,7 @@
 extension NumberRecord {
     /// How long after a port completes a new version of the record can still trigger the completion notification, in
-    /// milliseconds (three days). This period is needed because the completion may first be stored by a later,
-    /// unrelated command.
+    /// milliseconds (three days). An unrelated command may be the first to store the completion, and an earlier release
+    /// doesn't mark that version.
     public static let noticePeriod: Int64 = 259_200_000
 
     /// Whether this version of the record triggers notifications, because it changed a PIN, password, contact, port or
@@ -13,7 +13,8 @@ extension NumberRecord {
         if reportsCompletedPort { return true }
         switch provenance.operation {
         case .requestPort, .approvePort, .rejectPort, .cancelPort: return port?.order == nil
-        case .setPIN, .clearPIN, .restorePort, .resubmitPort, .disputePort, .lockNumber: return true
+        case .setPIN, .clearPIN, .restorePort, .resubmitPort, .disputePort: return true
+        case .lockNumber: return stateUntil == nil && state != .available
         case .unlockNumber: return !liftsHold
         case .setCustomerPIN: return hasSubscriber
         case .setPassword: return portProtection.passwordResetAt == provenance.time
@@ -32,7 +33,7 @@ extension NumberRecord {
     /// Whether this version of the record may have completed a port that is not part of a port order.
     var reportsCompletedPort: Bool {
         guard let port, port.order == nil, port.state == .completed else { return false }
-        return provenance.operation == .completePort
+        return provenance.operation == .completePort || tenure.map { $0.storesPort && $0.version > 0 } == true
             || provenance.time < port.changedAt.adding(milliseconds: Self.noticePeriod)
     }
 

@@ -1,7 +1,7 @@
 /// Follows a legal hold through a number's versions.
 ///
-/// The lock `registry_update` starts a hold. A number that becomes available gets a new record without locks, so that its
-/// next holder can use it, but the hold lasts until a system administrator removes the lock.
+/// A hold lasts until a system administrator lifts it. The record shows it, unless an earlier release gave the number a
+/// new record, without locks, when it became available.
 struct LegalHold: Sendable {
     /// The source of a version that lifts a hold from a number that is out of service or no longer shows the lock.
     static let liftMark = "legal hold lifted"
@@ -12,7 +12,7 @@ struct LegalHold: Sendable {
     var isInForce: Bool { gusi != nil }
 
     mutating func read(_ record: NumberRecord) {
-        if record.locks.contains(.registryUpdate) {
+        if record.isOnHold {
             gusi = record.gusi
         } else if record.gusi == gusi || record.liftsHold {
             gusi = nil
@@ -21,6 +21,9 @@ struct LegalHold: Sendable {
 }
 
 extension NumberRecord {
+    /// Whether this version shows a legal hold.
+    package var isOnHold: Bool { !locks.isDisjoint(with: .holds) }
+
     /// Whether this version has `LegalHold.liftMark`. A migration's source is a file name, which could be the same.
     var liftsHold: Bool { provenance.operation == .unlockNumber && provenance.source == LegalHold.liftMark }
 }

@@ -11,7 +11,7 @@ public enum NumberProperty: String, CaseIterable, Sendable {
     case type, businessClass, notes, tags, reference, customer, routingNumber
     case pin, password, accessCode, passwordAttempts, sessionGeneration, contacts
     case port, gainingRoutingNumber, arrivalLRN, portProtection
-    case provenance, requests
+    case tenure, provenance, requests
 
     /// Who can see the property.
     public var access: FieldAccess {
@@ -25,7 +25,8 @@ public enum NumberProperty: String, CaseIterable, Sendable {
         case .port, .gainingRoutingNumber: .portParties
         case .locationZIP, .location: .personal
         case .contacts, .portProtection: .personalAccount
-        case .pin, .password, .accessCode, .passwordAttempts, .sessionGeneration, .allocatedBy, .requests: .secret
+        case .pin, .password, .accessCode, .passwordAttempts, .sessionGeneration, .allocatedBy, .tenure, .requests:
+            .secret
         }
     }
 

@@ -6,6 +6,7 @@ extension NumberRecord {
     ///   - transition: How the number changes hands.
     ///   - gusi: The new GUSI, for a transition that resets it.
     mutating func undergo(_ transition: NumberTransition, gusi: Identifier? = nil) {
+        mark(transition)
         for property in NumberProperty.allCases {
             switch property.fate(on: transition) {
             case .kept: break
@@ -57,7 +58,7 @@ extension NumberRecord {
         case .gainingRoutingNumber: gainingRoutingNumber = nil
         case .portProtection: portProtection = .none
         case .id, .number, .state, .stateUntil, .locks, .createdAt, .ocn, .portedFrom, .originalOCN, .type,
-            .serviceIndicator, .businessClass, .provenance, .requests:
+            .serviceIndicator, .businessClass, .tenure, .provenance, .requests:
             preconditionFailure("no transition resets \(property)")
         }
     }

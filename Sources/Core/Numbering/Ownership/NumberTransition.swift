@@ -32,7 +32,7 @@ extension NumberProperty {
         let row: (port: PropertyFate, release: PropertyFate, customer: PropertyFate, subscriber: PropertyFate) =
             switch self {
             case .id, .number, .state, .stateUntil, .createdAt, .ocn, .portedFrom, .originalOCN, .type,
-                .serviceIndicator, .businessClass, .provenance, .requests:
+                .serviceIndicator, .businessClass, .tenure, .provenance, .requests:
                                                            (.kept,    .kept,    .kept,    .kept)
             // Credentials and contacts.
             case .pin, .accessCode:                        (.reset,   .reset,   .reset,   .reset)

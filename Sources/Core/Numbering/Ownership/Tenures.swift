@@ -1,8 +1,8 @@
 /// Works out which owner each version of a number's record belongs to.
 ///
 /// A tenure is the span in which one owner has a number. A port or a merger continues a tenure, a new customer or
-/// subscriber starts one, and a reversal resumes one. Nothing about tenures is stored, so the result is the same
-/// whichever release wrote the versions. See `docs/concepts/PRIVACY.md`, "Tenures".
+/// subscriber starts one, and a reversal resumes one. Each version's `TenureMark` says which it does, and that is
+/// inferred for the versions of earlier releases. See `docs/concepts/PRIVACY.md`, "Tenures".
 ///
 /// The history does not always show whether the owner changed. In that case a new tenure starts, so that less is shown,
 /// but the earlier one does not end, so that less is erased.
@@ -35,8 +35,6 @@ public struct Tenures: Sendable {
         /// known.
         var origin: (first: NumberRecord, before: NumberRecord?)?
     }
-
-    private enum Change { case sameOwner, doubtful, newOwner }
 
     /// The number's ports, oldest first.
     public private(set) var ports: [Port] = []
@@ -111,10 +109,19 @@ public struct Tenures: Sendable {
         _ version: UInt64,
         _ isPorted: Bool,
         _ wasVacant: Bool
-    ) -> Change {
-        if record.gusi != former.gusi || isVacant != wasVacant || erasedThrough.contains(version - 1) {
-            return .newOwner
-        }
+    ) -> TenureMark.Change {
+        if record.gusi != former.gusi || isVacant != wasVacant { return .newOwner }
+        let change =
+            record.tenure.flatMap { $0.version == version ? $0.change : nil }
+            ?? inferredChange(from: former, to: record, version, isPorted)
+        // The gaining carrier of a mistaken port invites its own subscriber, not the number's owner.
+        return change != .firstLogIn ? change : beforePort?.tenure.start == tenure.start ? .doubtful : .sameOwner
+    }
+
+    private func inferredChange(from former: NumberRecord, to record: NumberRecord, _ version: UInt64, _ isPorted: Bool)
+        -> TenureMark.Change
+    {
+        if erasedThrough.contains(version - 1) { return .newOwner }
         // A change of subscriber ends the sessions, which an erased version still shows.
         let endedSessions = record.sessionGeneration &- former.sessionGeneration
         switch record.provenance.operation {
@@ -130,9 +137,7 @@ public struct Tenures: Sendable {
             // A carrier that names a number's first customer may be naming the owner that the number already had.
             return customer != nil || former.hasSubscriber ? .newOwner : .doubtful
         }
-        // The gaining carrier of a mistaken port invites its own subscriber, not the number's owner.
-        let isFirstLogIn = former.password == nil && record.password != nil
-        return isFirstLogIn && beforePort?.tenure.start == tenure.start ? .doubtful : .sameOwner
+        return former.password == nil && record.password != nil ? .firstLogIn : .sameOwner
     }
 
     /// Returns whether this version is the first to follow a port.
@@ -191,6 +196,13 @@ public struct Tenures: Sendable {
         ports.last.flatMap { lastPort != nil && $0.reversedIn == nil ? $0 : nil }
     }
 
+    /// Whether a merger has given the number back to the carrier that lost `reversiblePort`, which leaves nothing to reverse.
+    package var isBackByMerger: Bool {
+        reversiblePort.map { port in
+            spans.contains { $0.versions.lowerBound >= port.version && $0.carrier == port.id.losing }
+        } ?? false
+    }
+
     /// What a reversal of `reversiblePort` brings back, or `nil` if the version before the port is missing.
     public var restorable: NumberRecord? { beforePort?.restoration.record }
 
@@ -243,8 +255,11 @@ public struct Tenures: Sendable {
     /// removes those values once they have been replaced.
     private func withoutInheritedValues(_ record: NumberRecord) -> NumberRecord {
         guard let (first, before) = tenure.origin, let present = last?.record else { return record }
+        var ownValues = first.tenure.flatMap { $0.version == tenure.start ? $0.ownValues : nil } ?? 0
         var record = record
         func remove<Value: Equatable>(_ field: WritableKeyPath<NumberRecord, Value>, leaving empty: Value) {
+            defer { ownValues >>= 1 }
+            guard ownValues & 1 == 0 else { return }
             let inherited = (before ?? first)[keyPath: field]
             guard first[keyPath: field] == inherited, present[keyPath: field] != inherited else { return }
             if record[keyPath: field] == inherited { record[keyPath: field] = empty }

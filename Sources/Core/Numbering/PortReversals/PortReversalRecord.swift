@@ -116,14 +116,18 @@ public enum ReversalSubject: Hashable, Sendable, CustomStringConvertible {
 
 /// Identifies a port that has taken place, so that a reversal never affects a later port of the same number.
 public struct CompletedPort: Hashable, Sendable {
-    public let gaining: OCN
-    /// The losing carrier, or its successor after a merger. Two values that differ only here are the same port.
+    /// The gaining carrier, or its successor after a merger.
+    public package(set) var gaining: OCN
+    /// The carrier that the number was ported to.
+    package let firstGaining: OCN
+    /// The losing carrier, or its successor after a merger. Successors make no difference to equality.
     public var losing: OCN
     public let order: Identifier?
     public let portedAt: Timestamp
 
     public init(gaining: OCN, losing: OCN, order: Identifier?, portedAt: Timestamp) {
         self.gaining = gaining
+        firstGaining = gaining
         self.losing = losing
         self.order = order
         self.portedAt = portedAt
@@ -145,7 +149,7 @@ public struct CompletedPort: Hashable, Sendable {
     public func reversibleUntil(_ policy: PortingPolicy) -> Timestamp { portedAt.adding(days: policy.reversalDays) }
 
     public static func == (one: CompletedPort, other: CompletedPort) -> Bool {
-        (one.gaining, one.order, one.portedAt) == (other.gaining, other.order, other.portedAt)
+        (one.firstGaining, one.order, one.portedAt) == (other.firstGaining, other.order, other.portedAt)
     }
 
     public func hash(into hasher: inout Hasher) { hasher.combine(portedAt) }

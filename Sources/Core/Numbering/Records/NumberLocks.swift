@@ -20,6 +20,11 @@ public struct NumberLocks: OptionSet, Hashable, Sendable {
     /// The registry forbids releasing the number.
     public static let registryRelease = NumberLocks(rawValue: 1 << 4)
 
+    /// The number's history must not be erased. This lock stays when the number is released, and forbids nothing else.
+    public static let legalHold = NumberLocks(rawValue: 1 << 5)
+    /// The locks that put a number under a legal hold.
+    package static let holds: NumberLocks = [.legalHold, .registryUpdate]
+
     /// Every lock and its API name, in a fixed order.
     public static let named: [(name: String, lock: NumberLocks)] = [
         ("subscriber_port", .subscriberPort),
@@ -27,6 +32,7 @@ public struct NumberLocks: OptionSet, Hashable, Sendable {
         ("registry_port", .registryPort),
         ("registry_update", .registryUpdate),
         ("registry_release", .registryRelease),
+        ("legal_hold", .legalHold),
     ]
 
     /// Returns the locks that a role can set and remove.

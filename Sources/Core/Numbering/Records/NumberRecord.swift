@@ -105,6 +105,7 @@ public struct NumberRecord: RegistryRecord {
 
     // MARK: Change
 
+    package var tenure: TenureMark?
     public var provenance: Provenance
     public var requests: RequestRing
 

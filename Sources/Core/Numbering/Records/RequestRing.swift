@@ -89,8 +89,22 @@ public struct RequestRing: Hashable, Sendable {
         let changes = entries.indices.filter { !entries[$0].isAttempt }
         entries.removeFirst(min(old, changes.suffix(Self.capacity).first ?? 0))
         guard entries.count > Self.maximumCount || entries.count(where: \.isAttempt) > Self.capacity else { return }
-        entries.remove(at: entries.firstIndex(where: \.isAttempt) ?? 0)
+        if let attempt = entries.firstIndex(where: \.isAttempt) {
+            entries.remove(at: attempt)
+            return
+        }
+        // The busiest requester makes room. The list stays full for as long as the evicted request may be retried.
+        let most = largestShare
+        let index = entries.firstIndex { share(of: $0.request.requester) == most } ?? 0
+        let evicted = entries.remove(at: index)
+        for earlier in 0..<index { (entries[earlier].time, entries[earlier].node) = (evicted.time, evicted.node) }
     }
+
+    private func share(of requester: Requester) -> Int { entries.count { $0.request.requester.matches(requester) } }
+    private var largestShare: Int { entries.map { share(of: $0.request.requester) }.max() ?? 0 }
+
+    /// Whether a full list may have evicted one of a requester's entries. No other requester has to wait for room.
+    func mayHaveForgotten(_ requester: Requester) -> Bool { share(of: requester) + 1 >= largestShare }
 
     /// Marks a requester's entries as belonging to a former requester, so that a later requester with the same identity
     /// cannot replay them.

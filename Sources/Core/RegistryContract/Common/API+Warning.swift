@@ -5,7 +5,8 @@ extension API {
     /// Something that the caller should know about a request that succeeded.
     public struct Warning: ResponseBody {
         public static let shape = Shape(Self())
-        public let code = Member("code", .text, "`no-route`, `losing-carriers-values` or `shared-lrn`.")
+        public let code = Member(
+            "code", .text, "`no-route`, `losing-carriers-values`, `port-needs-customer` or `shared-lrn`.")
         public let detail = Member("detail", .text)
     }
 

@@ -12,6 +12,7 @@ extension API {
         public let contact = Member("contact", nullable: .object(CustomerContact.self))
         public let version = Member("version", .version)
         public let updatedAt = Member("updatedAt", .time)
+        public let warnings = Member.warnings
     }
 
     public struct CustomerContact: ResponseBody {

@@ -3,8 +3,8 @@ import Numbering
 /// The endpoints for erasing personal data. An erasure can't be undone. Repeating a request is safe, and continues an
 /// erasure that was interrupted.
 public struct ErasureEndpoints: EndpointGroup {
-    /// An erasure accepts no fields, so that a `dryRun` in the body is rejected instead of causing a real erasure.
-    public typealias Erase = Endpoint<String, API.Nothing, API.Erasure>
+    /// A `dryRun` in the body is rejected instead of causing a real erasure.
+    public typealias Erase = Endpoint<String, API.ErasureRequest, API.Erasure>
 
     public let number = Erase(
         .post, "/v1/numbers/{number}/erase",
@@ -12,18 +12,36 @@ public struct ErasureEndpoints: EndpointGroup {
         .takesVersion, problems: [.number, .rule, .notAssigned, .notHolder, .locked]
     )
     public let customer = Erase(
-        .post, "/v1/customers/{id}/erase", "Erase a removed customer and its closed accounts", [.takesVersion, .bulk]
+        .post, "/v1/customers/{id}/erase", "Erase a removed customer and its closed accounts", [.takesVersion, .bulk],
+        problems: [.locked]
     )
     public let portOrder = Erase(
-        .post, "/v1/port-orders/{id}/erase", "Erase the subscriber's details in a finished port order", .takesVersion
+        .post, "/v1/port-orders/{id}/erase", "Erase the subscriber's details in a finished port order", .takesVersion,
+        problems: [.locked]
     )
     public let account = Erase(
         .post, "/v1/accounts/{mail}/erase", "Erase a disabled account, and its email address in other records",
-        [.takesVersion, .bulk]
+        [.takesVersion, .bulk], problems: [.locked]
     )
+    public let holds = Endpoint<Void, API.PageQuery, API.Page<API.LegalHold>>(
+        .get, "/v1/legal-holds", "List the numbers under a legal hold")
 }
 
 extension API {
+    public struct ErasureRequest: RequestBody {
+        public static let shape = Shape(Self())
+        public let overrideHold = Member(
+            "overrideHold", optional: .boolean, "Erase even what is under a legal hold. Only system administrators can."
+        )
+    }
+
+    public struct LegalHold: ResponseBody {
+        public static let shape = Shape(Self())
+        public let number = Member("number", .number)
+        public let state = Member("state", .openChoice(NumberState.self))
+        public let ocn = Member("ocn", nullable: .ocn)
+    }
+
     public struct Erasure: ResponseBody {
         public static let shape = Shape(Self())
         public let erased = Member(

@@ -11,6 +11,7 @@ extension API {
 
         public static let shape = Shape(Self())
         public let firstLine = Member.firstLine
+        public let dryRun = Member("dryRun", optional: .boolean, "Report the results without writing anything.")
         public let sheet = Member.sheet
         public let country = Member(
             "country", optional: .country, "The country whose plan describes the list, such as GB. Omit it under +1.")

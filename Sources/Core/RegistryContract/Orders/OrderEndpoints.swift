@@ -14,7 +14,7 @@ public struct OrderEndpoints: EndpointGroup {
     public let cancel = Endpoint<String, API.Unparsed, API.OrderJob>(.delete, "/v1/orders/{id}", "Cancel a large order")
     public let importBlocks = Endpoint<Void, API.BlockImportQuery, API.ImportReport>(
         .post, "/v1/blocks/import", "Import block grants from a CSV chunk", [.bulk, .takesCSV],
-        problems: [.malformedCSV]
+        responseHeaders: ["Dry-Run": "`true` if nothing was written."], problems: [.malformedCSV]
     )
     public let importNumbers = Endpoint<Void, API.NumberImportQuery, API.ImportReport>(
         .post, "/v1/numbers/import", "Allocate or update numbers from a CSV chunk", [.bulk, .takesCSV],

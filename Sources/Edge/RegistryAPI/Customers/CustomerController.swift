@@ -54,7 +54,13 @@ struct CustomerController: Controller {
 
     private func remove(_ call: APIRequest) async throws(Problem) -> Customer {
         let (command, id) = (try call.command(), try await call.customer(among: customers))
-        return try Reply(await customers.remove(id, command), to: call, model)
+        let answer = await customers.remove(id, command)
+        let warning = await customers.warning(aboutRemoving: try answer.get(command.id).record.id)
+        return try Reply(answer, to: call) { entry in
+            var customer = model(entry)
+            customer.warnings = warning.map { text in [Model { ($0.code, $0.detail) = ("port-needs-customer", text) }] }
+            return customer
+        }
     }
 
     private func draft(_ name: String?, _ body: Model<API.CustomerDetails>) throws(Problem) -> CustomerDraft {

@@ -12,6 +12,7 @@ struct ErasureController: Controller {
         return [
             route(api.number, number), route(api.customer, customer), route(api.portOrder, portOrder),
             route(api.account, account),
+            Route(api.holds, holds),
         ]
     }
 
@@ -19,8 +20,10 @@ struct ErasureController: Controller {
         _ endpoint: ErasureEndpoints.Erase,
         _ erase: @escaping @Sendable (APIRequest, RegistryRequest) async throws(Problem) -> Answer<ErasureReport>
     ) -> Route {
-        Route(endpoint) { (call, _) throws(Problem) in
-            let report = try await erase(call, try call.command()).get(call.requestID)
+        Route(endpoint) { (call, body) throws(Problem) in
+            var command = try call.command()
+            command.overridesHold = body.overrideHold ?? false
+            let report = try await erase(call, command).get(call.requestID)
             return Reply {
                 $0.erased = ErasureRule.Subject.allCases.filter(report.subjects.contains)
                 $0.versions = report.versions
@@ -28,6 +31,15 @@ struct ErasureController: Controller {
                 $0.accounts = report.accounts
                 $0.otherRecords = report.otherRecords
             }
+        }
+    }
+
+    private func holds(_ call: APIRequest, _ query: Model<API.PageQuery>) async throws(Problem) -> Reply<
+        API.Page<API.LegalHold>
+    > {
+        let (held, now) = (try await erasures.holds.list(caller: try call.identifiedCaller()).get(), records.now)
+        return Reply(sorted: held, by: \.number.digits, query, asOf: now) { record in
+            Model { ($0.number, $0.state, $0.ocn) = (record.number, record.effectiveState(at: now), record.ocn) }
         }
     }
 

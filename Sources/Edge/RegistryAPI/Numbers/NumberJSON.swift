@@ -128,6 +128,7 @@ extension JSONWriter {
         member("state", NumberState.available.rawValue)
         member("ocn", nil as String?)
         member("block_holder", available.blockHolder?.description)
+        if !available.holds.isEmpty { member("lock", available.holds.names) }
         member("version", available.version)
         endObject()
     }

@@ -10,13 +10,12 @@ import RegistryHTTP
 struct ImportController: Controller {
     let registry: Registry
     let configuration: APIConfiguration
-    /// A dry-run version of the order service, which writes nothing.
-    private let dryRun: Orders
+    private let dryRun: Registry
 
     init(registry: Registry, configuration: APIConfiguration) {
         self.registry = registry
         self.configuration = configuration
-        dryRun = registry.dryRun().orders
+        dryRun = registry.dryRun()
     }
 
     var routes: [Route] {
@@ -36,6 +35,8 @@ struct ImportController: Controller {
     > {
         let command = try call.command()
         let (plan, addsOCNs) = (try await registry.countries.plan(ofImport: query.country), query.unknownOCNs == .add)
+        let isDryRun = query.dryRun ?? false
+        let blocks = isDryRun ? dryRun.blocks : blocks
         func load<List: NumberingList>(
             _: List.Type,
             _ write: ([(line: Int, entry: List.Entry)]) async -> Answer<ImportReport>
@@ -47,15 +48,19 @@ struct ImportController: Controller {
                 plan: plan
             )
             let rows = ImportedRows(table)
-            let report = try await write(rows.entries).get(command.id)
-            note(.blocks, report, unread: rows.problems.count, command)
+            let (answer, impact) = await callRoutes.surveying(if: isDryRun, for: command.caller) {
+                await write(rows.entries)
+            }
+            var report = try answer.get(command.id)
+            report.routes = impact
+            if !isDryRun { note(.blocks, report, unread: rows.problems.count, command) }
             return try Reply(
                 report,
                 rows.problems,
                 rows: rows.entries.count,
                 noHolder: rows.skipped,
                 unusedColumns: table.list.unusedColumns
-            )
+            ).setting(.dryRun, isDryRun ? "true" : nil)
         }
         if let plan, plan.code != 1 {
             return try await load(CountryBlockList.self) {
@@ -104,7 +109,7 @@ struct ImportController: Controller {
             keepsBlank: query.blankCells == .keep,
             configuration: configuration.reading(in: plan)
         )
-        let orders = query.dryRun ? dryRun : orders
+        let orders = query.dryRun ? dryRun.orders : orders
         let report = try await orders.importNumbers(parser.rows, listsOverwrites: query.dryRun, command).get(command.id)
         if !query.dryRun { note(.numbers, report, unread: parser.problems.count, command) }
         return try Reply(

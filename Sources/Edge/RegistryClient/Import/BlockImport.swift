@@ -52,22 +52,31 @@ package struct BlockImport: ImportFormat {
                 sent.overwrites.append(overwrite)
                 sent.cleared += overwrite.changes.count { $0.new == nil }
             }
+            try await sent.countRoutes { try await post(places.map { rows[$0] }, id: nil, node: node) }
             return sent
         }
+        let sent = try await post(places.map { rows[$0] }, id: requestID, node: node)
+        for (place, answer) in zip(places, sent.outcomes) { outcomes[place] = answer }
+        return SentRows(outcomes.compactMap(\.self))
+    }
+
+    /// Without an `id`, this is a dry run.
+    private func post(_ rows: [BlockList.Entry], id: RequestID?, node: Int) async throws -> SentRows {
         let more = Self.moreColumns.filter { column in rows.contains { !column.text($0).isEmpty } }
-        let sent = try await ImportAnswer.rows(
+        return try await ImportAnswer.rows(
             client,
-            client.v1.orders.importBlocks.request((), id: requestID) { $0.unknownOCNs = addsOCNs ? .add : .reject },
+            client.v1.orders.importBlocks.request((), id: id) {
+                $0.dryRun = id == nil ? true : nil
+                $0.unknownOCNs = addsOCNs ? .add : .reject
+            },
             header: more.isEmpty ? nil : (BlockList.columnsWithoutHeading ?? []) + more.map(\.name),
-            rows: places.map { place in
-                var fields = rows[place].fields
-                for column in more { fields.append(column.text(rows[place])) }
+            rows: rows.map { row in
+                var fields = row.fields
+                for column in more { fields.append(column.text(row)) }
                 return fields
             },
             node: node
         )
-        for (place, answer) in zip(places, sent.outcomes) { outcomes[place] = answer }
-        return SentRows(outcomes.compactMap(\.self))
     }
 
     /// Optional columns, sent only if the file has values for them.

@@ -32,26 +32,35 @@ package struct CountryBlockImport: ImportFormat {
     package func send(_ rows: [ListedBlock], requestID: RequestID, node: Int) async throws -> SentRows {
         var outcomes = rows.map { survey.problem($0).map(RowOutcome.rejected) ?? .notTried }
         let places = outcomes.indices.filter { outcomes[$0] == .notTried }
+        guard !places.isEmpty else { return SentRows(outcomes) }
         if let stored = try await stored?.value {
             for place in places { outcomes[place] = .written }
             var sent = SentRows(outcomes)
             sent.overwrites = places.compactMap { stored.overwrite(by: rows[$0]) }
+            try await sent.countRoutes { try await post(places.map { rows[$0] }, id: nil, node: node) }
             return sent
         }
-        guard !places.isEmpty else { return SentRows(outcomes) }
-        let request = client.v1.orders.importBlocks.request((), id: requestID) {
+
+        let sent = try await post(places.map { rows[$0] }, id: requestID, node: node)
+        for (place, outcome) in zip(places, sent.outcomes) { outcomes[place] = outcome }
+        return SentRows(outcomes)
+    }
+
+    /// Without an `id`, this is a dry run.
+    private func post(_ rows: [ListedBlock], id: RequestID?, node: Int) async throws -> SentRows {
+        let request = client.v1.orders.importBlocks.request((), id: id) {
             $0.country = "\(plan.code)"
+
+            $0.dryRun = id == nil ? true : nil
             $0.unknownOCNs = addsOCNs ? .add : .reject
         }
-        let sent = try await ImportAnswer.rows(
+        return try await ImportAnswer.rows(
             client,
             request,
             header: List.ownColumns,
-            rows: places.map { rows[$0].fields },
+            rows: rows.map(\.fields),
             node: node
         )
-        for (place, outcome) in zip(places, sent.outcomes) { outcomes[place] = outcome }
-        return SentRows(outcomes)
     }
 }
 

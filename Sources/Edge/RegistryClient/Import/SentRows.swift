@@ -30,3 +30,14 @@ package struct RowOverwrite: Hashable, Codable, Sendable {
     package var key: String
     package var changes: [Change]
 }
+
+extension SentRows {
+    /// Takes the rerouted numbers from a node's dry run of blocks, which an earlier release refuses.
+    mutating func countRoutes(_ dryRun: () async throws -> SentRows) async throws {
+        do {
+            routes = try await dryRun().routes
+        } catch {
+            guard (error as? ClientError)?.problem?.field == "dryRun" else { throw error }
+        }
+    }
+}

@@ -23,7 +23,13 @@ extension Problem {
         case .notAssigned:
             self.init(.notAssigned)
         case .locked(let locks):
-            self.init(.locked, Self.lockDetail(locks), [.init("locks", .array(locks.names.map { .string($0) }))])
+            let hold =
+                "The data belongs to a number under a legal hold. Only a system administrator can lift or override it."
+            self.init(
+                .locked,
+                locks == .holds ? hold : Self.lockDetail(locks),
+                [.init("locks", .array(locks.names.map { .string($0) }))]
+            )
         case .notHolder:
             self.init(.notHolder)
         case .denied(let error):

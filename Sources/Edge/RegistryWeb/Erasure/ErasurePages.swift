@@ -75,7 +75,8 @@ struct ErasurePages: Sendable {
         -> Response
     {
         var model: Model = [
-            "record": request.form["record"] ?? "",
+            "record": request.form["record"] ?? "", "overridesHold": request.form.flag("overrideHold"),
+            "canOverride": request.caller?.role == .systemAdministrator,
             "kinds": Kind.allCases.map { kind -> Model in
                 ["value": kind.rawValue, "label": kind.label, "isChosen": kind.rawValue == request.form["kind"]]
             },
@@ -84,6 +85,13 @@ struct ErasurePages: Sendable {
             model["review"] = review
         } else {
             model["erasable"] = try await ErasableRecords(erasures: erasures, request: request).model()
+            if case .done(let held, _) = await erasures.holds.list(caller: try request.person()), !held.isEmpty {
+                model["holds"] =
+                    [
+                        "size": CountWords.counted(held.count, "number"),
+                        "numbers": held.prefix(100).map { ["digits": "\($0.number)"] as Model },
+                    ] as Model
+            }
         }
         if let problem { model["problem"] = AlertModel.make(problem) }
         return request.page("erase", title: "Erase personal data", model, status: problem?.status ?? .ok)
@@ -96,7 +104,8 @@ struct ErasurePages: Sendable {
         guard let kind = request.form["kind"].flatMap(Kind.init(rawValue:)), var text = request.form["record"] else {
             throw Explanation.field("record", "is required")
         }
-        let command = try request.command()
+        var command = try request.command()
+        command.overridesHold = request.form.flag("overrideHold")
         let answer: Answer<ErasureReport>
         switch kind {
         case .number:
@@ -140,6 +149,7 @@ extension ErasureRule.Subject {
         case .portOrder: "the order's details"
         case .account: "the account's data"
         case .emailAddress: "an email address"
+        case .carrierNotes: "a former carrier's notes"
         }
     }
 
@@ -149,6 +159,7 @@ extension ErasureRule.Subject {
             "Former subscribers: caller name, location, contacts, billing fields, notes, tags, reference and customer"
         case .portDetails:
             "Finished ports: subscriber name, account number, postal code, authorization date, link to documents and remarks"
+        case .carrierNotes: "From before a port: the former carrier's notes, tags, reference and billing fields"
         case .customer: "The customer's name, reference and contact"
         case .portOrder: "The order's subscriber name, account number, postal code, reference and remarks"
         case .account: "Account names, passwords, passkeys and identity provider links"

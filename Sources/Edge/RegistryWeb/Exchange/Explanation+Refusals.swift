@@ -13,6 +13,8 @@ extension Explanation {
         case .reserved(let until): title = "The number is already reserved until \(TimeWords.date(until))."
         case .aging(let until): title = "The number was disconnected and is aging until \(TimeWords.date(until))."
         case .state(let state): say("You can't do this while the number is \(state.rawValue).")
+        case .locked(.holds):
+            say("This data is under a legal hold.", "Only a system administrator can lift or override the hold.")
         case .locked(let locks), .portLocked(let locks):
             say(
                 refusal == .locked(locks) ? "This number is locked." : "This number has a port lock.",

@@ -82,6 +82,12 @@ enum Confirmation {
         guard status.code < 500 else { return ["The preview failed, so what would be lost is unknown."] }
         // A form that is refused loses nothing, and submitting it shows why.
         guard status.code < 400 else { return [] }
+        let removed =
+            dryRun.path == "/customers/{id}/remove"
+            ? request.http.uri.path.split(separator: "/").compactMap { CustomerID(String($0)) }.first : nil
+        if let removed, let warning = await request.site.customers.warning(aboutRemoving: removed) {
+            return [warning] + LossWords(request: request).lines(preview.entries)
+        }
         return await request.site.routes.impact(of: preview).sentences
             + LossWords(request: request).lines(preview.entries)
     }

@@ -259,6 +259,7 @@ enum LockWords {
         case .registryPort: "Port lock set by the registry"
         case .registryUpdate: "Update lock set by the registry"
         case .registryRelease: "Release lock set by the registry"
+        case .legalHold: "Legal hold set by the registry"
         default: "Locked"
         }
     }

@@ -53,7 +53,7 @@ struct ImportPages: Sendable {
             let rows =
                 isDryRun
                 ? [("new", report.changed - overwritten), ("overwritten", overwritten)] : [("changed", report.changed)]
-            let changed = rows + [("values cleared", report.cleared)] + TableForm.counts(report.routes)
+            let changed = rows + [("values cleared", report.cleared)]
             let skipped = ("skipped", parser.skipped)
             var results = TableForm.results(
                 report,

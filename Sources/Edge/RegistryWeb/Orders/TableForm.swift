@@ -50,7 +50,9 @@ enum TableForm {
         let request = upload.request
         let isDryRun = isDryRun(request)
         let problems = (report.problems + problems).sorted { $0.line < $1.line }
-        let changed = changed ?? [(isDryRun ? "would change" : "changed", report.changed)]
+        let routes =
+            report.routes.map { [("with another route", $0.changed), ("left without a route", $0.lost)] } ?? []
+        let changed = (changed ?? [(isDryRun ? "would change" : "changed", report.changed)]) + routes
         let counts =
             changed + [("unchanged", report.unchanged), ("rejected", problems.count)] + (nothing.map { [$0] } ?? [])
         let header = table.list.places.header
@@ -118,12 +120,5 @@ enum TableForm {
     private static func response(_ bytes: [UInt8], _ status: HTTPResponse.Status) -> Response {
         let headers: HTTPFields = [.contentType: "text/plain; charset=utf-8"]
         return Response(status: status, headers: headers, body: .init(byteBuffer: ByteBuffer(bytes: bytes)))
-    }
-}
-
-extension TableForm {
-    /// The counts of a preview's rerouted numbers. The script adds them up over the parts of a file.
-    static func counts(_ routes: RouteImpact?) -> [(String, Int)] {
-        routes.map { [("with another route", $0.changed), ("left without a route", $0.lost)] } ?? []
     }
 }

@@ -11,12 +11,15 @@ struct EraseCommand: AsyncParsableCommand {
             An erasure applies to every node and can't be undone. Existing backups still contain the erased data. Use \
             --dry-run to see what would be erased.
             """,
-        subcommands: [EraseNumber.self, EraseCustomer.self, ErasePortOrder.self, EraseAccount.self]
+        subcommands: [EraseNumber.self, EraseCustomer.self, ErasePortOrder.self, EraseAccount.self, EraseHolds.self]
     )
 }
 
 /// The options of every `e164 erase` command.
 struct EraseOptions: ParsableArguments {
+    @Flag(help: "Erase even what is under a legal hold. Only system administrators can.")
+    var overrideHold = false
+
     @OptionGroup var confirmation: Confirmation
     @OptionGroup var request: RequestOptions
     @OptionGroup var dryRun: DryRunOptions
@@ -31,9 +34,11 @@ struct EraseOptions: ParsableArguments {
                 // Erasing an account makes the node search its whole store for the email address.
                 erase = erase.adjusted { ($0.timeout, $0.attemptTimeout) = (.seconds(600), .seconds(600)) }
             }
-            let question = "Erase \(what)? This can't be undone."
-            try await confirmation.review(resultOf: erase.request(key, id: request.id), client, asking: question)
-            let report = try await erase(key, id: request.id)
+            // Nodes of earlier releases refuse the field.
+            let fill: (inout Model<API.ErasureRequest>) -> Void = { $0.overrideHold = overrideHold ? true : nil }
+            let question = "Erase \(what)\(overrideHold ? ", despite any legal hold" : "")? This can't be undone."
+            try await confirmation.review(resultOf: erase.request(key, id: request.id, fill), client, asking: question)
+            let report = try await erase(key, id: request.id, fill)
             RecordPrinter("versions", columns: [], output).show(report)
             if report.erased.isEmpty { Terminal.say("There is nothing left for you to erase.") }
             if report.remainingVersions > 0 {

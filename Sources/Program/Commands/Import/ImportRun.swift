@@ -108,7 +108,9 @@ struct ImportRun: Sendable {
             }
             return try confirmation.ask("The changes can't be previewed: \(error.cause)\nImport without a preview?")
         }
-        guard let overwritten = summary.overwritten else { return }
+        guard let overwritten = summary.overwritten else {
+            return try await confirmation.review { summary.routes?.sentences ?? [] }
+        }
         printOverwrites(summary, of: format, with: Terminal.say)
         for line in summary.routes?.sentences ?? [] { Terminal.say(line) }
         let clearing = summary.cleared.map { " and clear \(Self.values($0))" } ?? ""

@@ -7,7 +7,7 @@ struct LockOptions: ParsableArguments {
         name: .customLong("lock"),
         help: ArgumentHelp(
             """
-            The type of lock: subscriber_port, carrier_port, registry_port, registry_update or registry_release. \
+            The type of lock: subscriber_port, carrier_port, registry_port, registry_update, registry_release or legal_hold. \
             Defaults to the lock for your own role. Can be repeated.
             """,
             valueName: "lock"

@@ -1,0 +1,29 @@
+import ArgumentParser
+import RegistryClient
+import RegistryContract
+
+/// `e164 erase list-holds`.
+struct EraseHolds: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "list-holds",
+        abstract: "List the numbers under a legal hold, whose data can't be erased.",
+        discussion: """
+            Place a hold with `e164 number lock NUMBER --lock legal_hold`, and lift it with `e164 number unlock`.
+
+            Example:
+              e164 erase list-holds
+            """
+    )
+
+    @OptionGroup var list: ListOptions
+    @OptionGroup(title: "Output") var output: OutputOptions
+    @OptionGroup(title: "Cluster") var client: ClientOptions
+
+    func run() async throws {
+        try await client.run { client in
+            try await RecordPrinter("number", columns: ["number", "state", "ocn"], output).list(
+                client.v1.erasure.holds.pages(limit: list.count)
+            )
+        }
+    }
+}

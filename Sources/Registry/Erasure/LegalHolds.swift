@@ -1,0 +1,55 @@
+import Numbering
+import Paxos
+import Replication
+import Synchronization
+import Wire
+
+/// Finds the numbers under a legal hold in the local replica, and the people in their histories.
+package final class LegalHolds: Sendable {
+    private let records: Records
+    /// Earlier releases wrote no index row for a hold, so the first look reads the whole store.
+    private let inherited = Mutex<Task<[RegisterKey], Never>?>(nil)
+
+    init(records: Records) {
+        self.records = records
+    }
+
+    /// Lists the held numbers in the order of their digits. Only system administrators and auditors can.
+    package func list(caller: Caller) async -> Answer<[NumberRecord]> {
+        if let denial = records.denial(of: .listHoldings, caller: caller, resource: .common) {
+            return .rejected(denial)
+        }
+        return .done(await keys().compactMap { records.local($0)?.record }, isReplay: false)
+    }
+
+    /// Returns who has changed a held number, and the codes of the customers that have had one, which a merger keeps.
+    func people() async -> Answer<Set<String>> {
+        guard (try? await records.catchUp()) != nil else { return .unavailable(.overloaded) }
+        var names: Set<String> = []
+        for key in await keys() {
+            guard let current = records.registers.local(key)?.version else { continue }
+            await records.forEachVersion(of: key, current, through: current.number) { (record: NumberRecord, _) in
+                names.formUnion([record.provenance.actor, record.customer?.code].compactMap(\.self))
+            }
+        }
+        return .done(names, isReplay: false)
+    }
+
+    private func keys() async -> [RegisterKey] {
+        let search = inherited.withLock { [registers = records.registers] known in
+            let task = known ?? Task { await registers.keys(withContent: { (try? RecordCodec.showsHold($0)) == true }) }
+            known = task
+            return task
+        }
+        var numbers = Set(await search.value.compactMap(RegisterKeys.number))
+        let prefix = IndexPrefix.legalHold.bytes
+        for await rows in records.registers.indexPages(prefix: prefix) {
+            numbers.formUnion(rows.compactMap { TelephoneNumber(utf8: $0.dropFirst(prefix.count)) })
+        }
+        var held: [RegisterKey] = []
+        for key in numbers.map({ RegisterKeys.key($0) }).sorted() where await Tenures.read(key, in: records).isOnHold {
+            held.append(key)
+        }
+        return held
+    }
+}

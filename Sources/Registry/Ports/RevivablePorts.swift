@@ -1,0 +1,82 @@
+import Numbering
+import Wire
+
+/// Knows which ended ports can still be restored, resubmitted or reversed, and so still need their routing, their
+/// customers and a carrier to answer for them. Erasures, mergers and the removal of customers all ask here.
+///
+/// The answers come from the local replica. A lagging node can miss a reversal that was requested just before its deadline.
+struct RevivablePorts {
+    let records: Records
+
+    private var policy: PortingPolicy { records.tables.policy.porting }
+
+    /// A port that was canceled before this time can't be restored.
+    var restorableSince: Timestamp { records.now.adding(milliseconds: -policy.restoreWindow) }
+
+    /// Whether a single port that did not take place can be tried again.
+    func isRevivable(_ port: NumberPort) -> Bool {
+        guard port.order == nil, !port.isReversed else { return false }
+        return port.needsCorrection && isRecent(port.changedAt)
+            || port.state == .cancelled && port.cancelledIn != nil && port.changedAt > restorableSince
+    }
+
+    func isRevivable(_ order: PortOrderRecord) -> Bool { order.needsCorrection && isRecent(order.changedAt) }
+
+    private func isRecent(_ time: Timestamp) -> Bool { records.now < time.adding(days: policy.resubmissionDays) }
+
+    /// Whether an erasure must leave a port's routing alone. The gaining carrier can give up its own.
+    func needsRouting(_ port: NumberPort, despite eraser: OCN?) -> Bool {
+        eraser != port.gaining && isRevivable(port)
+            && port.routing != PortRouting(routingNumber: port.routing.routingNumber)
+    }
+
+    func needsRouting(_ order: PortOrderRecord, despite eraser: OCN?) async -> Bool {
+        guard eraser != order.gaining, isRevivable(order), order.needsRouting else { return false }
+        return await records.registers.reading { !PortOrderCorrections(of: order, in: $0).uncorrected.isEmpty }
+    }
+
+    /// Whether a reversal of a number's port can still be requested, or is under way.
+    func isReversible(_ port: CompletedPort, of number: TelephoneNumber) async -> Bool {
+        if records.now < port.reversibleUntil(policy) { return true }
+        for case let subject? in [.number(number), port.order.map(ReversalSubject.order)] {
+            if await PortReversals.reversals(about: subject, in: records).contains(where: {
+                $0.record.port == port && $0.record.isOpen(at: records.now)
+            }) {
+                return true
+            }
+        }
+        return false
+    }
+
+    /// Returns a number that such a port would give to a customer, among its carrier's latest ports.
+    func number(returningTo customer: CustomerID) async -> TelephoneNumber? {
+        for side in PortsQuery.Side.allCases {
+            let rows = await records.registers.scanIndex(
+                prefix: RegistryIndex.ports(side, isEnded: true, of: customer.ocn),
+                after: nil,
+                limit: 200
+            )
+            for number in rows.compactMap({ RegistryIndex.portNumber(of: $0) })
+            where await owner(afterReviving: number) == customer { return number }
+        }
+        let prefix = RegistryIndex.routedPorts(for: customer)
+        let rows = await records.registers.scanIndex(prefix: prefix, after: nil, limit: 200)
+        for case let id? in rows.map({ Identifier(base32: String(decoding: $0.dropFirst(prefix.count), as: UTF8.self)) }
+        ) {
+            guard let order = records.local(RegisterKeys.key(portOrder: id), as: PortOrderRecord.self)?.record,
+                isRevivable(order)
+            else { continue }
+            if let number = order.failedNumbers.first(where: { order.routing.routing(of: $0).customer == customer }) {
+                return number
+            }
+        }
+        return nil
+    }
+
+    private func owner(afterReviving number: TelephoneNumber) async -> CustomerID? {
+        let key = RegisterKeys.key(number)
+        guard let port = records.local(key, as: NumberRecord.self)?.record.port else { return nil }
+        guard let completed = CompletedPort(port) else { return isRevivable(port) ? port.routing.customer : nil }
+        return await isReversible(completed, of: number) ? Tenures.read(key, in: records).restorable?.customer : nil
+    }
+}

@@ -1,0 +1,43 @@
+import Numbering
+import Replication
+
+/// Runs the work that decides from this node's copy of carriers, plans, area codes and blocks.
+///
+/// Those records can change meanwhile, and the copy can be stale. So a deactivation waits for the work, and a majority
+/// confirms the records before they cause a refusal. The work must read them itself, and not before it starts.
+extension Records {
+    /// Each attempt can reveal one more stale record: the carrier, the plan, the area code or the block.
+    private static let attempts = 5
+
+    /// Runs work on one number, and runs it again if it was refused because of stale data.
+    func deciding<Value>(about number: TelephoneNumber, _ attempt: () async -> Answer<Value>) async -> Answer<Value> {
+        await deciding(confirming: isBehind ? tables.blockKeys(of: number) : []) {
+            var answer = await attempt()
+            for _ in 1..<Self.attempts {
+                guard case .rejected(let refusal) = answer else { return answer }
+                switch await ask(for: refusal.grounds(number, tables)) {
+                case .news: answer = await attempt()
+                case .nothingNew: return answer
+                case .impossible(let reason): return .unavailable(reason)
+                }
+            }
+            return answer
+        }
+    }
+
+    /// Runs work that is too large to repeat, or that counts an attempt. `doubtful` are the records that would refuse it.
+    func deciding<Value, Failure>(confirming doubtful: Set<RegisterKey>, _ work: () async throws(Failure) -> Value)
+        async throws(Failure) -> Value
+    {
+        let generation = inFlight.enter()
+        defer { inFlight.leave(generation) }
+        if !doubtful.isEmpty { _ = await ask(for: doubtful) }
+        return try await work()
+    }
+
+    /// Whether even a block that permits an allocation is doubtful. An import moves blocks without waiting for any node.
+    var isBehind: Bool {
+        let status = status
+        return !status.isCaughtUp && status.isQuorumReachable
+    }
+}
