@@ -33,7 +33,6 @@ struct LibraryTests {
             if let number = TelephoneNumber(digits: "999123456789") {
                 _ = PhoneNumberFormatter.national(number)
                 _ = PlaceNames.place(of: number)
-                _ = PhoneNumberClassifier.region(of: number)
             }
         }
         #expect(result?.standardOutputContent == [])

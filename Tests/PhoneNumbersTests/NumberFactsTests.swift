@@ -37,25 +37,6 @@ struct NumberFactsTests {
         #expect(PlaceNames.place(of: try number(digits)) == place)
     }
 
-    @Test(
-        "Kind, region and validity",
-        arguments: [
-            ("12125550123", true, .fixedLineOrMobile, "US"),
-            ("18005550123", true, .tollFree, "US"),
-            ("18769261234", true, .fixedLine, "JM"),
-            ("447400123456", true, .mobile, "GB"),
-            ("80012345678", true, .tollFree, "001"),
-            ("12120550123", false, .unknown, nil),
-            ("999123456789", false, .unknown, nil),
-        ] as [(String, Bool, PhoneNumberClassifier.Kind, String?)]
-    )
-    func facts(digits: String, isValid: Bool, kind: PhoneNumberClassifier.Kind, region: String?) throws {
-        let number = try number(digits)
-        #expect(PhoneNumberClassifier.isValid(number) == isValid)
-        #expect(PhoneNumberClassifier.kind(of: number) == kind)
-        #expect(PhoneNumberClassifier.region(of: number) == region)
-    }
-
     @Test("Errors are sentences and never echo an unsafe character")
     func sentences() {
         let errors: [PhoneNumberError] = [

@@ -177,15 +177,5 @@ struct ViewTests {
         #expect(store.history(key, from: 6).map(\.number) == [6])
         #expect(store.history(key, from: 7).isEmpty)
         #expect(store.history(key, limit: 2).map(\.number) == [1, 2])
-        #expect(store.approximateVersionCount >= 4)
-        #expect(store.approximateKeyCount == 1)
-    }
-
-    @Test("Size estimates are available")
-    func estimates() {
-        driver.write(.accept(key, sampleRow(sampleVersion(1), at: 1), replacing: 0, settledBase: nil))
-        #expect(store.memoryUse > 0)
-        #expect(store.diskUse >= 0)
-        #expect(!store.isDiskNearlyFull)
     }
 }

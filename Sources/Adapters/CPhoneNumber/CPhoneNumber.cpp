@@ -18,7 +18,6 @@ using i18n::phonenumbers::PhoneNumberUtil;
 static_assert(int(cphone_status_invalid_country_code) == int(PhoneNumberUtil::INVALID_COUNTRY_CODE_ERROR), "order");
 static_assert(int(cphone_status_too_long) == int(PhoneNumberUtil::TOO_LONG_NSN), "order");
 static_assert(int(cphone_length_too_long) == int(PhoneNumberUtil::TOO_LONG), "order");
-static_assert(int(cphone_type_unknown) == int(PhoneNumberUtil::UNKNOWN), "order");
 static_assert(int(cphone_format_international) == int(PhoneNumberUtil::INTERNATIONAL), "order");
 static_assert(int(cphone_format_national) == int(PhoneNumberUtil::NATIONAL), "order");
 
@@ -148,36 +147,6 @@ cphone_parsed cphone_parse(
         parsed.status = cphone_status_failed;
     }
     return parsed;
-}
-
-bool cphone_is_valid(const char *digits, size_t digits_count) {
-    try {
-        PhoneNumber number;
-        return read(digits, digits_count, &number) && Library::shared().util->IsValidNumber(number);
-    } catch (...) {
-        return false;
-    }
-}
-
-cphone_type cphone_number_type(const char *digits, size_t digits_count) {
-    try {
-        PhoneNumber number;
-        return read(digits, digits_count, &number) ? cphone_type(Library::shared().util->GetNumberType(number))
-                                                   : cphone_type_unknown;
-    } catch (...) {
-        return cphone_type_unknown;
-    }
-}
-
-cphone_status cphone_region(const char *digits, size_t digits_count, char *region, size_t region_capacity) {
-    return describe(
-        digits, digits_count, region, region_capacity,
-        [](const Library &library, const PhoneNumber &number, std::string *result) {
-            library.util->GetRegionCodeForNumber(number, result);
-            if (*result == "ZZ") {
-                result->clear();
-            }
-        });
 }
 
 cphone_status cphone_format_number(

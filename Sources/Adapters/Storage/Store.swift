@@ -186,3 +186,8 @@ public final class Store: StoreReader, Sendable {
         }
     }
 }
+
+extension Store {
+    /// RocksDB's statistics on writes and syncs, which are the only proof that the log is synced.
+    package var diagnosis: String { database.open.text("rocksdb.dbstats") ?? "" }
+}

@@ -29,22 +29,6 @@ typedef enum {
     cphone_status_failed = 7
 } cphone_status;
 
-// Kinds of number, in the order of `PhoneNumberUtil::PhoneNumberType`.
-typedef enum {
-    cphone_type_fixed_line = 0,
-    cphone_type_mobile = 1,
-    cphone_type_fixed_line_or_mobile = 2,
-    cphone_type_toll_free = 3,
-    cphone_type_premium_rate = 4,
-    cphone_type_shared_cost = 5,
-    cphone_type_voip = 6,
-    cphone_type_personal = 7,
-    cphone_type_pager = 8,
-    cphone_type_universal_access = 9,
-    cphone_type_voicemail = 10,
-    cphone_type_unknown = 11
-} cphone_type;
-
 typedef enum { cphone_format_international = 1, cphone_format_national = 2 } cphone_format;
 
 // The maximum input length in bytes. Longer input fails with `cphone_status_too_long`, because libphonenumber runs
@@ -89,16 +73,7 @@ cphone_status cphone_describe_region(const char *region, char *text, size_t text
 cphone_parsed cphone_parse(
     const char *text, size_t text_count, const char *region, char *digits, size_t digits_capacity);
 
-// Returns whether the number is in a range known to be in use. `digits` must be E.164 without "+"; anything else is
-// invalid.
-bool cphone_is_valid(const char *digits, size_t digits_count);
-
-cphone_type cphone_number_type(const char *digits, size_t digits_count);
-
-// Writes the ISO 3166 code of the country or territory ("US", "JM"), "001" for a non-geographic country code such as
-// 800, or an empty string if the region is unknown.
-cphone_status cphone_region(const char *digits, size_t digits_count, char *region, size_t region_capacity);
-
+// `digits` must be E.164 without "+".
 cphone_status cphone_format_number(
     const char *digits, size_t digits_count, cphone_format format, char *formatted, size_t formatted_capacity);
 

@@ -281,6 +281,4 @@ final class OpenDatabase: @unchecked Sendable {
         defer { rocksdb_free(text) }
         return String(cString: text)
     }
-
-    var cacheBytes: Int { rocksdb_cache_get_usage(cache) }
 }

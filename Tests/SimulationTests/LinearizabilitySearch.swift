@@ -1,13 +1,15 @@
+import Simulation
+
 /// A brute-force reference for `LinearizabilityChecker` that tries every order.
 ///
 /// The register is modeled as a version counter: a write increments it and a read returns it. An operation can be
 /// placed next in the order if no other remaining operation ended before it began.
-public enum LinearizabilitySearch {
+enum LinearizabilitySearch {
     /// Searches for an order that is consistent with real time and with the versions.
     ///
     /// - Parameter operations: At most 20 operations. The writes have versions 1, 2, 3 and so on, in any order.
     /// - Returns: Whether some order of the operations is consistent with both real time and the versions.
-    public static func isLinearizable(_ operations: [VersionedOperation]) -> Bool {
+    static func isLinearizable(_ operations: [VersionedOperation]) -> Bool {
         precondition(operations.count <= 20, "this takes exponential time")
         var refuted: Set<UInt32> = []
         return canPlace(rest: (1 << UInt32(operations.count)) - 1, present: 0, operations, &refuted)
