@@ -99,6 +99,42 @@ struct BulkSafetyTests {
         )
     }
 
+    @Test("A retry never reports the numbers of an undone order as done")
+    func retryAfterUndo() async throws {
+        let members = range + #", "allOrNothing": true"#
+        let before = api.core.registers.store
+        _ = try await during(members, at: "0002") {
+            try await api.must(.post, "/v1/numbers/+12122200000/reserve", as: api.core.telnyxToken)
+        }
+        try await api.must(.post, "/v1/numbers/+12122200000/release", as: api.core.telnyxToken)
+        api.core.registers.fallBehind(to: before)
+        #expect(try await order(members, key: "o").json?["counts"]?["done"]?.integer == 0)
+        api.core.registers.catchUp()
+        #expect(try await order(members, key: "o").json?["counts"]?["released"]?.integer == 3)
+        try await api.must(.post, "/v1/numbers/+12122200001/allocate", as: api.core.telnyxToken)
+        api.core.clock.advance(days: 1)
+        #expect(try await order(members, key: "o").json?["counts"]?["done"]?.integer == 0)
+    }
+
+    @Test(
+        "A retry finds its numbers at a lagging node without quota, and after its customer has changed",
+        arguments: ["", #", "consecutive": true"#]
+    )
+    func retryAfterSuccess(run: String) async throws {
+        try await api.must(.patch, "/v1/policy", as: root, #"{"settings": {"policy.monthlyFromPool": "3"}}"#)
+        try await api.must(.post, "/v1/customers", as: verizon, #"{"name": "Acme", "reference": "1001"}"#)
+        let members =
+            #""operation": "allocate", "allOrNothing": true, "fields": {"customer": "1001"}, "matching": {"block": "1212220", "count": 2\#(run)}"#
+        let before = api.core.registers.store
+        let first = try await order(members, key: "o").json
+        #expect(first?["counts"]?["done"]?.integer == 2)
+        api.core.registers.fallBehind(to: before)
+        #expect(try await order(members, key: "o").json?["results"] == first?["results"])
+        api.core.registers.catchUp()
+        try await api.must(.patch, "/v1/customers/1001", as: verizon, #"{"reference": "2002"}"#)
+        #expect(try await order(members, key: "o").json?["results"] == first?["results"])
+    }
+
     @Test("A job ends when its key is revoked or an administrator cancels it", arguments: [true, false])
     func stoppedJob(isRevoked: Bool) async throws {
         let key = try await api.must(.post, "/v1/api-keys", as: root, #"{"name": "k", "ocn": "9104"}"#).json

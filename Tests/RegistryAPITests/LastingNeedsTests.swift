@@ -82,6 +82,39 @@ struct LastingNeedsTests {
         #expect(try await heldCount() == 0)
     }
 
+    @Test(
+        "An update lock and a hold of its own are lifted separately",
+        arguments: [["legal_hold", "registry_update"], ["registry_update", "legal_hold"]]
+    )
+    func separateLocks(names: [String]) async throws {
+        for name in names { try await api.must(.post, path + "/lock", as: root, #"{"locks": ["\#(name)"]}"#) }
+        #expect(await api.core.registry.nodes.featuresInUse().names == ["legal holds"])
+        for _ in 0..<2 {
+            let record = try await api.must(.post, path + "/unlock", as: root, #"{"locks": ["\#(names[0])"]}"#)
+            #expect(record["lock"] == [.string(names[1])])
+        }
+    }
+
+    @Test("A subscriber isn't told of a hold")
+    func quietHold() async throws {
+        for step in ["/lock", "/unlock"] { try await api.must(.post, path + step, as: root, hold) }
+        #expect(await api.core.registry.messages.notices(since: .epoch, seen: []).flatMap(\.notices).isEmpty)
+    }
+
+    @Test("A row of a port order loses only the losing carrier's SIP address")
+    func mixedAddresses() async throws {
+        try await api.must(.patch, path, as: verizon, #"{"reachability": "sip:old.example.net"}"#)
+        let rows =
+            #""numberRouting": [{"numbers": ["+12127360001"], "reachability": "sip:old.example.net|sip:new.example.net"}]"#
+        let order = try await api.must(
+            .post,
+            "/v1/port-orders",
+            as: telnyx,
+            #"{"numbers": ["+12127360001"], \#(due), \#(rows)}"#
+        )
+        #expect(order.text.contains("new.example.net") && !order.text.contains("old.example.net"))
+    }
+
     @Test("A hold keeps who acted and who had the number")
     func people() async throws {
         try await AccountTests.make(api, "jo@verizon.example", role: "carrier")
@@ -119,6 +152,7 @@ struct LastingNeedsTests {
             #expect(history.contains("pays late") == (remaining == 1) && history.contains("JANE"))
             api.core.clock.advance(days: 8)
         }
+        #expect(await api.core.registry.nodes.featuresInUse().level == .fifth)
     }
 
     @Test("An erasure leaves a rejected port and order their routing")
@@ -166,6 +200,20 @@ struct LastingNeedsTests {
         await api.passDueDate()
         #expect(try await api.must(.get, path, as: telnyx)["customer"] == .null)
         #expect(try await api.must(.get, other, as: telnyx)["customer"]?.string == common)
+    }
+
+    @Test("A refused removal of a customer disables none of its users")
+    func refusedRemoval() async throws {
+        let id = try await addCustomer(as: telnyx)
+        try await api.must(
+            .post,
+            "/v1/accounts",
+            as: telnyx,
+            #"{"mail": "cat@acme.example", "name": "Cat", "role": "customer", "customer": "\#(id)"}"#
+        )
+        _ = try await api.ask(.patch, "/v1/customers/" + id, as: telnyx, #"{"name": "Apex"}"#, key: "k")
+        #expect(try await api.ask(.delete, "/v1/customers/" + id, as: telnyx, key: "k").status == 422)
+        #expect(try await api.must(.get, "/v1/accounts/cat@acme.example", as: root)["disabled"] == false)
     }
 
     @Test("The users of a split customer move to the buyer when the seller removes the customer")

@@ -58,7 +58,7 @@ struct ErasingTests {
         // As after a crash, nothing tells the store to delete the first version's index row.
         driver.write(.chosen(key, sampleRow(second, at: 2), previous: nil))
         #expect(try !filesWithSecret(store).isEmpty)
-        #expect(store.keys(withContent: { $0.firstRange(of: secret) != nil }) == [key])
+        for content in [secret, [7]] { #expect(store.keys(withContent: { $0.elementsEqual(content) }) == [key]) }
 
         let erased = Version(number: 1, base: first.base, content: [0], hash: first.hash)
         #expect(store.rewriteHistory(of: key, through: 1) { _ in erased })

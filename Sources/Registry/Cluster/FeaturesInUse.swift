@@ -19,18 +19,27 @@ public struct FeaturesInUse: Hashable, Sendable {
     public init(_ view: any LocalView) {
         func has(_ prefix: String) -> Bool { !view.scan(prefix: prefix, after: nil, limit: 1).isEmpty }
         var found: [(name: String, level: FeatureLevel)] = []
-        if view.registers([RegisterKeys.policy])[0] != nil { found.append(("the policy", .third)) }
+        found.append(
+            ("the policy", Self.level(under: RegisterKeys.policy.text, in: view) { (_: PolicyRecord) in true })
+        )
         // A merger or a reversal is recorded before it changes any other record.
         if has(RegisterKeys.mergerPrefix) { found.append(("carrier mergers", .third)) }
-        if has(RegisterKeys.portReversalPrefix) { found.append(("port reversals", .third)) }
+        let reversals = Self.level(under: RegisterKeys.portReversalPrefix, in: view) { (_: PortReversalRecord) in true }
+        found.append(("port reversals", reversals))
         if view.hasErasures { found.append(("erasure", .third)) }
         if has(RegisterKeys.prefix(.country)) { found.append(("numbering plans", .fourth)) }
-        let routed = RegistryIndex.routedPorts
-        if view.index(prefix: routed, from: routed).row != nil { found.append(("ports with routing", .fourth)) }
+        func hasRows(_ prefix: [UInt8]) -> Bool { view.index(prefix: prefix, from: prefix).row != nil }
+        if hasRows(RegistryIndex.routedPorts) { found.append(("ports with routing", .fourth)) }
+        if hasRows(IndexPrefix.legalHold.bytes) { found.append(("legal holds", .fifth)) }
+        if hasRows(IndexPrefix.erasedNotes.bytes) { found.append(("erased notes of former carriers", .fifth)) }
         // A node that can't read a key doesn't accept it, which is right for a revoked key.
-        let keys = Self.level(of: .apiKey, in: view) { (key: APIKeyRecord) in key.revokedAt == nil }
+        let keys = Self.level(under: RegisterKeys.prefix(.apiKey), in: view) { (key: APIKeyRecord) in
+            key.revokedAt == nil
+        }
         found.append(("API keys with newer scopes", keys))
-        let providers = Self.level(of: .identityProvider, in: view) { (_: IdentityProviderRecord) in true }
+        let providers = Self.level(under: RegisterKeys.prefix(.identityProvider), in: view) {
+            (_: IdentityProviderRecord) in true
+        }
         found.append(("identity providers with newer settings", providers))
         let needed = found.map(\.level).reduce(.second, max)
         level = needed
@@ -39,14 +48,14 @@ public struct FeaturesInUse: Hashable, Sendable {
 
     /// Returns the highest level among the records of a kind that count.
     private static func level<Record: StoredRecord>(
-        of kind: RegisterKind,
+        under prefix: String,
         in view: any LocalView,
         counting counts: (Record) -> Bool
     ) -> FeatureLevel {
         var level = FeatureLevel.first
         var last: RegisterKey?
         repeat {
-            let page = view.scan(prefix: RegisterKeys.prefix(kind), after: last, limit: pageSize)
+            let page = view.scan(prefix: prefix, after: last, limit: pageSize)
             for entry in page {
                 guard let record = Record(content: entry.accepted.version.content), counts(record) else { continue }
                 level = max(level, record.featureLevel)

@@ -64,6 +64,12 @@ public final class Customers: Sendable {
         guard await !hasPortIn(id) else {
             return .rejected(.notYet("customer", "gets numbers from a pending port; change the port's routing first"))
         }
+        let remove = Command(
+            key: RegisterKeys.key(id),
+            decide: RemoveCustomer(context: records.context(request), id: id).decide
+        )
+        // A removal that is refused must not have disabled anybody.
+        if let refusal = await records.dryRun([remove])[0].refusal { return .rejected(refusal) }
         // An account that was only just created or enabled can be missed. It reaches only this customer's numbers, of
         // which there should be none, and the carrier can still disable it.
         for account in records.tables.accounts where account.record.customer == id && !account.record.isDisabled {
@@ -97,8 +103,7 @@ public final class Customers: Sendable {
             if answer.refusal == .notFound { continue }
             guard case .done = answer else { return answer.withoutValue() ?? .unavailable(.noQuorum) }
         }
-        let remove = RemoveCustomer(context: records.context(request), id: id)
-        return await records.run(RegisterKeys.key(id), remove.decide)
+        return await records.run(remove)
     }
 
     /// Whether any number in the local replica belongs to the customer.

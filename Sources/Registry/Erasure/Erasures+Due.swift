@@ -50,6 +50,7 @@ extension Erasures {
         func isDue(_ account: AccountRecord) -> Bool {
             account.isDisabled && !account.isErased && account.updatedAt <= cutoff
         }
+        guard records.tables.accounts.contains(where: { isDue($0.record) }) else { return true }
         guard case .done(let held, _) = await holds.people() else { return false }
         var addresses: [MailAddress] = []
         for account in records.tables.accounts.map(\.record) where isDue(account) && !held.contains(account.mail.text) {

@@ -63,7 +63,7 @@ extension Erasures {
                 await noticeSources.prepareErasure(of: key, current, writtenAt: record.provenance.time, records)
             }
             var next = record.successor(ordering: rules, version: current.number, records.context(request))
-            next.follow(record, version: current.number)
+            next.follow(record, version: current.number, hasOlderMembers: records.hasMembers(below: .fifth))
             let earlier = ErasureCodec.rules(in: current.content)
             let content = ErasureCodec.content(
                 next.content(over: current.content),

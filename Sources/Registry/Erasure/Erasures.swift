@@ -61,8 +61,10 @@ public final class Erasures: Sendable {
         }
         if records.isTimeCertain { plan.expireReservation(by: records.now) }
         let revivable = RevivablePorts(records: records)
-        if let port = plan.tenures.reversiblePort, !plan.tenures.isBackByMerger, let number = RegisterKeys.number(key) {
-            plan.isPortReversible = await revivable.isReversible(port.id, of: number)
+        if let port = plan.tenures.reversiblePort, let record = NumberRecord(content: current.content),
+            await revivable.isReversible(port.id, of: record.number)
+        {
+            plan.isPortReversible = await !revivable.isBack(record, after: port.id)
         }
         plan.keepsLatestPort =
             NumberRecord(content: current.content)?.port.map { revivable.needsRouting($0, despite: carrier) } ?? false

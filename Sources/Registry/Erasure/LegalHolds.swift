@@ -7,8 +7,9 @@ import Wire
 /// Finds the numbers under a legal hold in the local replica, and the people in their histories.
 package final class LegalHolds: Sendable {
     private let records: Records
-    /// Earlier releases wrote no index row for a hold, so the first look reads the whole store.
-    private let inherited = Mutex<Task<[RegisterKey], Never>?>(nil)
+    /// Earlier releases write no index row for a hold, so the first look reads the whole store. That is repeated once if such
+    /// holds could still arrive.
+    private let inherited = Mutex<(search: Task<[RegisterKey], Never>, isFinal: Bool)?>(nil)
 
     init(records: Records) {
         self.records = records
@@ -36,15 +37,18 @@ package final class LegalHolds: Sendable {
     }
 
     private func keys() async -> [RegisterKey] {
+        let isFinal = records.status.isCaughtUp && !records.hasMembers(below: .fifth)
         let search = inherited.withLock { [registers = records.registers] known in
-            let task = known ?? Task { await registers.keys(withContent: { (try? RecordCodec.showsHold($0)) == true }) }
-            known = task
+            if let known, known.isFinal || !isFinal { return known.search }
+            let task = Task { await registers.keys(withContent: { (try? RecordCodec.showsHold($0)) == true }) }
+            known = (task, isFinal)
             return task
         }
         var numbers = Set(await search.value.compactMap(RegisterKeys.number))
-        let prefix = IndexPrefix.legalHold.bytes
-        for await rows in records.registers.indexPages(prefix: prefix) {
-            numbers.formUnion(rows.compactMap { TelephoneNumber(utf8: $0.dropFirst(prefix.count)) })
+        for prefix in [IndexPrefix.legalHold.bytes, IndexPrefix.updateLock.bytes] {
+            for await rows in records.registers.indexPages(prefix: prefix) {
+                numbers.formUnion(rows.compactMap { TelephoneNumber(utf8: $0.dropFirst(prefix.count)) })
+            }
         }
         var held: [RegisterKey] = []
         for key in numbers.map({ RegisterKeys.key($0) }).sorted() where await Tenures.read(key, in: records).isOnHold {

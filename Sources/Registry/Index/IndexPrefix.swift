@@ -76,8 +76,12 @@ package enum IndexPrefix: String, CaseIterable, Sendable {
     /// `customer " " subject`: a pending port (`digits`) or a port order (`id`) with routing, by each customer that
     /// the routing names, or by an empty text.
     case routedPort = "eR"
-    /// `digits`: a number whose record shows a legal hold.
+    /// `digits`: a number with the lock `legal_hold`.
     case legalHold = "eH"
+    /// `digits`: a number that is held by the registry's update lock alone.
+    case updateLock = "eU"
+    /// `digits`: a number from which a former carrier's notes were erased.
+    case erasedNotes = "eN"
 
     // MARK: Port reversals
 

@@ -21,21 +21,11 @@ public enum RegistryIndex {
     public static func rows(of key: RegisterKey, _ version: Version) -> [[UInt8]] {
         switch RegisterKeys.kind(of: key) {
         case .number:
-            guard let listing = listing(version.content), listing.state != .available || listing.hasProtection else {
-                return []
-            }
-            // Decode the full record only if the number has port protection data, or is aging or reserved. All other
-            // numbers cause no notices and have no PIN, contact or expiration.
-            guard listing.hasProtection || listing.state == .aging || listing.state == .reserved,
-                let record = NumberRecord(content: version.content)
-            else { return rows(of: listing) }
-            let hold = record.isOnHold ? [IndexPrefix.legalHold.row(record.number.digits)] : []
-            guard record.state != .available else { return hold }
-            let more = [
-                noticeRow(of: record, version: version.number), pinRow(of: record), subscriberRow(of: record),
-                expirationRow(of: record),
-            ]
-            return rows(of: listing) + hold + more.compactMap(\.self)
+            guard version.number > 1,
+                ErasureCodec.rules(in: version.content).contains(where: { $0.subject == .carrierNotes }),
+                let number = RegisterKeys.number(key)
+            else { return numberRows(of: version) }
+            return numberRows(of: version) + [IndexPrefix.erasedNotes.row(number.digits)]
         case .block:
             return (try? RecordCodec.decodeBlockListing(version.content)).map { rows(of: $0) } ?? []
         case .customer:
@@ -56,6 +46,25 @@ public enum RegistryIndex {
         default:
             return []
         }
+    }
+
+    private static func numberRows(of version: Version) -> [[UInt8]] {
+        guard let listing = listing(version.content), listing.state != .available || listing.hasProtection else {
+            return []
+        }
+        // Decode the full record only if the number has port protection data, or is aging or reserved. All other
+        // numbers cause no notices and have no PIN, contact or expiration.
+        guard listing.hasProtection || listing.state == .aging || listing.state == .reserved,
+            let record = NumberRecord(content: version.content)
+        else { return rows(of: listing) }
+        let lock: IndexPrefix = record.locks.contains(.legalHold) ? .legalHold : .updateLock
+        let hold = record.isOnHold ? [lock.row(record.number.digits)] : []
+        guard record.state != .available else { return hold }
+        let more = [
+            noticeRow(of: record, version: version.number), pinRow(of: record), subscriberRow(of: record),
+            expirationRow(of: record),
+        ]
+        return rows(of: listing) + hold + more.compactMap(\.self)
     }
 
     /// Whether to keep a record's earlier versions. The result is true for all records except those that track message

@@ -210,6 +210,7 @@ struct MergerInventory {
     func reversals() async throws -> [PortReversalRecord] {
         try await ids(under: [RegistryIndex.openReversals(of: scope.source)])
             .compactMap { records.local(RegisterKeys.key(portReversal: $0), as: PortReversalRecord.self)?.record }
+            .filter { $0.port.losing == scope.source || !records.hasMembers(below: .fifth) }
             .filter { step.moves($0) && $0.port.portedAt <= completedAt ?? .latest }
     }
 

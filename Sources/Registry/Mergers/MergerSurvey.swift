@@ -116,8 +116,12 @@ extension MergerInventory {
                 }
                 continue
             }
-            // The node that copied the customer didn't know of one of its users.
-            if completedAt != nil, isShared, withUnlinkedUsers.contains(id) {
+            // The node that copied the customer didn't know of one of its users. Later ones get no access at the buyer.
+            if let completedAt, isShared, withUnlinkedUsers.contains(id),
+                !users[id, default: []].contains(where: {
+                    $0.provenance.time > completedAt && !$0.customers.contains(scope.successor(of: id))
+                })
+            {
                 survey.customers.append(id)
                 continue
             }

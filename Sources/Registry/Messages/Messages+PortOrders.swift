@@ -99,7 +99,8 @@ extension Messages {
     /// longer names the losing carrier's customer.
     private func beforePort(_ entry: Versioned<NumberRecord>, by order: PortOrderRecord) async -> NumberRecord {
         let number = entry.record.number
-        guard entry.record.ocn != order.losing else { return entry.record }
+        // A merger can have brought the number back since.
+        guard entry.record.ocn != order.losing || order.state == .completed else { return entry.record }
         let tenures = await recentTenures(of: number)
         // If the order was ported in the middle of a merger, its losing carrier never had the number.
         let port = tenures.ports.last { $0.id.order == order.id }

@@ -45,7 +45,7 @@ extension Numbers {
         guard case .unlock(let locks?) = action, !locks.isDisjoint(with: .holds), caller.role == .systemAdministrator
         else { return [] }
         var held: Set<TelephoneNumber> = []
-        for number in list where await Tenures.read(RegisterKeys.key(number), in: records).isOnHold {
+        for number in list where await Tenures.read(RegisterKeys.key(number), in: records).isHeldByUpdateLock {
             held.insert(number)
         }
         return held

@@ -79,11 +79,20 @@ struct JobRunner {
             next.isCancelled = true
             // No number has been changed yet.
             if job.step == .listing { next.total = 0 }
-            if job.step != .working { next.position = 0 }
+            if job.step != .working { next.position = 0 } else if job.isUndone { try await undoUnsavedPart(of: job) }
             turn(&next, to: job.isUndone && next.position > 0 ? .undoing : .cancelled)
         }
         (next.node, next.updatedAt) = (records.node, records.now)
         return next
+    }
+
+    /// An interrupted attempt may have allocated some numbers of the next part.
+    private func undoUnsavedPart(of job: OrderJob) async throws {
+        var undoing = job
+        undoing.step = .undoing
+        guard (try? await results(of: &undoing))?.contains(where: \.outcome.isTemporary) == false else {
+            throw Setback.temporary("some numbers could not be taken back yet")
+        }
     }
 
     /// Whether the job's author could still place it.

@@ -36,9 +36,14 @@ extension Orders {
             for place in wanted { (items[place].isUnavailable, items[place].countedFor) = (true, nil) }
             return items
         }
-        let refusal = numbers.quota.refusal
-        for place in wanted.dropFirst(taken) {
-            items[place].refusal = numbers.earlyRefusal(refusal, of: items[place].command)
+        // An earlier attempt, which this node may not have heard of, has paid for its numbers.
+        let excess = wanted.dropFirst(taken)
+        for (place, answer) in zip(excess, await records.dryRun(excess.map { items[$0].command })) {
+            switch answer {
+            case .done(_, isReplay: true): break
+            case .done, .rejected: items[place].refusal = numbers.quota.refusal
+            case .unknown, .unavailable, .unreadable: items[place].isUnavailable = true
+            }
             items[place].countedFor = nil
         }
         return items

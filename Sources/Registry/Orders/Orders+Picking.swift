@@ -16,12 +16,15 @@ extension Orders {
         let ocn = try holder(order, request)
         query.ocn = ocn
         var trial: [OrderReport.Result] = []
-        if order.isDryRun || order.isAllOrNothing { trial = try await checkedPick(order, query, count: count, request) }
+        let planned = knownPlan(request, part: part)?.numbers ?? []
+        if order.isDryRun || order.isAllOrNothing && planned.isEmpty {
+            trial = try await checkedPick(order, query, count: count, request)
+        }
         let isRefused = order.isAllOrNothing && trial.count(where: \.isDone) < count
         let unplaced = OrderReport(state: .notDone, results: isRefused ? trial.map(\.skipped) : trial.withoutReplaced)
         guard !order.isDryRun else { return unplaced }
         // No plan is stored for an order with a problem that affects every number, such as an unknown customer.
-        _ = try await changes(of: order, [], request)
+        _ = try await changes(of: order, planned, request)
 
         var digest = RequestDigest()
         digest.combine("\(ocn) \(count) \(query.place) \(query.pattern)")
@@ -64,7 +67,8 @@ extension Orders {
         var report: OrderReport?
         for _ in 0..<Self.pickingRounds {
             let tried = plan.numbers
-            let trial = try await checkedPick(order, query, count: count, besides: Set(tried), request)
+            let isPlanned = !order.isDryRun && knownPlan(request, part: 0)?.numbers.count ?? 0 > tried.count
+            let trial = isPlanned ? [] : try await checkedPick(order, query, count: count, besides: Set(tried), request)
             let isPossible = trial.allSatisfy(\.isDone)
             if report == nil, !trial.isEmpty {
                 report = OrderReport(state: .notDone, results: isPossible ? trial : trial.map(\.skipped))

@@ -9,12 +9,15 @@ extension Orders {
         async throws(OrderError) -> OrderReport
     {
         let hits = results.filter { !$0.outcome.isRejected }
-        if hits.count >= count, !wasRolledBack(hits.map(\.number), request) {
+        let isUndone = try await wasRolledBack(hits.filter(\.isDone).map(\.number), request)
+        if hits.count >= count, !isUndone {
             // This may be the retry of an order that succeeded, so only a refusal is a reason to take anything back.
             guard hits.allSatisfy(\.isDone) || hits.allSatisfy({ $0.outcome == .unavailable }) else { throw .unknown }
             return OrderReport(state: .done, results: hits)
         }
-        guard !hits.contains(where: isLongAllocated) else { return OrderReport(state: .done, results: results) }
+        guard isUndone || !hits.contains(where: isLongAllocated) else {
+            return OrderReport(state: .done, results: results)
+        }
         let outcomes = await rollBack(hits.map(\.number), of: order, notBefore: earliestRetried, request)
         return OrderReport(
             state: hits.isEmpty ? .notDone : .undone,
@@ -34,18 +37,18 @@ extension Orders {
     }
 
     /// Whether an earlier attempt took any of the numbers back. Their allocations still count as done in a retry.
-    private func wasRolledBack(_ ordered: [TelephoneNumber], _ request: RegistryRequest) -> Bool {
+    private func wasRolledBack(_ ordered: [TelephoneNumber], _ request: RegistryRequest) async throws(OrderError)
+        -> Bool
+    {
         let undo = UndoAllocation(
             context: records.context(request),
             notBefore: .latest,
             gusi: records.identifiers.gusi()
         )
-        return ordered.contains { number in
-            let known = records.local(RegisterKeys.key(number), as: NumberRecord.self)
-            return if case .repeated = undo.decide(current: known?.record, version: known?.version ?? 0) { true } else {
-                false
-            }
-        }
+        let answers = await records.dryRun(ordered.map { Command(key: RegisterKeys.key($0), decide: undo.decide) })
+        for case .done(_, isReplay: true) in answers { return true }
+        guard answers.allSatisfy({ $0.refusal != nil }) else { throw .unknown }
+        return false
     }
 
     /// Frees the numbers and refunds their quota. Those that stay as they are have no outcome.
@@ -53,24 +56,29 @@ extension Orders {
         async -> [TelephoneNumber: OrderReport.Outcome]
     {
         let context = records.context(request)
-        var undos = list.map { _ in
+        let undos = list.map { _ in
             UndoAllocation(context: context, notBefore: earliest, gusi: records.identifiers.gusi())
         }
-        var commands: [Command<NumberRecord>] {
-            zip(list, undos).map { Command(key: RegisterKeys.key($0), decide: $1.decide) }
-        }
         // Ask a quorum, because this node may have taken over a job before it received the job's allocations.
-        for case (let index, .done(let record?, isReplay: false)) in await records.dryRun(commands).enumerated() {
-            guard let version = undos[index].allocatedVersion(of: record), version > 1 else { continue }
-            let earlier = await records.registers.history(RegisterKeys.key(record.number), version - 1...version - 1)
-            undos[index].former = earlier.first.flatMap { NumberRecord(content: $0.content) }
-        }
-
+        let trial = await records.dryRun(zip(list, undos).map { Command(key: RegisterKeys.key($0), decide: $1.decide) })
         var outcomes: [TelephoneNumber: OrderReport.Outcome] = [:]
+        var ready: [(number: TelephoneNumber, command: Command<NumberRecord>)] = []
+        for (index, number) in list.enumerated() where trial[index].refusal == nil {
+            outcomes[number] = .unknown
+            guard case .done(let record?, let isReplay) = trial[index] else { continue }
+            var undo = undos[index]
+            if !isReplay, let version = undo.allocatedVersion(of: record), version > 1 {
+                let earlier = await records.registers.history(RegisterKeys.key(number), version - 1...version - 1)
+                undo.former = earlier.first.flatMap { NumberRecord(content: $0.content) }
+                // The missing version may be a reservation.
+                guard undo.former != nil else { continue }
+            }
+            ready.append((number, Command(key: RegisterKeys.key(number), decide: undo.decide)))
+        }
         var facts: [BlockPrefix: CodeFacts] = [:]
         var refund = 0
-        for (number, answer) in zip(list, await records.run(commands)) where answer.refusal == nil {
-            outcomes[number] = .unknown
+        for (number, answer) in zip(ready.map(\.number), await records.run(ready.map(\.command))) {
+            if answer.refusal != nil { outcomes[number] = nil }
             guard case .done(let entry, let isReplay) = answer else { continue }
             outcomes[number] = .released
             let isCounted = numbers.usesQuota(numbers.facts(about: number, knowing: &facts), request.caller)

@@ -72,7 +72,9 @@ extension Ports {
         await PortOrderRecord.latest(id, in: records).flatMap { entry in
             let order = entry.record
             let isRetry = order.requests.entry(for: request.id, of: Requester(request.caller)) != nil
-            let own = isList ? await routes.withoutLosingValues(asked, gaining: order.gaining) : asked
+            let own =
+                isList && request.caller.mayRoutePort(to: order.gaining)
+                ? await routes.withoutLosingValues(asked, gaining: order.gaining) : asked
             return await prepared(own, like: order.numbers.first, to: order.gaining, isRetry: isRetry, request.caller)
                 .flatMap { changes in
                     let unrouted = await routes.refusal(

@@ -48,6 +48,17 @@ struct RevivablePorts {
         return false
     }
 
+    /// Whether a merger has brought a number to the carrier that a reversal would, which leaves nothing to reverse.
+    func isBack(_ record: NumberRecord, after port: CompletedPort) async -> Bool {
+        guard record.ocn != port.gaining,
+            let chain = try? await CarrierMergers(records: records).successions(
+                at: port,
+                of: [(record.number, port.losing)]
+            ).first, chain.last?.state != .running
+        else { return false }
+        return record.ocn == chain.last?.scope.target ?? port.losing
+    }
+
     /// Returns a number that such a port would give to a customer, among its carrier's latest ports.
     func number(returningTo customer: CustomerID) async -> TelephoneNumber? {
         for side in PortsQuery.Side.allCases {

@@ -15,14 +15,16 @@ struct Command<Record: StoredRecord>: Sendable {
     /// Converts the command into a change for the consensus layer.
     ///
     /// If `written` is given, it receives the record that the command would write.
-    func change(noting written: WrittenRecord<Record>? = nil) -> Change {
+    func change(noting written: WrittenRecord<Record>? = nil, hasOlderMembers: Bool) -> Change {
         let decide = decide
         return Change(remembered: UInt64(RequestRing.capacity)) { base in
             // Leave an unreadable record unchanged. `answer` reports that the record is unreadable.
             let current = base.map { Record(content: $0.content) }
             if case .some(.none) = current { return nil }
             guard case .write(var record) = decide(current ?? nil, base?.number ?? 0) else { return nil }
-            if let base, let former = current ?? nil { record.follow(former, version: base.number) }
+            if let base, let former = current ?? nil {
+                record.follow(former, version: base.number, hasOlderMembers: hasOlderMembers)
+            }
             let content = record.content(over: base?.content)
             written?.note(record, content)
             return content

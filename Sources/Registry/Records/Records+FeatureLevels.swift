@@ -9,6 +9,9 @@ extension Records {
     public func upgradeNeeded(for level: FeatureLevel) -> Refusal? {
         roster.olderMembers().refusal(of: level)
     }
+
+    /// Like `upgradeNeeded(for:)`, but quick enough for every command.
+    func hasMembers(below level: FeatureLevel) -> Bool { roster.recentOlderMembers.refusal(of: level) != nil }
 }
 
 extension Command {

@@ -54,7 +54,7 @@ extension Records {
     /// Runs a command once, without reading any record that it depends on.
     func attempt<Record>(_ command: Command<Record>) async -> Answer<Versioned<Record>> {
         let written = WrittenRecord<Record>()
-        let change = command.observed.change(noting: written)
+        let change = command.observed.change(noting: written, hasOlderMembers: hasMembers(below: .fifth))
         let outcome = await registers.propose(command.key, change, timeout: limits.commandTimeout)
         let answer = command.answer(outcome, written: written)
         guard case .done(let entry, _) = answer else { return answer }
@@ -98,7 +98,8 @@ extension Records {
 
     func outcomes<Record>(of commands: [Command<Record>]) async -> [Outcome] {
         guard !commands.isEmpty else { return [] }
-        let changes = commands.map { (key: $0.key, change: $0.observed.change()) }
+        let isMixed = hasMembers(below: .fifth)
+        let changes = commands.map { (key: $0.key, change: $0.observed.change(hasOlderMembers: isMixed)) }
         return await registers.propose(changes, timeout: limits.batchTimeout)
     }
 

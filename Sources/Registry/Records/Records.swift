@@ -79,13 +79,15 @@ public final class Records: Sendable {
     // MARK: - Requests
 
     func context(_ request: RegistryRequest) -> CommandContext {
-        CommandContext(
+        var context = CommandContext(
             requestID: request.id,
             caller: request.caller,
             now: clock(),
             node: node,
             expectedVersion: request.expectedVersion
         )
+        context.hasOlderMembers = hasMembers(below: .fifth)
+        return context
     }
 
     /// Returns a request that the node makes for a caller, with a node-generated ID.

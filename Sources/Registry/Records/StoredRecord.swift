@@ -18,7 +18,7 @@ protocol StoredRecord: RegistryRecord {
     func isOvertaken(by time: Timestamp) -> Bool
 
     /// Completes a decided record with what follows from the version that it replaces, whichever command decided it.
-    mutating func follow(_ former: Self, version: UInt64)
+    mutating func follow(_ former: Self, version: UInt64, hasOlderMembers: Bool)
 
     /// Adds what every command on this kind of record must heed, such as another record that `dependency` then reads.
     static func guarding(_ command: Command<Self>, at now: Timestamp) -> Command<Self>
@@ -30,7 +30,7 @@ protocol StoredRecord: RegistryRecord {
 extension StoredRecord {
     func enter(_ tables: ReferenceData, version: UInt64) {}
     func isOvertaken(by time: Timestamp) -> Bool { false }
-    mutating func follow(_ former: Self, version: UInt64) {}
+    mutating func follow(_ former: Self, version: UInt64, hasOlderMembers: Bool) {}
     static func guarding(_ command: Command<Self>, at now: Timestamp) -> Command<Self> { command }
     static func dependency(of refusal: Refusal, in records: Records) async -> Answer<Command<Self>.Variant>? { nil }
 }

@@ -16,9 +16,7 @@ extension Routes {
             else { continue }
             let routing = row.applied(to: .none)
             if routing.customer?.ocn == losing { changes.numbers[number]?.ignore(.customer) }
-            if routing.reachability.map(\.uri).contains(where: record.reachability.map(\.uri).contains) {
-                changes.numbers[number]?.ignore(.reachability)
-            }
+            changes.numbers[number]?.ignore(addresses: record.reachability.map(\.uri))
             guard let lrn = routing.routingNumber else { continue }
             if users[lrn] == nil { users[lrn] = await rule(for: lrn, at: gaining, routing: number)?.users }
             let known = users[lrn, default: []]

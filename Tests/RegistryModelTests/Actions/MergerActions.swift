@@ -28,6 +28,13 @@ extension World {
     private func reversePort() async throws {
         let ported = numbers.filter { oracle.numbers[$0]?.portedAt.map { node.now < $0.adding(days: 8) } ?? false }
         let number = ported.isEmpty || chance(10) ? number() : pick(ported)
+        if ported.isEmpty, let holder = oracle.carrier(of: number) {
+            let body: Fields = ["ocn": pick(carriers.filter { $0 != holder })]
+            try await send(
+                Request("POST /v1/numbers/{number}/port/hand-over", number, body: body),
+                as: staff(of: holder)
+            )
+        }
         let sides = [oracle.carrier(of: number), oracle.numbers[number]?.beforePort?.facts.carrier]
         try await reverse(Request("POST /v1/numbers/{number}/port/reverse", number, body: [:]), between: sides)
         for read in reads(ofNumber: number) { try await send(read, as: staff(of: pick(sides))) }

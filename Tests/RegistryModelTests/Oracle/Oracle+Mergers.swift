@@ -25,6 +25,13 @@ extension Oracle {
             let isIncluded = blocks.isEmpty || blocks.contains { Self.isNumber(number, in: $0) }
             if isIncluded { numbers[number]?.losers.insert(to) }
         }
+        for (id, order) in portOrders where order.gaining == from || order.heirs.contains(.carrier(from)) {
+            let isInherited = order.numbers.allSatisfy { number in
+                numbers[number]?.facts.carrier != from
+                    && (blocks.isEmpty || blocks.contains { Self.isNumber(number, in: $0) })
+            }
+            if isInherited { portOrders[id]?.heirs.insert(.carrier(to)) }
+        }
         for (number, model) in numbers where model.port?.gaining == from || model.port?.gaining == to {
             guard blocks.isEmpty || blocks.contains(where: { Self.isNumber(number, in: $0) }) else { continue }
             numbers[number]?.port?.routing.inherited.formUnion(

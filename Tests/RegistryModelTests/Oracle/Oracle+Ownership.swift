@@ -46,7 +46,13 @@ extension Oracle {
 
     func isOwner(_ party: Party, of number: String) -> Bool {
         guard let period = numbers[number]?.present, period.isInService else { return false }
-        return party == .subscriber(of: number, owner: period.owner) || isUser(party, of: period.customer)
+        return party == .subscriber(of: number, owner: period.owner) || party == period.customer.map(Party.customer)
+    }
+
+    /// Whether somebody may watch a number and stop its port, as the users of a split customer also may.
+    func protects(_ party: Party, _ number: String) -> Bool {
+        isOwner(party, of: number)
+            || (numbers[number]?.present).map { $0.isInService && isUser(party, of: $0.customer) } == true
     }
 
     func isCarrierOrAdministrator(_ party: Party, of number: String) -> Bool {

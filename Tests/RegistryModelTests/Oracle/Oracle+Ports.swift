@@ -27,6 +27,8 @@ struct PortOrderModel {
     let gaining: String
     let losing: String
     let numbers: [String]
+    /// The buyers that can correct the order after it has failed.
+    var heirs: Set<Party> = []
 }
 
 /// Who has agreed to which port.
@@ -68,7 +70,7 @@ extension Oracle {
             }
         case "POST /v1/customers/{id}/ports/stop":
             let failures = exchange.reply.json?["failures"]?.elements?.compactMap { $0["number"]?.string } ?? []
-            for number in numbers.keys where isOwner(exchange.party, of: number) && !failures.contains(number) {
+            for number in numbers.keys where protects(exchange.party, number) && !failures.contains(number) {
                 stop(number, by: exchange.party)
             }
         case "POST /v1/port-orders":
@@ -123,7 +125,7 @@ extension Oracle {
     }
 
     private func stop(_ number: String, by party: Party) {
-        let stop: PortModel.Stop = isOwner(party, of: number) ? .byOwner : .byCarrier
+        let stop: PortModel.Stop = protects(party, number) ? .byOwner : .byCarrier
         numbers[number]?.port?.stop = stop
     }
 

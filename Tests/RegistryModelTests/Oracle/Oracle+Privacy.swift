@@ -222,9 +222,10 @@ extension Oracle {
     /// Subscribers and customers see only their own numbers of a port order.
     private func checkOrderNumbers(_ exchange: Exchange, sent: String) {
         guard exchange.request.route.contains("/v1/port-orders/"), let order = portOrders[exchange.subject],
-            ![.administrator, .auditor, .carrier(order.gaining), .carrier(order.losing)].contains(exchange.party)
+            ![.administrator, .auditor, .carrier(order.gaining), .carrier(order.losing)].contains(exchange.party),
+            !order.heirs.contains(exchange.party)
         else { return }
-        for number in order.numbers where !isOwner(exchange.party, of: number) && !sent.contains(number) {
+        for number in order.numbers where !protects(exchange.party, number) && !sent.contains(number) {
             guard exchange.reply.text.contains(number) else { continue }
             let rule = Rule.leak("otherNumberOfOrder", to: exchange.party.role)
             report(rule, number, about: exchange.subject)

@@ -86,6 +86,12 @@ extension Ledger {
         guard let port else { return report(.reversalRestores, "there was no port to reverse") }
         self.port = nil
         tenure = port.tenure
+        portedAtWrite = port.formerArrival
+        // The tenure resumes from before the port, so a name that the port brought is no part of it.
+        for name in origins.keys
+        where name.hasPrefix("name-") && origins[name] == tenure && !port.formerValues.contains(name) {
+            origins[name] = nil
+        }
         sessionEpoch += 1
         if new.cnam != port.before.cnam { report(.reversalRestores, "the caller name differs") }
         if new.customer?.code != port.before.customer?.code { report(.reversalRestores, "the customer differs") }
@@ -141,7 +147,9 @@ extension Ledger {
             time: min(now, request.dueAt),
             tenure: tenure,
             before: old,
-            versionBefore: write.history.count - 1
+            versionBefore: write.history.count - 1,
+            formerArrival: portedAtWrite,
+            formerValues: Set(origins.keys)
         )
         portedAtWrite = writeCount
         let events = ["port-completed", "port-order-completed"]

@@ -58,7 +58,7 @@ extension Ledger {
                 // The old carrier can still port numbers in.
                 let isFocus = number.number == Cast.number
                 if number.ocn == source,
-                    !isFocus || portedAtWrite < merger.start || port == nil && number.port?.isReversed == true
+                    !isFocus || portedAtWrite < merger.start
                 {
                     held.append(isFocus ? "the number" : "another number")
                 }

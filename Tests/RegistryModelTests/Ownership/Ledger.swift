@@ -21,6 +21,9 @@ struct Ledger {
         /// The last version before the port, without what has been erased from it.
         var before: NumberRecord
         let versionBefore: Int
+        /// The `portedAtWrite` and the known values from before the port.
+        let formerArrival: Int
+        let formerValues: Set<String>
         /// Whether a merger has joined the port's two carriers, or was stopped while it moved the number.
         var hasMergerFollowed = false
     }
@@ -165,7 +168,9 @@ struct Ledger {
         let former = exchange(&mergers[index].record, with: record)
         // A merger that loses its claim is stopped before it does anything.
         guard former.state == .running else { return nil }
-        if record.state == .stopped, source == port?.gaining, mergers[index].hasBegun { port?.hasMergerFollowed = true }
+        if record.state == .stopped, source == port?.gaining, self.record?.ocn == target {
+            port?.hasMergerFollowed = true
+        }
         guard record.state != .stopped else { return line }
         // A merger whose node died before its claim waits for the others, so it runs only from its first step.
         mergers[index].hasBegun = true

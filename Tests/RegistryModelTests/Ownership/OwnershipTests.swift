@@ -27,6 +27,10 @@ struct OwnershipTests {
         "routedPort contact@lagging customer@lagging erasure policy@with:reversal:94",
         "routedPort partialMerger@lagging customerLeaves@lagging retention",
         "routedPort@lagging order@hurried rivalMerger@hurried merger allocate@lagging",
+        "partialMerger@hurried port@hurried order reversal",
+        "order@lagging buyout@dies2 rivalMerger@dies8 retention routedPort reversal",
+        "routedOrder merger wait@hurried buyout",
+        "routedPort@hurried contact@with:rivalMerger:58 partialMerger retention@hurried",
     ]
 
     /// The operations that a test starts with: all of them, or those in `E164_TEST_FIRST`.

@@ -145,7 +145,13 @@ extension Store {
                 while rows.isValid {
                     // A history row's key ends with a zero byte and the version number.
                     let name = rows.key.dropLast(family == .history ? 9 : 0)
-                    if isWanted(rows.value), let key = RegisterKey(checking: UnsafeRawBufferPointer(rebasing: name)) {
+                    let isMatch =
+                        family == .register
+                        ? (try? RegisterRow(rows.value)).map { isWanted($0.content) }
+                        : (try? HistoryRow.decode(rows.value, number: 1))?.content.withUnsafeBytes(isWanted)
+                    if isMatch ?? isWanted(rows.value),
+                        let key = RegisterKey(checking: UnsafeRawBufferPointer(rebasing: name))
+                    {
                         keys.insert(key)
                     }
                     rows.next()

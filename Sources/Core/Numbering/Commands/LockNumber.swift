@@ -32,8 +32,8 @@ public struct UnlockNumber: Sendable {
     public var number: TelephoneNumber
     /// The locks to remove, at least one.
     public var locks: NumberLocks
-    /// Whether the number's history shows a legal hold (`Tenures.isOnHold`), which a system administrator can lift in any
-    /// state.
+    /// Whether the number's history shows a hold that began as an update lock. A system administrator can lift that in any
+    /// state, and by either name.
     public var isOnHold = false
 
     public init(context: CommandContext, number: TelephoneNumber, locks: NumberLocks) {
@@ -44,13 +44,7 @@ public struct UnlockNumber: Sendable {
 
     /// Decides the outcome from the number's current record and version (`nil` and 0 if it has no record).
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
-        // Either name lifts the hold, except that a hold of its own outlasts the update lock.
-        var lifted = locks
-        if locks.contains(.legalHold)
-            || locks.contains(.registryUpdate) && current?.locks.contains(.registryUpdate) == false
-        {
-            lifted.formUnion(.holds)
-        }
+        let lifted = isOnHold && locks.contains(.registryUpdate) ? locks.union(.legalHold) : locks
         guard let current, context.caller.role == .systemAdministrator, !locks.isDisjoint(with: .holds),
             current.isOnHold ? current.isVacant : isOnHold
         else {

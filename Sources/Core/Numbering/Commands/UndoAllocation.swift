@@ -3,7 +3,7 @@
 /// The number was never handed out, so it doesn't age, and the caller needs no right to release numbers. A number that
 /// somebody has changed since is in use, and stays.
 package struct UndoAllocation: Sendable {
-    /// The version before the allocation, or `nil` if there is none or this node lacks it.
+    /// The version before the allocation, or `nil` if there is none.
     package var former: NumberRecord?
     private let allocation: RequestID
     private let earliest: Timestamp
@@ -39,7 +39,7 @@ package struct UndoAllocation: Sendable {
 
         var record = current.emptied(id: current.id, gusi: gusi, state: .available, ocn: nil, at: current.createdAt)
         // Otherwise, the number would count as ported when another carrier allocates it.
-        if allocated == 1 || former != nil { record.originalOCN = former?.originalOCN }
+        record.originalOCN = former?.originalOCN
         if let former, former.effectiveState(at: context.now) == .reserved {
             record = former
             (record.gusi, record.requests) = (gusi, current.requests)

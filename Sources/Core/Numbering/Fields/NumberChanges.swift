@@ -172,7 +172,7 @@ public struct NumberChanges: Hashable, Sendable {
         )
     }
 
-    private func adding(_ edit: FieldEdit) -> NumberChanges {
+    func adding(_ edit: FieldEdit) -> NumberChanges {
         var edits = edits
         Self.set(edit, in: &edits)
         return NumberChanges(edits: edits)

@@ -37,7 +37,11 @@ extension NumberRecord {
     /// `former` is the previous version, or `nil` if no reachable node has it. `company` returns an OCN's company name.
     public func notices(after former: NumberRecord?, company: (OCN) -> String) -> [NumberNotice] {
         guard causesNotices else { return [] }
-        return [completionNotice(after: former, company), portNotice(company), operationNotice].compactMap(\.self)
+        let isHold =
+            [.lockNumber, .unlockNumber].contains(provenance.operation)
+            && former?.locks.symmetricDifference(locks) == .legalHold
+        return [completionNotice(after: former, company), portNotice(company), isHold ? nil : operationNotice]
+            .compactMap(\.self)
     }
 
     private static let portAudience: [NumberNotice.Audience] = [

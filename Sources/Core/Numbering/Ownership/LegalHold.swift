@@ -9,9 +9,16 @@ struct LegalHold: Sendable {
     /// The GUSI of the last version with the lock, or `nil` if there is no hold.
     private var gusi: Identifier?
 
+    private var showsLegalHold = false
+    /// Whether the hold was placed as `legal_hold`, so that removing an update lock doesn't lift it.
+    private(set) var isExplicit = false
+
     var isInForce: Bool { gusi != nil }
 
     mutating func read(_ record: NumberRecord) {
+        let isPlaced = !showsLegalHold && record.provenance.operation == .lockNumber
+        showsLegalHold = record.locks.contains(.legalHold)
+        isExplicit = showsLegalHold && (isExplicit || isPlaced)
         if record.isOnHold {
             gusi = record.gusi
         } else if record.gusi == gusi || record.liftsHold {

@@ -196,13 +196,6 @@ public struct Tenures: Sendable {
         ports.last.flatMap { lastPort != nil && $0.reversedIn == nil ? $0 : nil }
     }
 
-    /// Whether a merger has given the number back to the carrier that lost `reversiblePort`, which leaves nothing to reverse.
-    package var isBackByMerger: Bool {
-        reversiblePort.map { port in
-            spans.contains { $0.versions.lowerBound >= port.version && $0.carrier == port.id.losing }
-        } ?? false
-    }
-
     /// What a reversal of `reversiblePort` brings back, or `nil` if the version before the port is missing.
     public var restorable: NumberRecord? { beforePort?.restoration.record }
 
@@ -228,6 +221,8 @@ public struct Tenures: Sendable {
 
     /// Whether a legal hold is in force.
     public var isOnHold: Bool { hold.isInForce }
+
+    package var isHeldByUpdateLock: Bool { hold.isInForce && !hold.isExplicit }
 
     /// Returns a version as the number's current subscriber or customer may see it, or `nil` if it is not theirs.
     public func version(_ record: NumberRecord, _ version: UInt64, shownTo owner: Caller) -> NumberRecord? {

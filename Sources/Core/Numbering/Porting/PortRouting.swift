@@ -96,8 +96,21 @@ extension PortRouting {
             changes = changes.without(field)
         }
 
+        /// Ignores these SIP addresses. If no other remains, the whole field is ignored, so that the order's address applies.
+        package mutating func ignore(addresses: [String]) {
+            let entries = applied(to: .none).reachability
+            guard entries.contains(where: { addresses.contains($0.uri) }) else { return }
+            let rest = entries.filter { !$0.isSIP || !addresses.contains($0.uri) }
+            guard rest.contains(where: \.isSIP) else { return ignore(.reachability) }
+            guard rest != entries else { return }
+            ignore(.reachability)
+            let kept = try? Changes(reachability: rest.map(\.description).joined(separator: "|"))
+            for edit in kept?.changes.edits ?? [] { changes = changes.adding(edit) }
+        }
+
         func ignores(_ field: NumberField) -> Bool {
-            asked?.edits.contains { $0.field == field } == true && !changes.edits.contains { $0.field == field }
+            (asked ?? changes).edits.first { $0.field == field }?.text
+                != changes.edits.first { $0.field == field }?.text
         }
 
         /// Returns the reason that the caller can't make these changes to a port to `gaining`.

@@ -83,7 +83,7 @@ public enum AuthorizationTable {
         case .ownCustomer:
             // A carrier doesn't manage the users that its customer has at another carrier, so they can only watch its
             // numbers and keep them from leaving.
-            let isProtective = [.readHistory, .cancelPort, .lockNumber, .unlockNumber].contains(operation)
+            let isProtective = [.readHistory, .cancelPort, .lockNumber].contains(operation)
             guard let customer = resource.customer,
                 customer == caller.customer || isProtective && caller.customers.contains(customer)
             else {

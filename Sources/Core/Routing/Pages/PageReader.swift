@@ -32,6 +32,7 @@ private struct PageReader {
         for _ in 0..<(try count()) { page.profiles.append(try profile()) }
         page.numbers = try numbers(profileCount: page.profiles.count)
         page.omitsCountries = place == bytes.count
+        page.omitsKeptLRNs = page.omitsCountries
         guard !page.omitsCountries else { return page }
         for _ in 0..<(try count()) { page.countries.append(try country()) }
         for _ in 0..<(try count()) {

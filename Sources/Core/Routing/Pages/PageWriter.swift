@@ -87,6 +87,7 @@ private struct PageWriter {
         }
         put(foreign)
         put(page.isHomeAbroad)
+        guard !page.omitsKeptLRNs else { return }
         put(UInt64(page.blocks.reduce(0) { $0 + $1.keptLRNs.count }))
         for (index, block) in (american + foreign).enumerated() {
             for kept in block.keptLRNs {

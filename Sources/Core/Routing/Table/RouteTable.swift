@@ -37,6 +37,8 @@ public final class RouteTable {
     public let cluster: String
     /// Where the route feed continues.
     public private(set) var cursor = ""
+    /// Whether the last page came from an earlier release, so that the cursor may be past kept LRNs.
+    private(set) var omitsKeptLRNs = false
     /// Whether the table has been loaded completely, so that it can answer lookups.
     public private(set) var isComplete = false
     /// The last time at which the table was known to be up to date, or `nil` if it never was.
@@ -122,7 +124,7 @@ public final class RouteTable {
         for carrier in page.carriers { apply(carrier) }
         for block in page.blocks where block.version >= version(of: block.prefix) {
             // A node of an earlier release may have delivered the same version without its kept LRNs.
-            if !page.omitsCountries, !page.omitsKeptLRNs {
+            if !page.omitsKeptLRNs {
                 keptLRNs.note(block.prefix, keeping: block.keptLRNs, version: block.version)
             }
             if block.version > version(of: block.prefix) || !block.keptLRNs.isEmpty { apply(block) }
@@ -136,7 +138,9 @@ public final class RouteTable {
             rest = rest[run.endIndex...]
         }
         for id in ids { profiles.release(id) }
-        cursor = page.cursor
+        // Without a cursor, a node sends everything again.
+        cursor = omitsKeptLRNs && !page.omitsKeptLRNs ? "" : page.cursor
+        omitsKeptLRNs = page.omitsKeptLRNs
         routesByBlock = page.routesByBlock
         isHomeAbroad = page.isHomeAbroad
         guard !page.hasMore else { return }
