@@ -43,7 +43,7 @@ struct BulkSafetyTests {
 
     @Test(
         "A filter that is null or names nobody is refused at once",
-        arguments: [#""customer": "1002""#, #""customer": null"#, #""tag": null"#]
+        arguments: [#""customer": "1002""#, #""customer": "9104-H79DWE28""#, #""customer": null"#, #""tag": null"#]
     )
     func filters(filter: String) async throws {
         _ = try await order(range)

@@ -3,6 +3,7 @@ import HTTPTypes
 import Numbering
 import Paxos
 import Registry
+import RegistryHTTP
 import RegistryTestSupport
 import Replication
 import Testing
@@ -162,7 +163,9 @@ struct ErasureTests {
         api.core.clock.advance(days: 40)
         #expect(await api.core.registry.erasures.applyRetention(days: 30))
         #expect(
-            try await send(.post, number + "/erase", as: root, #"{"overrideHold": true}"#)["versions"] == .number("2")
+            try await api.ask(.post, number + "/erase", as: root, headers: [.known("Override-Hold"): "true"]).json?[
+                "versions"
+            ] == .number("2")
         )
     }
 

@@ -2,6 +2,7 @@ import Formats
 import HTTPTypes
 import Numbering
 import Registry
+import RegistryHTTP
 import RegistryTestSupport
 import Testing
 
@@ -69,7 +70,9 @@ struct LastingNeedsTests {
             #expect(try await api.ask(.post, path + "/erase" + query, as: root).text.contains("legal hold"))
         }
         #expect(
-            try await api.must(.post, path + "/erase", as: root, #"{"overrideHold": true}"#)["erased"] == [
+            try await api.ask(.post, path + "/erase", as: root, headers: [.known("Override-Hold"): "true"]).json?[
+                "erased"
+            ] == [
                 "formerSubscribers"
             ]
         )
@@ -103,7 +106,9 @@ struct LastingNeedsTests {
 
     @Test("A row of a port order loses only the losing carrier's SIP address")
     func mixedAddresses() async throws {
-        try await api.must(.patch, path, as: verizon, #"{"reachability": "sip:old.example.net"}"#)
+        for host in ["old", "present"] {
+            try await api.must(.patch, path, as: verizon, #"{"reachability": "sip:\#(host).example.net"}"#)
+        }
         let rows =
             #""numberRouting": [{"numbers": ["+12127360001"], "reachability": "sip:old.example.net|sip:new.example.net"}]"#
         let order = try await api.must(

@@ -108,7 +108,7 @@ struct RouteGuardTests {
     @Test(
         "A number, a block and a port refuse the same LRNs",
         arguments: [
-            ("+445123456", "a form that"), ("+16465550100", "begin with +44"), ("+44599999", "belongs to 6529"),
+            ("+445123456", "a form that"), ("+16465550100", "country code, +44"), ("+44599999", "belongs to 6529"),
         ]
     )
     func oneRule(lrn: String, reason: String) async throws {

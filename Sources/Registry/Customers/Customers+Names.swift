@@ -75,7 +75,10 @@ extension Customers {
                     throw problem(name, "is the name of several customers; use the customer's reference or ID")
                 }
                 let kinds = matchesNames ? "name, reference or ID" : "ID or reference"
-                throw problem(name, "is not the \(kinds) of a customer of \(ocn); add the customer first")
+                throw problem(
+                    name,
+                    "is not the \(kinds) of a customer of \(ocn); check the spelling, or add the customer first"
+                )
             }
             guard found.count == 1 else { throw problem(name, "matches several customers; use a customer ID") }
             return id

@@ -7,9 +7,9 @@ import Wire
 /// Finds the numbers under a legal hold in the local replica, and the people in their histories.
 package final class LegalHolds: Sendable {
     private let records: Records
-    /// Earlier releases write no index row for a hold, so the first look reads the whole store. That is repeated once if such
-    /// holds could still arrive.
-    private let inherited = Mutex<(search: Task<[RegisterKey], Never>, isFinal: Bool)?>(nil)
+    /// Earlier releases write no index row for a hold, so the first look reads the whole store. That is repeated while such
+    /// holds can still arrive.
+    private let inherited = Mutex<Task<[RegisterKey], Never>?>(nil)
 
     init(records: Records) {
         self.records = records
@@ -39,9 +39,8 @@ package final class LegalHolds: Sendable {
     private func keys() async -> [RegisterKey] {
         let isFinal = records.status.isCaughtUp && !records.hasMembers(below: .fifth)
         let search = inherited.withLock { [registers = records.registers] known in
-            if let known, known.isFinal || !isFinal { return known.search }
-            let task = Task { await registers.keys(withContent: { (try? RecordCodec.showsHold($0)) == true }) }
-            known = (task, isFinal)
+            let task = known ?? Task { await registers.keys(withContent: { (try? RecordCodec.showsHold($0)) == true }) }
+            if isFinal { known = task }
             return task
         }
         var numbers = Set(await search.value.compactMap(RegisterKeys.number))

@@ -52,7 +52,7 @@ extension Orders {
     /// Refunds the quota for numbers that were counted but not allocated.
     func giveBack(_ items: [Item], _ results: [OrderReport.Result]) async {
         var counts: [OCN: Int] = [:]
-        for (item, result) in zip(items, results) where result.outcome.isRejected {
+        for (item, result) in zip(items, results) where result.outcome.isRejected || result.outcome == .unavailable {
             if let ocn = item.countedFor { counts[ocn, default: 0] += 1 }
         }
         for (ocn, count) in counts { await numbers.refund(count, to: ocn) }

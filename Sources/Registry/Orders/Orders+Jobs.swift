@@ -1,6 +1,7 @@
 import Numbering
 import Paxos
 import Replication
+import Wire
 
 extension Orders {
     /// Submits an order as a background job and starts it.
@@ -42,7 +43,12 @@ extension Orders {
         if case .id(let id) = try await changes(of: order, [], job.request).customer { job.newCustomer = id }
         guard case .holdings(var query) = job.selection else { return }
         if let refusal = await numbers.refusalOfSearch(&query, caller: job.caller) { throw .refused(refusal) }
-        if case .id(let id) = query.customer { job.selectedCustomer = id }
+        guard case .id(let id) = query.customer else { return }
+        // A removed customer can still be selected. A carrier learns nothing about the customers of others.
+        guard job.caller.carrier ?? id.ocn == id.ocn, await latest(RegisterKeys.key(id)) != nil else {
+            throw .refused(.field(FieldError(field: "customer", value: "\(id)", rule: "is not the ID of a customer")))
+        }
+        job.selectedCustomer = id
     }
 
     /// Reads a record from a quorum, or else from the local replica.

@@ -25,7 +25,7 @@ struct LRNRule: Sendable {
         if !isWellFormed {
             rule = "must be a whole number, or a routing prefix in a form that its country's plan lists"
         } else if lrn.callingCode != countryCode {
-            rule = "must be in the country of the numbers that it routes, and begin with +\(countryCode)"
+            rule = "must be in the country of the numbers that it routes, and needs its country code, +\(countryCode)"
         } else if let owner = users.first, let carrier, !users.contains(carrier) {
             rule =
                 "must be an LRN of carrier \(carrier), but \(lrn) belongs to \(owner). To use a partner's switch, first make it one of the carrier's default LRNs"

@@ -1,4 +1,5 @@
 import Numbering
+import Paxos
 import Wire
 
 extension Routes {
@@ -16,7 +17,10 @@ extension Routes {
             else { continue }
             let routing = row.applied(to: .none)
             if routing.customer?.ocn == losing { changes.numbers[number]?.ignore(.customer) }
-            changes.numbers[number]?.ignore(addresses: record.reachability.map(\.uri))
+            if !routing.reachability.isEmpty {
+                let used = await earlierAddresses(of: number, at: losing) + record.reachability.map(\.uri)
+                changes.numbers[number]?.ignore(addresses: used)
+            }
             guard let lrn = routing.routingNumber else { continue }
             if users[lrn] == nil { users[lrn] = await rule(for: lrn, at: gaining, routing: number)?.users }
             let known = users[lrn, default: []]
@@ -25,5 +29,17 @@ extension Routes {
             }
         }
         return changes
+    }
+
+    /// The SIP addresses in a number's latest versions at a carrier, because an export can be older than the last change.
+    private func earlierAddresses(of number: TelephoneNumber, at carrier: OCN) async -> [String] {
+        let key = RegisterKeys.key(number)
+        guard let last = records.registers.local(key)?.version.number, last > 1 else { return [] }
+        let versions = await records.registers.history(key, max(last, 17) - 16...last - 1).compactMap {
+            NumberRecord(content: $0.content)
+        }
+        // A number that a carrier is winning back may still have that carrier's address in the version of its port.
+        let foreign = versions.filter { $0.ocn != carrier }.flatMap(\.reachability).map(\.uri)
+        return versions.flatMap(\.reachability).map(\.uri).filter { !foreign.contains($0) }
     }
 }

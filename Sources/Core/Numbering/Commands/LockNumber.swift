@@ -44,7 +44,8 @@ public struct UnlockNumber: Sendable {
 
     /// Decides the outcome from the number's current record and version (`nil` and 0 if it has no record).
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
-        let lifted = isOnHold && locks.contains(.registryUpdate) ? locks.union(.legalHold) : locks
+        let meansHold = isOnHold && locks.contains(.registryUpdate) && current?.locks.contains(.registryUpdate) == false
+        let lifted = meansHold ? locks.union(.legalHold) : locks
         guard let current, context.caller.role == .systemAdministrator, !locks.isDisjoint(with: .holds),
             current.isOnHold ? current.isVacant : isOnHold
         else {

@@ -3,38 +3,35 @@ import Numbering
 /// The endpoints for erasing personal data. An erasure can't be undone. Repeating a request is safe, and continues an
 /// erasure that was interrupted.
 public struct ErasureEndpoints: EndpointGroup {
-    /// A `dryRun` in the body is rejected instead of causing a real erasure.
-    public typealias Erase = Endpoint<String, API.ErasureRequest, API.Erasure>
+    /// An erasure accepts no fields, so that a `dryRun` in the body is rejected instead of causing a real erasure.
+    public typealias Erase = Endpoint<String, API.Nothing, API.Erasure>
+
+    private static let overrideHold = Member(
+        "Override-Hold", optional: .text,
+        "`true` erases even what is under a legal hold. Only system administrators can.")
 
     public let number = Erase(
         .post, "/v1/numbers/{number}/erase",
         "Erase a number's former subscribers and the details of its finished ports",
-        .takesVersion, problems: [.number, .rule, .notAssigned, .notHolder, .locked]
+        .takesVersion, headers: [overrideHold], problems: [.number, .rule, .notAssigned, .notHolder, .locked]
     )
     public let customer = Erase(
         .post, "/v1/customers/{id}/erase", "Erase a removed customer and its closed accounts", [.takesVersion, .bulk],
-        problems: [.locked]
+        headers: [overrideHold], problems: [.locked]
     )
     public let portOrder = Erase(
         .post, "/v1/port-orders/{id}/erase", "Erase the subscriber's details in a finished port order", .takesVersion,
-        problems: [.locked]
+        headers: [overrideHold], problems: [.locked]
     )
     public let account = Erase(
         .post, "/v1/accounts/{mail}/erase", "Erase a disabled account, and its email address in other records",
-        [.takesVersion, .bulk], problems: [.locked]
+        [.takesVersion, .bulk], headers: [overrideHold], problems: [.locked]
     )
     public let holds = Endpoint<Void, API.PageQuery, API.Page<API.LegalHold>>(
         .get, "/v1/legal-holds", "List the numbers under a legal hold")
 }
 
 extension API {
-    public struct ErasureRequest: RequestBody {
-        public static let shape = Shape(Self())
-        public let overrideHold = Member(
-            "overrideHold", optional: .boolean, "Erase even what is under a legal hold. Only system administrators can."
-        )
-    }
-
     public struct LegalHold: ResponseBody {
         public static let shape = Shape(Self())
         public let number = Member("number", .number)

@@ -1,3 +1,5 @@
+import HTTPTypes
+import Hummingbird
 import Numbering
 import Registry
 import RegistryContract
@@ -20,9 +22,9 @@ struct ErasureController: Controller {
         _ endpoint: ErasureEndpoints.Erase,
         _ erase: @escaping @Sendable (APIRequest, RegistryRequest) async throws(Problem) -> Answer<ErasureReport>
     ) -> Route {
-        Route(endpoint) { (call, body) throws(Problem) in
+        Route(endpoint) { (call, _) throws(Problem) in
             var command = try call.command()
-            command.overridesHold = body.overrideHold ?? false
+            command.overridesHold = call.request.headers[.known("Override-Hold")] == "true"
             let report = try await erase(call, command).get(call.requestID)
             return Reply {
                 $0.erased = ErasureRule.Subject.allCases.filter(report.subjects.contains)

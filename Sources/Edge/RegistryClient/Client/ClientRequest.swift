@@ -17,6 +17,7 @@ package struct ClientRequest: Sendable {
     package var requestID: RequestID?
     /// The version that the record must have, which is sent in the `If-Match` header.
     package var expectedVersion: Int?
+    package var overridesHold = false
     /// Whether a dry run is indicated in the body instead of the query string.
     package var saysDryRunInBody = false
     /// The telephone numbers in a body that is not JSON, as they were written.

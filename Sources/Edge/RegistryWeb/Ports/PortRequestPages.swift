@@ -60,7 +60,9 @@ struct PortRequestPages: Sendable {
             guard let port = results[0].port, let number = TelephoneNumber(e164: results[0].number) else {
                 return form(request, problem: results[0].explanation(request))
             }
-            let notice = [PortWords.result(of: port, number, request.site)] + Self.doubts(request)
+            let notice =
+                [PortWords.result(of: port, number, request.site), results[0].warning?.detail].compactMap(\.self)
+                + Self.doubts(request)
             return request.redirect("/numbers/\(number)", notice: notice.joined(separator: " "))
         } catch let explanation as Explanation {
             return form(request, problem: explanation)

@@ -7,7 +7,8 @@ struct BlockUpdate: AsyncParsableCommand {
         commandName: "update",
         abstract: "Set a block's location routing number (LRN).",
         discussion: """
-            Only the block's holder can set its LRN. A block without an LRN uses its carrier's default LRN (see `e164 \
+            The block's holder sets its LRN, and a former holder the LRN that its own numbers there have kept. \
+            A block without an LRN uses its carrier's default LRN (see `e164 \
             ocn update`). The block's LRN does not apply to numbers that another carrier holds.
 
             Example:

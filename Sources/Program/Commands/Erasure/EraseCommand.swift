@@ -29,16 +29,15 @@ struct EraseOptions: ParsableArguments {
     /// Asks whether to erase `what`, erases it and prints the result.
     func run(_ kind: KeyPath<ErasureEndpoints, ErasureEndpoints.Erase>, _ key: String, _ what: String) async throws {
         try await client.run(change: dryRun.apply) { client in
-            var erase = client.v1.erasure[dynamicMember: kind]
-            if kind == \.customer || kind == \.account {
-                // Erasing an account makes the node search its whole store for the email address.
-                erase = erase.adjusted { ($0.timeout, $0.attemptTimeout) = (.seconds(600), .seconds(600)) }
+            // Erasing an account makes the node search its whole store for the email address.
+            let isSlow = kind == \.customer || kind == \.account
+            let erase = client.v1.erasure[dynamicMember: kind].adjusted { [overrideHold] in
+                if isSlow { ($0.timeout, $0.attemptTimeout) = (.seconds(600), .seconds(600)) }
+                $0.overridesHold = overrideHold
             }
-            // Nodes of earlier releases refuse the field.
-            let fill: (inout Model<API.ErasureRequest>) -> Void = { $0.overrideHold = overrideHold ? true : nil }
             let question = "Erase \(what)\(overrideHold ? ", despite any legal hold" : "")? This can't be undone."
-            try await confirmation.review(resultOf: erase.request(key, id: request.id, fill), client, asking: question)
-            let report = try await erase(key, id: request.id, fill)
+            try await confirmation.review(resultOf: erase.request(key, id: request.id), client, asking: question)
+            let report = try await erase(key, id: request.id)
             RecordPrinter("versions", columns: [], output).show(report)
             if report.erased.isEmpty { Terminal.say("There is nothing left for you to erase.") }
             if report.remainingVersions > 0 {

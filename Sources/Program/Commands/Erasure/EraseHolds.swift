@@ -8,7 +8,8 @@ struct EraseHolds: AsyncParsableCommand {
         commandName: "list-holds",
         abstract: "List the numbers under a legal hold, whose data can't be erased.",
         discussion: """
-            Place a hold with `e164 number lock NUMBER --lock legal_hold`, and lift it with `e164 number unlock`.
+            Place a hold with `e164 number lock NUMBER --lock legal_hold`, and lift it with \
+            `e164 number unlock NUMBER --lock legal_hold`.
 
             Example:
               e164 erase list-holds

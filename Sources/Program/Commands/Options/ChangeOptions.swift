@@ -57,7 +57,7 @@ extension ChangeOptions {
                 let list = nodes.map(String.init).joined(separator: ", ")
                 Terminal.say("Waiting for node\(nodes.count == 1 ? "" : "s") \(list) to confirm.")
             }
-            if Model<API.Deactivation>(unchecked: record.json).waitingFor != nil, !output.quiet {
+            if Model<API.Deactivation>(unchecked: record.json).waitingFor != nil, !output.quiet, !dryRun.isOn {
                 Terminal.say("The change is still in progress. The nodes will finish it automatically.")
             }
             printer.show(record)
