@@ -87,7 +87,9 @@ def desk_tests(demo, person, pages, look=lambda page, name: None):
         losing.press("Approve all numbers")
         follow(gaining.open("/home").shows("1 number to correct"), "PO-58").shows("The account ends in 2")
         inspect(gaining, "correction")
-        correction = gaining.fill(accountNumber="4712").press("Resubmit numbers").shows("corrects an earlier order").path
+        gaining.fill(accountNumber="4712").press("Resubmit numbers").shows("have no route")
+        look(gaining, "no-route")
+        correction = gaining.press("Submit port order").shows("corrects an earlier order").path
         gaining.open(path).shows("Resubmitted in an order for 1 number")
         assert "1 number to correct" not in gaining.open("/home").text
         losing.open(correction).shows("4712").press("Approve all numbers").shows("The order was approved")

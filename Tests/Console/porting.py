@@ -103,7 +103,8 @@ def porting_tests(demo, person, pages):
         page = subscribe(number, script=False)
         page.press("Generate PIN").shows("shown only once")
         other = gaining(script=False)
-        ask(other, number, page.find("#secret").text).shows("ported")
+        pin = page.find("#secret").text
+        ask(other, number, pin).shows("have no route").fill(pin=pin).press("Port numbers").shows("ported")
         page.open("/my-number").shows("Telnyx").press("Turn on port lock").press("Turn off port lock")
         page.shows("Turn off port lock?").press("Turn off port lock")
         back = pages["carrier"].open("/ports/request")
