@@ -259,7 +259,7 @@ public final class Registry: Sendable {
         [
             deactivations.steps, orders.jobs, mergers.progress, portReversals.completion, ports.completion,
             portOrders.progress, numbers.expiration, numbers.unindexedExpiration, erasures.retention, erasures.oldJobs,
-            certificates.expiration,
+            certificates.expiration, customers.removals,
         ]
     }
 

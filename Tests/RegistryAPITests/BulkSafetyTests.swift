@@ -99,6 +99,28 @@ struct BulkSafetyTests {
         )
     }
 
+    @Test("The retry of an interrupted order takes its numbers back if another one is gone by then")
+    func retryAfterUnknown() async throws {
+        let members = range + #", "allOrNothing": true"#
+        let (first, registers) = (RegisterKeys.key(RegistryFixture.number("+12122200000")), api.core.registers)
+        async let interrupted = during(members, at: "0002") { registers.pause(first) }
+        await registers.arrival(first)
+        registers.prepare(.unknown(isWritten: false))
+        registers.resume(first)
+        #expect(try await interrupted.code == "unknown-outcome")
+        #expect(try await number("0001")?["state"] == "assigned")
+        try await api.must(.post, "/v1/numbers/+12122200000/allocate", as: api.core.telnyxToken)
+        #expect(try await order(members, key: "o").json?["state"] == "undone")
+        #expect(try await number("0001")?["state"] == "available")
+    }
+
+    @Test("A job's dry run counts the routes that it would change")
+    func jobRoutes() async throws {
+        _ = try await order(range)
+        _ = try await order(#""operation": "release", "where": {"areaCode": "212"}, "dryRun": true"#, key: "o")
+        #expect(try await job("o")?["routes"]?["lost"]?.integer == 3)
+    }
+
     @Test("A retry never reports the numbers of an undone order as done")
     func retryAfterUndo() async throws {
         let members = range + #", "allOrNothing": true"#

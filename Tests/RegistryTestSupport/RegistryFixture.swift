@@ -31,6 +31,7 @@ public struct RegistryFixture: Sendable {
         var limits = RegistryLimits()
         limits.recordsUse = false
         limits.refusalDelay = .zero
+        limits.gossipDelay = .zero
         limits.deactivationTimeout = Hang.limit
         return limits
     }

@@ -81,6 +81,16 @@ struct FeatureLevelTests {
         #expect(features.level == .fourth && features.names == ["numbering plans"])
     }
 
+    @Test("A legal hold is refused until the member can read it")
+    func holds() async {
+        _ = await registry.numbers.allocate(number, to: RegistryFixture.verizon, changes: .none, request("a"))
+        peers.connect(.fourth)
+        #expect(refusal(await registry.numbers.lock(number, .legalHold, request("early"))) == refused)
+        peers.connect(.fifth)
+        #expect(refusal(await registry.numbers.lock(number, .legalHold, request("late"))) == nil)
+        #expect(await registry.nodes.featuresInUse().level == .fifth)
+    }
+
     @Test("Each feature is refused until the member reaches its level, and ordinary work goes on")
     func levels() async throws {
         peers.connect(.first)

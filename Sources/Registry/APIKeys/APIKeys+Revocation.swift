@@ -54,19 +54,20 @@ extension APIKeys {
         after detached: [APIKeyRecord],
         _ caller: Caller
     ) async -> Answer<APIKeyRevocation> {
-        var answer = await records.run(command)
-        if case .rejected(.revoked) = answer, let key = unfinishedRevocation(of: id, caller) {
-            answer = .done(key, isReplay: false)
-        }
-        guard case .done(let key, let isReplay) = answer else { return answer.withoutValue() ?? .unknown }
-        // This node already treats the descendants correctly. Their own records are for nodes of earlier releases, and
-        // for the history and the change feed. In a dry run, the tables still have the detached keys as descendants.
-        let done = Set(detached.map(\.id))
-        let rest = descendants(of: id).filter { !done.contains($0.id) }
-        return await settle(rest, under: id, key.record.end, isLeaving: false, caller).flatMap { settled in
+        await .of {
+            var answer = await records.run(command)
+            if case .rejected(.revoked) = answer, let key = unfinishedRevocation(of: id, caller) {
+                answer = .done(key, isReplay: false)
+            }
+            let key = try answer.value()
+            // This node already treats the descendants correctly. Their own records are for nodes of earlier releases, and
+            // for the history and the change feed. In a dry run, the tables still have the detached keys as descendants.
+            let done = Set(detached.map(\.id))
+            let rest = descendants(of: id).filter { !done.contains($0.id) }
+            let settled = try await settle(rest, under: id, key.record.end, isLeaving: false, caller).value()
             let all = (detached + settled).sorted { $0.id < $1.id }
             let (revoked, kept) = (all.filter { $0.revokedAt != nil }, all.filter { $0.revokedAt == nil })
-            return .done(APIKeyRevocation(key: key, revoked: revoked, kept: kept), isReplay: isReplay)
+            return .done(APIKeyRevocation(key: key, revoked: revoked, kept: kept), isReplay: answer.isReplay)
         }
     }
 

@@ -30,35 +30,32 @@ extension Accounts {
         _ request: RegistryRequest,
         from origin: RequestOrigin
     ) async -> Answer<IssuedCode> {
-        if let refusal = records.earlyDenial(of: .setContact, number, request.caller) { return .rejected(refusal) }
-        let recipient = MessageRecipient(address)
-        guard messenger.reaches(recipient) else {
-            let rule = "cannot be reached; this node is not configured to send that kind of message"
-            return .rejected(.field(FieldError(field: address.kind.rawValue, value: "", rule: rule)))
-        }
-        // Rate-limit the messages that each contact address receives, no matter how many phone numbers the caller has.
-        if let until = secrets.refuseOften(.code, .number(number), origin)
-            ?? secrets.refuseOften("code to \(address)")
-        {
-            return .rejected(.rateLimited(until: until))
-        }
-        let code = AccessCode(identifiers: records.identifiers)
-        let hash: [UInt8]
-        do throws(PasswordHasher.Overload) {
-            hash = try await secrets.hasher.hash(code.secret)
-        } catch {
-            return .unavailable(.overloaded)
-        }
-        let set = SetContact(context: records.context(request), number: number, address: address, hash: hash)
-        let answer = await records.run(RegisterKeys.key(number), set.decide)
-        return answer.map { entry in
-            let claim = entry.record.contacts.claim
-            let expiresAt = claim?.code.expiresAt ?? records.now
-            // If the stored hash differs, another attempt of this request has already generated and sent the code.
-            if let claim, claim.code.hash == hash {
-                messenger.send(.accessCode(code: code.text, expires: expiresAt), to: recipient)
+        await .of {
+            if let refusal = records.earlyDenial(of: .setContact, number, request.caller) { return .rejected(refusal) }
+            let recipient = MessageRecipient(address)
+            guard messenger.reaches(recipient) else {
+                let rule = "cannot be reached; this node is not configured to send that kind of message"
+                return .rejected(.field(FieldError(field: address.kind.rawValue, value: "", rule: rule)))
             }
-            return IssuedCode(expiresAt: expiresAt, code: nil)
+            // Rate-limit the messages that each contact address receives, no matter how many phone numbers the caller has.
+            if let until = secrets.refuseOften(.code, .number(number), origin)
+                ?? secrets.refuseOften("code to \(address)")
+            {
+                return .rejected(.rateLimited(until: until))
+            }
+            let code = AccessCode(identifiers: records.identifiers)
+            let hash = try await secrets.hasher.hash(code.secret)
+            let set = SetContact(context: records.context(request), number: number, address: address, hash: hash)
+            let answer = await records.run(RegisterKeys.key(number), set.decide)
+            return answer.map { entry in
+                let claim = entry.record.contacts.claim
+                let expiresAt = claim?.code.expiresAt ?? records.now
+                // If the stored hash differs, another attempt of this request has already generated and sent the code.
+                if let claim, claim.code.hash == hash {
+                    messenger.send(.accessCode(code: code.text, expires: expiresAt), to: recipient)
+                }
+                return IssuedCode(expiresAt: expiresAt, code: nil)
+            }
         }
     }
 
@@ -72,36 +69,29 @@ extension Accounts {
         by caller: Caller,
         from origin: RequestOrigin
     ) async -> Answer<Versioned<SubscriberContacts>> {
-        if let refusal = records.earlyDenial(of: .verifyContact, number, caller) { return .rejected(refusal) }
-        if let until = secrets.refuseOften(.code, .number(number), origin) {
-            return .rejected(.rateLimited(until: until))
-        }
-        let start = ContinuousClock.now
-        let key = RegisterKeys.key(number)
-        let compared: [UInt8]?
-        switch await records.latest(key, as: NumberRecord.self) {
-        case .done(let entry, _): compared = entry?.record.contacts.claim?.code.hash
-        case let other: return other.withoutValue() ?? .unreadable
-        }
-        let isCorrect: Bool
-        do throws(PasswordHasher.Overload) {
-            isCorrect = try await secrets.hasher.matches(AccessCode(text)?.secret ?? "", compared)
-        } catch {
-            return .unavailable(.overloaded)
-        }
-        let verify = VerifyContact(
-            context: records.context(records.ownRequest(of: caller)),
-            number: number,
-            comparedHash: compared,
-            isCorrect: isCorrect
-        )
-        let answer = await records.run(key, verify.decide)
-        switch answer {
-        case .done where !isCorrect, .rejected(.wrongCode):
-            await secrets.pause(since: start)
-            return .rejected(.wrongCode)
-        default:
-            return answer.map { Versioned(shown($0.record.contacts), version: $0.version) }
+        await .of {
+            if let refusal = records.earlyDenial(of: .verifyContact, number, caller) { return .rejected(refusal) }
+            if let until = secrets.refuseOften(.code, .number(number), origin) {
+                return .rejected(.rateLimited(until: until))
+            }
+            let start = ContinuousClock.now
+            let key = RegisterKeys.key(number)
+            let compared = try await records.read(key, as: NumberRecord.self)?.contacts.claim?.code.hash
+            let isCorrect = try await secrets.hasher.matches(AccessCode(text)?.secret ?? "", compared)
+            let verify = VerifyContact(
+                context: records.context(records.ownRequest(of: caller)),
+                number: number,
+                comparedHash: compared,
+                isCorrect: isCorrect
+            )
+            let answer = await records.run(key, verify.decide)
+            switch answer {
+            case .done where !isCorrect, .rejected(.wrongCode):
+                await secrets.pause(since: start)
+                return .rejected(.wrongCode)
+            default:
+                return answer.map { Versioned(shown($0.record.contacts), version: $0.version) }
+            }
         }
     }
 

@@ -72,12 +72,7 @@ extension Accounts {
             }
         }
         await secrets.pause(since: start)
-        return switch answer {
-        case .done, .rejected: .done((), isReplay: false)
-        case .unknown: .unknown
-        case .unavailable(let reason): .unavailable(reason)
-        case .unreadable: .unreadable
-        }
+        return answer.refusal == nil ? answer.map { _ in } : .done((), isReplay: false)
     }
 
     /// Whether this node has a provider for the kind of message. The answer doesn't depend on whether the user exists.
@@ -98,39 +93,36 @@ extension Accounts {
         to invitee: MessageRecipient? = nil,
         put: (IssueAccessCode) async -> Answer<Issued>
     ) async -> Answer<IssuedCode> {
-        let code = AccessCode(identifiers: records.identifiers)
-        let hash: [UInt8]
-        do throws(PasswordHasher.Overload) {
-            hash = try await secrets.hasher.hash(code.secret)
-        } catch {
-            return .unavailable(.overloaded)
-        }
-        var issue = IssueAccessCode(context: records.context(request), purpose: purpose, hash: hash)
-        issue.isDeliverable = invitee.map { messenger.reaches($0) } ?? true
-        let answer = await put(issue)
-        guard case .done(let issued, _) = answer else {
-            return answer.map { _ in IssuedCode(expiresAt: .epoch, code: nil) }
-        }
-        let isDelivered = messenger.deliversCodes || !issued.mayBeShown
-        guard let stored = issued.code, stored.hash == hash else {
-            // Another attempt of this request already generated and delivered the code.
-            let expires = issued.code?.expiresAt ?? records.now
-            return .done(
-                IssuedCode(expiresAt: expires, code: nil, isDelivered: isDelivered),
-                isReplay: true
-            )
-        }
-        let expires = stored.expiresAt
-        let event: NotificationEvent =
-            switch purpose {
-            case .invitation:
-                .invitation(role: issued.role, inviter: request.caller.actor, code: code.text, expires: expires)
-            case .passwordReset: .passwordReset(code: code.text, expires: expires)
-            case .contact: .accessCode(code: code.text, expires: expires)
+        await .of {
+            let code = AccessCode(identifiers: records.identifiers)
+            let hash = try await secrets.hasher.hash(code.secret)
+            var issue = IssueAccessCode(context: records.context(request), purpose: purpose, hash: hash)
+            issue.isDeliverable = invitee.map { messenger.reaches($0) } ?? true
+            let answer = await put(issue)
+            guard case .done(let issued, _) = answer else {
+                return answer.map { _ in IssuedCode(expiresAt: .epoch, code: nil) }
             }
-        if let recipient = issued.recipient { messenger.send(event, to: recipient) }
-        return answer.map { _ in
-            IssuedCode(expiresAt: expires, code: isDelivered ? nil : code, isDelivered: isDelivered)
+            let isDelivered = messenger.deliversCodes || !issued.mayBeShown
+            guard let stored = issued.code, stored.hash == hash else {
+                // Another attempt of this request already generated and delivered the code.
+                let expires = issued.code?.expiresAt ?? records.now
+                return .done(
+                    IssuedCode(expiresAt: expires, code: nil, isDelivered: isDelivered),
+                    isReplay: true
+                )
+            }
+            let expires = stored.expiresAt
+            let event: NotificationEvent =
+                switch purpose {
+                case .invitation:
+                    .invitation(role: issued.role, inviter: request.caller.actor, code: code.text, expires: expires)
+                case .passwordReset: .passwordReset(code: code.text, expires: expires)
+                case .contact: .accessCode(code: code.text, expires: expires)
+                }
+            if let recipient = issued.recipient { messenger.send(event, to: recipient) }
+            return answer.map { _ in
+                IssuedCode(expiresAt: expires, code: isDelivered ? nil : code, isDelivered: isDelivered)
+            }
         }
     }
 }

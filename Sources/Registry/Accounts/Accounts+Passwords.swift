@@ -73,43 +73,29 @@ extension Accounts {
         to password: String,
         describe: (Record?) -> (caller: Caller, recipients: [MessageRecipient])
     ) async -> Answer<Void> {
-        let start = ContinuousClock.now
-        let current: Record?
-        switch await records.latest(key, as: Record.self) {
-        case .done(let entry, _): current = entry?.record
-        case let other: return other.map { _ in () }
-        }
-        let compared = proof == .accessCode ? current?.accessCode?.hash : current?.password
-        let isCorrect: Bool
-        var newHash: [UInt8] = []
-        do throws(PasswordHasher.Overload) {
-            isCorrect = try await secrets.hasher.matches(shown, compared)
+        await .of {
+            let start = ContinuousClock.now
+            let current = try await records.read(key, as: Record.self)
+            let compared = proof == .accessCode ? current?.accessCode?.hash : current?.password
+            var newHash: [UInt8] = []
+            let isCorrect = try await secrets.hasher.matches(shown, compared)
             if isCorrect { newHash = try await secrets.hasher.hash(password) }
-        } catch {
-            return .unavailable(.overloaded)
-        }
-        let command = SetPassword(
-            context: records.context(records.ownRequest(of: describe(current).caller)),
-            proof: proof,
-            comparedHash: compared,
-            isCorrect: isCorrect,
-            newHash: newHash
-        )
-        let failure = Refusal.wrong(proof)
-        switch await records.run(key, command.decide) as Answer<Versioned<Record>> {
-        case .done(let entry, _):
-            guard isCorrect, entry.record.password == newHash else {
+            let command = SetPassword(
+                context: records.context(records.ownRequest(of: describe(current).caller)),
+                proof: proof,
+                comparedHash: compared,
+                isCorrect: isCorrect,
+                newHash: newHash
+            )
+            let answer: Answer<Versioned<Record>> = await records.run(key, command.decide)
+            guard answer.refusal == nil, case let record = try answer.value().record, isCorrect,
+                record.password == newHash
+            else {
                 await secrets.pause(since: start)
-                return .rejected(failure)
+                return .rejected(.wrong(proof))
             }
-            for recipient in describe(entry.record).recipients { messenger.send(.passwordChanged, to: recipient) }
+            for recipient in describe(record).recipients { messenger.send(.passwordChanged, to: recipient) }
             return .done((), isReplay: false)
-        case .rejected:
-            await secrets.pause(since: start)
-            return .rejected(failure)
-        case .unknown: return .unknown
-        case .unavailable(let reason): return .unavailable(reason)
-        case .unreadable: return .unreadable
         }
     }
 }

@@ -77,37 +77,34 @@ extension Accounts {
     public func requestSubscription(_ subscription: Subscription, from origin: RequestOrigin) async -> Answer<
         IssuedCode
     > {
-        if let until = secrets.refuseOften(.code, .account(subscription.contact), origin) {
-            return .rejected(.rateLimited(until: until))
+        await .of {
+            if let until = secrets.refuseOften(.code, .account(subscription.contact), origin) {
+                return .rejected(.rateLimited(until: until))
+            }
+            // If the sign-up is already known to fail, report that before asking the user for a verification code.
+            let request = records.ownRequest(of: subscription.caller)
+            let trial = await dryRunNumbers.allocate(
+                subscription.number,
+                to: subscription.registrar,
+                changes: .none,
+                request
+            )
+            guard case .done = trial else { return trial.map { _ in IssuedCode(expiresAt: .epoch, code: nil) } }
+            let code = AccessCode(identifiers: records.identifiers)
+            let hash = try await secrets.hasher.hash(code.secret)
+            let now = records.now
+            let expiresAt = now.adding(milliseconds: OneTimeCode.lifetime)
+            subscriptions.put(
+                OneTimeCode(purpose: .contact, hash: hash, expiresAt: expiresAt),
+                for: subscription.key,
+                at: now
+            )
+            messenger.send(.accessCode(code: code.text, expires: expiresAt), to: .mail(subscription.contact, name: ""))
+            return .done(
+                IssuedCode(expiresAt: expiresAt, code: messenger is DevelopmentOutbox ? code : nil),
+                isReplay: false
+            )
         }
-        // If the sign-up is already known to fail, report that before asking the user for a verification code.
-        let request = records.ownRequest(of: subscription.caller)
-        let trial = await dryRunNumbers.allocate(
-            subscription.number,
-            to: subscription.registrar,
-            changes: .none,
-            request
-        )
-        guard case .done = trial else { return trial.map { _ in IssuedCode(expiresAt: .epoch, code: nil) } }
-        let code = AccessCode(identifiers: records.identifiers)
-        let hash: [UInt8]
-        do throws(PasswordHasher.Overload) {
-            hash = try await secrets.hasher.hash(code.secret)
-        } catch {
-            return .unavailable(.overloaded)
-        }
-        let now = records.now
-        let expiresAt = now.adding(milliseconds: OneTimeCode.lifetime)
-        subscriptions.put(
-            OneTimeCode(purpose: .contact, hash: hash, expiresAt: expiresAt),
-            for: subscription.key,
-            at: now
-        )
-        messenger.send(.accessCode(code: code.text, expires: expiresAt), to: .mail(subscription.contact, name: ""))
-        return .done(
-            IssuedCode(expiresAt: expiresAt, code: messenger is DevelopmentOutbox ? code : nil),
-            isReplay: false
-        )
     }
 
     /// Completes a sign-up: checks the code, allocates the number and sets the login password.
@@ -121,41 +118,39 @@ extension Accounts {
         id: RequestID,
         from origin: RequestOrigin
     ) async -> Answer<Versioned<NumberRecord>> {
-        let name = LogInName.number(subscription.number)
-        if let refusal = PasswordRule.refusal(of: password, for: name) { return .rejected(refusal) }
-        if let until = secrets.refuseOften(.code, .account(subscription.contact), origin) {
-            return .rejected(.rateLimited(until: until))
-        }
-        let start = ContinuousClock.now
-        let compared = subscriptions.hash(for: subscription.key, at: records.now)
-        let newHash: [UInt8]
-        do throws(PasswordHasher.Overload) {
+        await .of {
+            let name = LogInName.number(subscription.number)
+            if let refusal = PasswordRule.refusal(of: password, for: name) { return .rejected(refusal) }
+            if let until = secrets.refuseOften(.code, .account(subscription.contact), origin) {
+                return .rejected(.rateLimited(until: until))
+            }
+            let start = ContinuousClock.now
+            let compared = subscriptions.hash(for: subscription.key, at: records.now)
+            let newHash: [UInt8]
             let isRight = try await secrets.hasher.matches(AccessCode(text)?.secret ?? "", compared)
             guard isRight, compared != nil else {
                 await secrets.pause(since: start)
                 return .rejected(.wrongCode)
             }
             newHash = try await secrets.hasher.hash(password)
-        } catch {
-            return .unavailable(.overloaded)
+            // Reveal that the email address already has a number only now, after the user has proven ownership of the
+            // address.
+            guard await !hasNumber(subscription.contact, besides: subscription.number) else {
+                return .rejected(.denied(.quotaReached))
+            }
+            // The password is set as part of the allocation, because a subscriber cannot use a password reset to recover a
+            // number that has no password.
+            let taken = await numbers.allocate(
+                subscription.number,
+                to: subscription.registrar,
+                changes: changes,
+                contact: subscription.contact,
+                password: newHash,
+                RegistryRequest(id: id, caller: subscription.caller)
+            )
+            if case .done = taken { subscriptions.remove(subscription.key) }
+            return taken
         }
-        // Reveal that the email address already has a number only now, after the user has proven ownership of the
-        // address.
-        guard await !hasNumber(subscription.contact, besides: subscription.number) else {
-            return .rejected(.denied(.quotaReached))
-        }
-        // The password is set as part of the allocation, because a subscriber cannot use a password reset to recover a
-        // number that has no password.
-        let taken = await numbers.allocate(
-            subscription.number,
-            to: subscription.registrar,
-            changes: changes,
-            contact: subscription.contact,
-            password: newHash,
-            RegistryRequest(id: id, caller: subscription.caller)
-        )
-        if case .done = taken { subscriptions.remove(subscription.key) }
-        return taken
     }
 
     /// Whether this node knows of a number whose subscriber has verified this email address. See rule A2 of

@@ -105,10 +105,17 @@ public final class BlockRequests: Sendable {
         rateCenter: RateCenter? = nil,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<BlockRequestRecord>> {
-        let answer = AnswerBlockRequest(context: records.context(request), answer: .grant(block))
-        switch await records.latest(RegisterKeys.key(id), as: BlockRequestRecord.self) {
-        case .done(let entry?, _):
-            if case .repeated = answer.decide(current: entry.record, version: entry.version) { break }
+        await .of {
+            let answer = AnswerBlockRequest(context: records.context(request), answer: .grant(block))
+            guard let entry = try await records.latest(RegisterKeys.key(id), as: BlockRequestRecord.self).value() else {
+                return .rejected(
+                    records.denial(of: .manageBlocks, caller: request.caller, resource: .common) ?? .notFound
+                )
+            }
+            let news = "You were granted block \(block.written)."
+            if case .repeated = answer.decide(current: entry.record, version: entry.version) {
+                return await end(id, answer, news)
+            }
             if let refusal = answer.refusal(by: entry.record) ?? answer.context.mismatch(with: entry.version) {
                 return .rejected(refusal)
             }
@@ -117,13 +124,9 @@ public final class BlockRequests: Sendable {
             var grant = request
             // The expected version refers to the block request, not to the block.
             grant.expectedVersion = nil
-            let given = await blocks.change(block, .grant(entry.record.ocn), rateCenter: rateCenter, grant)
-            guard case .done = given else { return given.map { _ in entry } }
-        case .done(nil, _):
-            return .rejected(records.denial(of: .manageBlocks, caller: request.caller, resource: .common) ?? .notFound)
-        case let other: return other.withoutValue() ?? .unavailable(.noQuorum)
+            try await blocks.change(block, .grant(entry.record.ocn), rateCenter: rateCenter, grant).value()
+            return await end(id, answer, news)
         }
-        return await end(id, answer, "You were granted block \(block.written).")
     }
 
     public func refuse(
@@ -196,14 +199,12 @@ public final class BlockRequests: Sendable {
 
     /// Returns a block request. Only the requesting carrier and system administrators can read a block request.
     public func show(_ id: BlockRequestID, caller: Caller) async -> Answer<Versioned<BlockRequestRecord>> {
-        switch await records.latest(RegisterKeys.key(id), as: BlockRequestRecord.self) {
-        case .done(let entry, _):
+        await records.latest(RegisterKeys.key(id), as: BlockRequestRecord.self).flatMap { entry in
             let resource = AuthorizationTable.Resource(ocn: entry?.record.ocn ?? caller.ocn)
             if let denial = records.denial(of: .requestBlock, caller: caller, resource: resource) {
                 return .rejected(denial)
             }
             return entry.map { .done($0, isReplay: false) } ?? .rejected(.notFound)
-        case let other: return other.withoutValue() ?? .unavailable(.noQuorum)
         }
     }
 

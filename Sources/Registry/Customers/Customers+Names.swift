@@ -48,17 +48,29 @@ extension Customers {
     ///
     /// Names are easy to guess, so they count only for a `caller` that may list the customers of `ocn`.
     func id(of name: CustomerName, at ocn: OCN?, for caller: Caller? = nil) async throws(FieldError) -> CustomerID {
+        do { return try await knownID(of: name, at: ocn, for: caller) } catch {
+            guard case .reference = name, ocn != nil else { throw error }
+        }
+        // No record has a reference as its key, so a quorum can't be asked for a customer that another node has just added.
+        _ = await records.wait(upTo: records.limits.gossipDelay) {
+            (try? await knownID(of: name, at: ocn, for: caller)) != nil
+        }
+        return try await knownID(of: name, at: ocn, for: caller)
+    }
+
+    private func knownID(of name: CustomerName, at ocn: OCN?, for caller: Caller?) async throws(FieldError)
+        -> CustomerID
+    {
         switch name {
         case .id(let id):
-            // A lagging node can accept a customer that was just removed, which leaves its ID on a number or account
-            // until the carrier changes it. A quorum read would slow allocations and still race with the removal.
-            if let known = local(id), !known.record.isRemoved { return id }
+            // If the customer has just been removed at another node, the removal is taken back.
+            if let known = local(id), !known.record.isRemoved, !records.isBehind { return id }
             // The local replica may not have the customer yet, so read from a quorum.
-            if case .done(let entry?, _) = await records.latest(RegisterKeys.key(id), as: CustomerRecord.self),
-                !entry.record.isRemoved
-            {
-                return id
+            var entry = local(id)
+            if case .done(let latest, _) = await records.latest(RegisterKeys.key(id), as: CustomerRecord.self) {
+                entry = latest
             }
+            if entry?.record.isRemoved == false { return id }
             throw problem(name, "is not the ID of an existing customer")
         case .reference(let reference):
             guard let ocn else { throw problem(name, CustomerID.rule) }
@@ -70,7 +82,7 @@ extension Customers {
                     caller != nil
                     && records.denial(of: .manageCustomers, caller: caller, resource: .init(ocn: ocn)) == nil
                 let named = matchesNames ? await ids(named: reference, ocn) : []
-                if named.count == 1 { return named[0] }
+                if named.count == 1 { return try await knownID(of: .id(named[0]), at: ocn, for: caller) }
                 guard named.isEmpty else {
                     throw problem(name, "is the name of several customers; use the customer's reference or ID")
                 }
@@ -81,7 +93,7 @@ extension Customers {
                 )
             }
             guard found.count == 1 else { throw problem(name, "matches several customers; use a customer ID") }
-            return id
+            return try await knownID(of: .id(id), at: ocn, for: caller)
         }
     }
 
@@ -91,13 +103,16 @@ extension Customers {
         for caller: Caller
     ) async -> [CarriersCustomer: Result<CustomerID, FieldError>] {
         var ids: [CarriersCustomer: Result<CustomerID, FieldError>] = [:]
+        var hasWaited = false
         for case (let name?, let ocn) in names {
             let customer = CarriersCustomer(name: name, ocn: ocn)
             guard ids[customer] == nil else { continue }
             do throws(FieldError) {
-                ids[customer] = .success(try await id(of: name, at: ocn, for: caller))
+                ids[customer] = .success(
+                    try await hasWaited ? knownID(of: name, at: ocn, for: caller) : id(of: name, at: ocn, for: caller)
+                )
             } catch {
-                ids[customer] = .failure(error)
+                (ids[customer], hasWaited) = (.failure(error), true)
             }
         }
         return ids

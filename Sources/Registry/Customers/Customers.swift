@@ -56,75 +56,6 @@ public final class Customers: Sendable {
         return await records.run(RegisterKeys.key(id), put.decide)
     }
 
-    /// Removes a customer that has no numbers or pending port-ins, and disables its users' accounts. If a merger has
-    /// split the customer, its users move to the other carrier instead.
-    public func remove(_ id: CustomerID, _ request: RegistryRequest) async -> Answer<Versioned<CustomerRecord>> {
-        if let denial = denial(of: request.caller, id) { return .rejected(denial) }
-        guard await !hasNumbers(id) else { return .rejected(.hasNumbers) }
-        guard await !hasPortIn(id) else {
-            return .rejected(.notYet("customer", "gets numbers from a pending port; change the port's routing first"))
-        }
-        let remove = Command(
-            key: RegisterKeys.key(id),
-            decide: RemoveCustomer(context: records.context(request), id: id).decide
-        )
-        // A removal that is refused must not have disabled anybody.
-        if let refusal = await records.dryRun([remove])[0].refusal { return .rejected(refusal) }
-        // An account that was only just created or enabled can be missed. It reaches only this customer's numbers, of
-        // which there should be none, and the carrier can still disable it.
-        for account in records.tables.accounts where account.record.customer == id && !account.record.isDisabled {
-            let context = records.context(records.ownRequest(of: request.caller))
-            let carrier = records.tables.ocn(id.ocn)?.record
-            var heir: CustomerID?
-            for other in account.record.linkedCustomers where heir == nil {
-                let answer = await records.latest(RegisterKeys.key(other), as: CustomerRecord.self)
-                guard case .done(let found, _) = answer else { return answer.withoutValue() ?? .unreadable }
-                if found?.record.isRemoved == false { heir = other }
-            }
-            let move = heir.map {
-                MergerStep(splitCustomer: id, movingTo: $0.ocn, context: records.context(records.ownRequest))
-            }
-            let close = Command<AccountRecord>(key: RegisterKeys.key(account.record.mail)) { current, version in
-                // The account may have been erased or moved to another customer in the meantime.
-                guard let current, current.customer == id else { return .refuse(.notFound) }
-                if let move { return move.move(current, of: id) }
-                return PutAccount(
-                    context: context,
-                    mail: current.mail,
-                    name: current.name,
-                    role: current.role,
-                    ocn: current.ocn,
-                    ocnRecord: carrier,
-                    customer: id,
-                    isDisabled: true
-                ).decide(current: current, version: version)
-            }
-            let answer = await records.run(close)
-            if answer.refusal == .notFound { continue }
-            guard case .done = answer else { return answer.withoutValue() ?? .unavailable(.noQuorum) }
-        }
-        return await records.run(remove)
-    }
-
-    /// Whether any number in the local replica belongs to the customer.
-    ///
-    /// A number that was only just assigned can be missed. It keeps the removed customer's ID until its carrier
-    /// reassigns it, and stays in service.
-    private func hasNumbers(_ id: CustomerID) async -> Bool {
-        await records.registers.indexPages(prefix: RegistryIndex.numbers(of: id, digits: "")).contains { rows in
-            rows.compactMap(RegistryIndex.read).contains { row in
-                records.local(RegisterKeys.key(row.number), as: NumberRecord.self)?.record.customer == id
-            }
-        }
-    }
-
-    /// Returns what to tell a carrier that removes a customer, if a port could still give that customer a number.
-    package func warning(aboutRemoving id: CustomerID) async -> String? {
-        await RevivablePorts(records: records).number(returningTo: id).map {
-            "The port of \($0) can still be resubmitted or reversed, and the number would then have no customer."
-        }
-    }
-
     // MARK: - Reading
 
     /// Returns a customer from a quorum read.
@@ -195,6 +126,7 @@ public final class Customers: Sendable {
         case .id(let id): return id
         case .reference(let reference):
             guard let ocn = caller.carrier else { return nil }
+            _ = await records.wait(upTo: records.limits.gossipDelay) { await !ids(by: reference, ocn).isEmpty }
             let found = await ids(by: reference, ocn)
             return found.count == 1 ? found[0] : nil
         }
@@ -216,7 +148,7 @@ public final class Customers: Sendable {
         records.local(RegisterKeys.key(id), as: CustomerRecord.self)
     }
 
-    private func denial(of caller: Caller, _ id: CustomerID) -> Refusal? {
+    func denial(of caller: Caller, _ id: CustomerID) -> Refusal? {
         records.denial(of: .manageCustomers, caller: caller, resource: .init(ocn: id.ocn, customer: id))
     }
 }

@@ -147,10 +147,7 @@ public final class Deactivations: Sendable {
         guard try answer.finalRefusal() == nil else { return }
         // Wait for the chosen version to arrive locally. Otherwise this node would repeat the step.
         let version = try answer.value().version
-        for _ in 0..<200 {
-            if let local = records.registers.local(key), local.version.number >= version { return }
-            try await Task.sleep(for: .milliseconds(5))
-        }
+        if await records.wait(upTo: .seconds(1), until: { records.has(key, version: version) }) { return }
         throw Setback.temporary("the node's replica is behind")
     }
 
@@ -163,12 +160,9 @@ public final class Deactivations: Sendable {
     ) async -> Answer<Versioned<Record>> {
         guard case .done(let entry, let isReplay) = answer, entry.record.deactivation != nil else { return answer }
         var latest = entry
-        let end = ContinuousClock.now + records.limits.deactivationTimeout
-        while latest.record.deactivation != nil, ContinuousClock.now < end {
+        _ = await records.wait(upTo: records.limits.deactivationTimeout) {
             if let found = records.local(key, as: Record.self), found.version > latest.version { latest = found }
-            guard latest.record.deactivation != nil, (try? await Task.sleep(for: .milliseconds(5))) != nil else {
-                break
-            }
+            return latest.record.deactivation == nil
         }
         return .done(latest, isReplay: isReplay)
     }

@@ -10,15 +10,17 @@ extension Erasures {
 
     /// Erases a closed account, and replaces its email address in every record that the account changed or owned.
     public func erase(account mail: MailAddress, _ request: RegistryRequest) async -> Answer<ErasureReport> {
-        let caller = request.caller
-        if let denial = denial(of: caller, for: caller.carrier) { return .rejected(denial) }
-        let key = RegisterKeys.key(mail)
-        if let failure = await check(key, request, { scope(of: $0, $1, caller) }) { return failure }
-        if let failure = await checkHolds(naming: [mail.text], request) { return failure }
-        return await erase(accounts: [mail], caller).map { report in
-            var report = report
-            report.accounts = 0
-            return report
+        await .of {
+            let caller = request.caller
+            if let denial = denial(of: caller, for: caller.carrier) { return .rejected(denial) }
+            let key = RegisterKeys.key(mail)
+            try await check(key, request, { scope(of: $0, $1, caller) })
+            try await checkHolds(naming: [mail.text], request)
+            return await erase(accounts: [mail], caller).map { report in
+                var report = report
+                report.accounts = 0
+                return report
+            }
         }
     }
 

@@ -25,8 +25,9 @@ extension Erasures {
             guard let session = SessionRecord(content: current.content), case .number(let number, _) = session.holder,
                 session.expiresAt <= cutoff, !(session.client + session.network).isEmpty
             else { return nil }
-            return await checkHolds(on: [number]).flatMap { _ in
-                await eraseRecord(key, records.ownRequest) { (_: SessionRecord, _) in
+            return await .of {
+                try await checkHolds(on: [number])
+                return await eraseRecord(key, records.ownRequest) { (_: SessionRecord, _) in
                     .success(ErasureScope(rules: [rule]))
                 }
             }
@@ -51,7 +52,7 @@ extension Erasures {
             account.isDisabled && !account.isErased && account.updatedAt <= cutoff
         }
         guard records.tables.accounts.contains(where: { isDue($0.record) }) else { return true }
-        guard case .done(let held, _) = await holds.people() else { return false }
+        guard let held = try? await holds.people() else { return false }
         var addresses: [MailAddress] = []
         for account in records.tables.accounts.map(\.record) where isDue(account) && !held.contains(account.mail.text) {
             // This node may not have heard yet that the account was enabled again.

@@ -60,7 +60,7 @@ extension Erasures {
             // Preparing can take a second, so doing it in every attempt would never let a busy record be erased.
             if !isPrepared, record is NumberRecord || record is PortOrderRecord {
                 isPrepared = true
-                await noticeSources.prepareErasure(of: key, current, writtenAt: record.provenance.time, records)
+                await noticeSources.prepareErasure(of: key, current, writtenAt: lastEvent(of: record), records)
             }
             var next = record.successor(ordering: rules, version: current.number, records.context(request))
             next.follow(record, version: current.number, hasOlderMembers: records.hasMembers(below: .fifth))
@@ -80,6 +80,14 @@ extension Erasures {
             }
         }
         return .unavailable(.overloaded)
+    }
+
+    /// The latest time at which a notice can have been addressed from a record. An order tells its numbers' owners.
+    private func lastEvent(of record: some RegistryRecord) -> Timestamp {
+        guard let id = (record as? NumberRecord)?.port?.order,
+            let order = records.local(RegisterKeys.key(portOrder: id), as: PortOrderRecord.self)?.record
+        else { return record.updatedAt }
+        return order.state == .moving ? records.now : max(record.updatedAt, order.updatedAt)
     }
 
     /// Determines what data the erasure rules would remove, and which of the rules have any effect.
@@ -120,16 +128,15 @@ extension Erasures {
     }
 
     /// Refuses if a held number's history names one of these email addresses or customer codes.
-    func checkHolds(naming people: [String], _ request: RegistryRequest) async -> Answer<ErasureReport>? {
-        guard request.respectsHolds else { return nil }
-        return await holds.people().flatMap {
-            $0.isDisjoint(with: people) ? Answer.done((), isReplay: false) : .rejected(.locked(.holds))
-        }.withoutValue()
+    func checkHolds(naming people: [String], _ request: RegistryRequest) async throws(RequestFailure) {
+        if request.respectsHolds, try await !holds.people().isDisjoint(with: people) {
+            throw .rejected(.locked(.holds))
+        }
     }
 
     /// Refuses if one of the numbers is under a legal hold. The numbers are read from a quorum, because an erasure
     /// can't be undone and this node may not have heard of a hold yet.
-    func checkHolds(on numbers: [TelephoneNumber]) async -> Answer<Void> {
+    func checkHolds(on numbers: [TelephoneNumber]) async throws(RequestFailure) {
         for part in numbers.parts(of: OrderBook.partSize) {
             let changes = part.map { (key: RegisterKeys.key($0), change: Change.identity) }
             for (change, outcome) in zip(
@@ -138,19 +145,18 @@ extension Erasures {
             ) {
                 switch outcome {
                 case .chosen(let accepted), .unchanged(.some(let accepted)):
-                    guard NumberRecord(content: accepted.version.content) != nil else { return .unreadable }
+                    guard NumberRecord(content: accepted.version.content) != nil else { throw .unreadable }
                     // This node can read the history only up to its local version, and a gap could hide a hold.
                     let known = records.registers.local(change.key)?.version.number ?? 0
-                    guard known + 1 >= accepted.version.number else { return .unavailable(.overloaded) }
+                    guard known + 1 >= accepted.version.number else { throw .unavailable(.overloaded) }
                     if await Tenures.read(change.key, in: records, through: accepted.version).isOnHold {
-                        return .rejected(.locked(.holds))
+                        throw .rejected(.locked(.holds))
                     }
                 case .unchanged(nil): break
-                case .refused(let reason): return .unavailable(reason)
-                case .unknown: return .unavailable(.noQuorum)
+                case .refused(let reason): throw .unavailable(reason)
+                case .unknown: throw .unavailable(.noQuorum)
                 }
             }
         }
-        return .done((), isReplay: false)
     }
 }

@@ -60,14 +60,12 @@ public final class Erasures: Sendable {
             plan.read(record, version: version)
         }
         if records.isTimeCertain { plan.expireReservation(by: records.now) }
-        let revivable = RevivablePorts(records: records)
-        if let port = plan.tenures.reversiblePort, let record = NumberRecord(content: current.content),
-            await revivable.isReversible(port.id, of: record.number)
+        let (revivable, record) = (RevivablePorts(records: records), NumberRecord(content: current.content))
+        if let port = plan.tenures.reversiblePort, let record, await revivable.isReversible(port.id, of: record.number)
         {
             plan.isPortReversible = await !revivable.isBack(record, after: port.id)
         }
-        plan.keepsLatestPort =
-            NumberRecord(content: current.content)?.port.map { revivable.needsRouting($0, despite: carrier) } ?? false
+        plan.keepsLatestPort = record?.port.map { revivable.needsRouting($0, despite: carrier) } ?? false
         plan.erasesCarrierNotes = records.upgradeNeeded(for: .fifth) == nil
         return plan
     }
@@ -77,31 +75,32 @@ public final class Erasures: Sendable {
     /// Erases the subscriber's details, the reference and the remarks of a finished port order. Both the gaining and
     /// the losing carrier can request this erasure.
     public func erase(portOrder id: Identifier, _ request: RegistryRequest) async -> Answer<ErasureReport> {
-        let caller = request.caller
-        if let denial = denial(of: caller, for: caller.carrier) { return .rejected(denial) }
-        // Reading the port order records any deadline that has passed. If that write fails, the check below treats the
-        // order as still open.
-        if !records.isDryRun { _ = await PortOrderRecord.latest(id, in: records) }
-        let key = RegisterKeys.key(portOrder: id)
-        var numbers: [TelephoneNumber] = []
-        func scope(_ order: PortOrderRecord, _ version: UInt64) -> Result<ErasureScope, Refusal> {
-            guard [order.gaining, order.losing].contains(where: { denial(of: caller, for: $0) == nil }) else {
-                return .failure(.notFound)
+        await .of {
+            let caller = request.caller
+            if let denial = denial(of: caller, for: caller.carrier) { return .rejected(denial) }
+            // Reading the port order records any deadline that has passed. If that write fails, the check below treats the
+            // order as still open.
+            if !records.isDryRun { _ = await PortOrderRecord.latest(id, in: records) }
+            let key = RegisterKeys.key(portOrder: id)
+            var numbers: [TelephoneNumber] = []
+            func scope(_ order: PortOrderRecord, _ version: UInt64) -> Result<ErasureScope, Refusal> {
+                guard [order.gaining, order.losing].contains(where: { denial(of: caller, for: $0) == nil }) else {
+                    return .failure(.notFound)
+                }
+                guard !order.state.isOpen else {
+                    return .failure(.notYet("order", "is still open: cancel it or wait until it is finished"))
+                }
+                numbers = order.numbers + order.removals.flatMap(\.numbers)
+                return .success(ErasureScope(rules: [ErasureRule(.portOrder, through: version)]))
             }
-            guard !order.state.isOpen else {
-                return .failure(.notYet("order", "is still open: cancel it or wait until it is finished"))
-            }
-            numbers = order.numbers + order.removals.flatMap(\.numbers)
-            return .success(ErasureScope(rules: [ErasureRule(.portOrder, through: version)]))
-        }
-        if let failure = await check(key, request, scope) { return failure }
-        return await checkHolds(on: request.respectsHolds ? numbers : []).flatMap { _ in
-            await eraseRecord(key, request) { (order: PortOrderRecord, current) in
+            try await check(key, request, scope)
+            if request.respectsHolds { try await checkHolds(on: numbers) }
+            return await eraseRecord(key, request) { (order: PortOrderRecord, current) in
                 guard await RevivablePorts(records: records).needsRouting(order, despite: caller.carrier) else {
                     return scope(order, current.number)
                 }
                 let rule =
-                    "has routing that its gaining carrier can still resubmit, so only that carrier can erase it within 30 days"
+                    "has routing that its gaining carrier can still resubmit, so only that carrier can erase it within \(records.tables.policy.porting.resubmissionDays) days"
                 return .failure(.notYet("order", rule))
             }
         }
@@ -111,38 +110,39 @@ public final class Erasures: Sendable {
 
     /// Erases a removed customer's name, reference and contact, and the closed accounts of its users.
     public func erase(_ name: CustomerName, _ request: RegistryRequest) async -> Answer<ErasureReport> {
-        let caller = request.caller
-        if let denial = denial(of: caller, for: caller.carrier) { return .rejected(denial) }
-        guard let id = await find(name, caller: caller), denial(of: caller, for: id.ocn) == nil else {
-            return .rejected(.notFound)
-        }
-        let key = RegisterKeys.key(id)
-        func scope(_ customer: CustomerRecord, _ version: UInt64) -> Result<ErasureScope, Refusal> {
-            guard customer.isRemoved else {
-                return .failure(.notYet("customer", "must be removed before its data can be erased"))
+        await .of {
+            let caller = request.caller
+            if let denial = denial(of: caller, for: caller.carrier) { return .rejected(denial) }
+            guard let id = await find(name, caller: caller), denial(of: caller, for: id.ocn) == nil else {
+                return .rejected(.notFound)
             }
-            return .success(ErasureScope(rules: [ErasureRule(.customer, through: version)]))
-        }
-        if let failure = await check(key, request, scope) { return failure }
-        // Erase the customer's own record last, so that a request that fails halfway can be repeated with the same
-        // customer reference.
-        var users: [AccountRecord] = []
-        for account in records.tables.accounts.map(\.record) where account.customer == id {
-            // This node may not have heard yet that the account was disabled, enabled or moved.
-            let answer = await records.latest(RegisterKeys.key(account.mail), as: AccountRecord.self)
-            guard case .done(let latest, _) = answer else { return answer.withoutValue() ?? .unavailable(.noQuorum) }
-            if let user = latest?.record, user.customer == id, user.isDisabled { users.append(user) }
-        }
-        if let failure = await checkHolds(naming: [id.code] + users.map(\.mail.text), request) { return failure }
-        return await erase(accounts: users.map(\.mail), caller).flatMap { people in
-            let last = RegistryRequest(id: request.id, caller: caller)
-            return await eraseRecord(key, last) { scope($0, $1.number) }.map { report in
-                var report = report
-                report.subjects.formUnion(people.subjects)
-                report.accounts = people.accounts
-                report.otherRecords = people.otherRecords
-                return report
+            let key = RegisterKeys.key(id)
+            func scope(_ customer: CustomerRecord, _ version: UInt64) -> Result<ErasureScope, Refusal> {
+                guard customer.isRemoved else {
+                    return .failure(.notYet("customer", "must be removed before its data can be erased"))
+                }
+                return .success(ErasureScope(rules: [ErasureRule(.customer, through: version)]))
             }
+            try await check(key, request, scope)
+            // Erase the customer's own record last, so that a request that fails halfway can be repeated with the same
+            // customer reference.
+            var users: [AccountRecord] = []
+            for account in records.tables.accounts.map(\.record) where account.customer == id {
+                // This node may not have heard yet that the account was disabled, enabled or moved.
+                if let user = try await records.read(RegisterKeys.key(account.mail), as: AccountRecord.self),
+                    user.customer == id, user.isDisabled
+                {
+                    users.append(user)
+                }
+            }
+            try await checkHolds(naming: [id.code] + users.map(\.mail.text), request)
+            let people = try await erase(accounts: users.map(\.mail), caller).value()
+            var report = try await eraseRecord(key, RegistryRequest(id: request.id, caller: caller)) {
+                scope($0, $1.number)
+            }.value()
+            report.subjects.formUnion(people.subjects)
+            (report.accounts, report.otherRecords) = (people.accounts, people.otherRecords)
+            return .done(report, isReplay: false)
         }
     }
 
@@ -161,21 +161,18 @@ public final class Erasures: Sendable {
         records.denial(of: .eraseData, caller: caller, resource: .init(ocn: ocn))
     }
 
-    /// Returns the reason that erasing a record would fail, so that the failure is detected before any related records
+    /// Throws the reason that erasing a record would fail, so that the failure is detected before any related records
     /// are changed.
     func check<Record: StoredRecord>(
         _ key: RegisterKey,
         _ request: RegistryRequest,
         _ scope: (Record, UInt64) -> Result<ErasureScope, Refusal>
-    ) async -> Answer<ErasureReport>? {
-        let answer = await records.latest(key, as: Record.self)
-        guard case .done(let found, _) = answer else { return answer.withoutValue() }
-        guard let found else { return .rejected(.notFound) }
-        if case .failure(let refusal) = scope(found.record, found.version) { return .rejected(refusal) }
+    ) async throws(RequestFailure) {
+        guard let found = try await records.latest(key, as: Record.self).value() else { throw .rejected(.notFound) }
+        if case .failure(let refusal) = scope(found.record, found.version) { throw .rejected(refusal) }
         guard request.expectedVersion ?? found.version == found.version else {
-            return .rejected(.versionMismatch(current: found.version))
+            throw .rejected(.versionMismatch(current: found.version))
         }
-        return nil
     }
 }
 

@@ -24,8 +24,8 @@ package final class LegalHolds: Sendable {
     }
 
     /// Returns who has changed a held number, and the codes of the customers that have had one, which a merger keeps.
-    func people() async -> Answer<Set<String>> {
-        guard (try? await records.catchUp()) != nil else { return .unavailable(.overloaded) }
+    func people() async throws(RequestFailure) -> Set<String> {
+        guard (try? await records.catchUp()) != nil else { throw .unavailable(.overloaded) }
         var names: Set<String> = []
         for key in await keys() {
             guard let current = records.registers.local(key)?.version else { continue }
@@ -33,7 +33,7 @@ package final class LegalHolds: Sendable {
                 names.formUnion([record.provenance.actor, record.customer?.code].compactMap(\.self))
             }
         }
-        return .done(names, isReplay: false)
+        return names
     }
 
     private func keys() async -> [RegisterKey] {

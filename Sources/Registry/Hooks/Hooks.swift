@@ -111,16 +111,11 @@ public final class Hooks: Sendable {
         _ write: ([UInt8]) async -> Answer<Versioned<HookRecord>>
     ) async -> Answer<NewHook> {
         let secret = HookSecret(bytes: records.identifiers.bytes(32))
-        switch await seal.seal(secret.bytes, of: id) {
-        case .done(let sealed, _):
-            return await write(sealed).map { hook in
+        return await seal.seal(secret.bytes, of: id).flatMap { sealed in
+            await write(sealed).map { hook in
                 // Another attempt of this request may have been committed first, with a different signing secret.
                 NewHook(hook: hook, secret: hook.record.secret == sealed ? secret : nil)
             }
-        case .rejected(let refusal): return .rejected(refusal)
-        case .unavailable(let reason): return .unavailable(reason)
-        case .unknown: return .unknown
-        case .unreadable: return .unreadable
         }
     }
 

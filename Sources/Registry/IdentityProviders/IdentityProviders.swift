@@ -48,8 +48,7 @@ public final class IdentityProviders: Sendable {
         switch draft.clientSecret {
         case .some(let secret?):
             let sealed = await seal.seal(Array(secret.utf8), of: Self.owner(ocn))
-            guard case .done(let bytes, _) = sealed else { return sealed.withoutValue() ?? .unreadable }
-            edit.clientSecret = bytes
+            do { edit.clientSecret = try sealed.value() } catch { return Answer(error) }
         case .some(nil): edit.clientSecret = .some(nil)
         case nil: break
         }

@@ -54,6 +54,8 @@ package enum IndexPrefix: String, CaseIterable, Sendable {
     case customerByName = "en"
     /// `OCN reference "\n" code`: a customer by its carrier's own reference, as entered.
     case customerByReference = "er"
+    /// `time id`: a customer that its carrier has removed.
+    case removedCustomer = "eX"
 
     // MARK: Ports
 

@@ -12,9 +12,15 @@ extension RegistryIndex {
 
     /// Returns the index rows for a customer.
     static func customerRows(_ record: CustomerRecord) -> [[UInt8]] {
+        if record.isRestorable { return [removedCustomers(since: record.updatedAt) + "\(record.id)".utf8] }
         guard !record.isRemoved else { return [] }
         let reference = record.reference.map { customers(of: record.id.ocn, by: $0) + record.id.code.utf8 }
         return [customerByName(record)] + (reference.map { [$0] } ?? [])
+    }
+
+    /// Returns the lower bound for the rows of customers that were removed at or after the given time.
+    static func removedCustomers(since time: Timestamp) -> [UInt8] {
+        IndexPrefix.removedCustomer.bytes + text(of: time.millisecondsSinceEpoch)
     }
 
     /// Returns the row that determines a customer's position in the list, which is sorted by name.

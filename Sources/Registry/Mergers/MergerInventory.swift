@@ -23,6 +23,13 @@ struct MergerInventory {
     /// Whether a record is older than the merger's end. What the old carrier gets later is its own.
     func predates(_ record: some RegistryRecord) -> Bool { record.updatedAt <= completedAt ?? .latest }
 
+    /// A port that a lagging node missed may have taken further steps since the merger.
+    func predates(_ order: PortOrderRecord) -> Bool { order.placedAt <= completedAt ?? .latest }
+
+    func predates(_ number: NumberRecord) -> Bool {
+        number.port.flatMap { $0.isOpen ? $0.requestedAt : nil } ?? number.updatedAt <= completedAt ?? .latest
+    }
+
     /// Whether one of the old carrier's numbers is to move. That includes a number that a lagging node allocated in a
     /// block, or gave to a customer, that had already moved.
     func takes(_ record: NumberRecord) -> Bool {

@@ -20,13 +20,17 @@ extension MergerRun {
     }
 
     /// Applies the merger to numbers, and returns their records afterward.
-    func merge(_ page: [NumberRecord]) async throws -> [NumberRecord] {
-        try await write(mergeCommands(for: page))
+    func merge(_ page: [NumberRecord], in portIn: Identifier? = nil) async throws -> [NumberRecord] {
+        try await write(mergeCommands(for: page, in: portIn))
     }
 
-    private func mergeCommands(for page: [NumberRecord]) -> [Command<NumberRecord>] {
+    private func mergeCommands(for page: [NumberRecord], in portIn: Identifier? = nil) -> [Command<NumberRecord>] {
         inventory.commands(for: page, movedOrders: movedOrders).map { record, merge in
-            Command(key: RegisterKeys.key(record.number), decide: merge.decide).ifUnchanged(since: record.provenance)
+            var merge = merge
+            merge.movingPortIn = portIn
+            return Command(key: RegisterKeys.key(record.number), decide: merge.decide).ifUnchanged(
+                since: record.provenance
+            )
         }
     }
 

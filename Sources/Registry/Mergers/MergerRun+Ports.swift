@@ -18,7 +18,7 @@ extension MergerRun {
             }
             if fate == .moves, order.gaining == scope.source {
                 try await copy(order.routing.customers.subtracting(copied.keys))
-                try await pinLRNs(of: order)
+                guard try await pinLRNs(of: order) else { continue }
                 // The numbers come first, because they can be found only through an order that names the old carrier.
                 guard try await moveNumbers(in: order) else { continue }
             }
@@ -31,16 +31,17 @@ extension MergerRun {
         }
     }
 
-    private func pinLRNs(of order: PortOrderRecord) async throws {
+    /// Returns `false` if the order has no room for its LRNs. Moving it would then send its calls to another switch.
+    private func pinLRNs(of order: PortOrderRecord) async throws -> Bool {
         let numbers = (order.numbers + order.failedNumbers).filter(scope.covers)
         let lrns = zip(numbers, inventory.routings(of: numbers)).reduce(into: [TelephoneNumber: TelephoneNumber]()) {
             $0[$1.0] = $1.1.pinnedLRN(ofPorting: $1.0, to: order.gaining)
         }
-        guard !lrns.isEmpty else { return }
+        guard !lrns.isEmpty else { return true }
         let pin = Command<PortOrderRecord>(key: RegisterKeys.key(portOrder: order.id)) {
             [step = inventory.step] current, _ in step.pin(lrns, in: current)
         }
-        _ = try await write([pin.refusing { $1.refusalOfRouting(replacing: $0?.routing ?? .none) }])
+        return try await !write([pin.refusing { $1.refusalOfRouting(replacing: $0?.routing ?? .none) }]).isEmpty
     }
 
     /// Keeps the buyer's own port-ins from inheriting the LRNs of the blocks that are about to move.
@@ -48,7 +49,7 @@ extension MergerRun {
         try await inventory.forTargetPortIns { _ = try await merge($0) }
         let open = RegistryIndex.portOrders(.gaining, isEnded: false, of: scope.target)
         for order in try await inventory.orders(under: [open]) where order.gaining == scope.target {
-            try await pinLRNs(of: order)
+            _ = try await pinLRNs(of: order)
         }
     }
 
@@ -56,7 +57,7 @@ extension MergerRun {
     func moveNumbers(in order: PortOrderRecord) async throws -> Bool {
         for part in (order.numbers + order.failedNumbers).parts(of: MergerInventory.pageSize) {
             let listed = await inventory.numbers(Array(part)).filter { $0.port?.order == order.id }
-            guard try await merge(listed).count == listed.count else { return false }
+            guard try await merge(listed, in: order.id).count == listed.count else { return false }
         }
         return true
     }

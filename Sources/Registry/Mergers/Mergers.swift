@@ -22,52 +22,56 @@ public final class Mergers: Sendable {
     /// If the same merger is already running, the result is that merger. If it has completed, a new one moves whatever
     /// the old carrier has gained since.
     public func start(_ scope: MergerScope, _ request: RegistryRequest) async -> Answer<Versioned<MergerRecord>> {
-        if let refusal = denial(of: request.caller) ?? records.upgradeNeeded(for: .third) { return .rejected(refusal) }
-        let id = Identifier("merger", of: request)
-        let key = RegisterKeys.key(merger: id)
-        var start = StartMerger(context: records.context(request), id: id, scope: scope)
-        switch await records.latest(key, as: MergerRecord.self) {
-        case .done(nil, _): break
-        case .done: return await records.run(key, start.decide)
-        case let other: return other.withoutValue() ?? .unavailable(.noQuorum)
-        }
-        _ = await records.ask(for: [RegisterKeys.key(scope.source), RegisterKeys.key(scope.target)])
-        let (source, target) = (records.tables.ocn(scope.source), records.tables.ocn(scope.target))
-        if let refusal = scope.refusal(source: source?.record, target: target?.record) { return .rejected(refusal) }
-        // Any other range would move numbers without their block. On a lagging node, the survey reports it as not held.
-        for block in scope.blocks {
-            guard let other = records.tables.foreignBlocks.overlapping(block) else { continue }
-            return .rejected(
-                .field(
-                    FieldError(
-                        field: "blocks",
-                        value: block.written,
-                        rule: "must be whole blocks, such as \(other.written)"
+        await .of {
+            if let refusal = denial(of: request.caller) ?? records.upgradeNeeded(for: .third) {
+                return .rejected(refusal)
+            }
+            let id = Identifier("merger", of: request)
+            let key = RegisterKeys.key(merger: id)
+            var start = StartMerger(context: records.context(request), id: id, scope: scope)
+            guard try await records.read(key, as: MergerRecord.self) == nil else {
+                return await records.run(key, start.decide)
+            }
+            _ = await records.ask(for: [RegisterKeys.key(scope.source), RegisterKeys.key(scope.target)])
+            let (source, target) = (records.tables.ocn(scope.source), records.tables.ocn(scope.target))
+            if let refusal = scope.refusal(source: source?.record, target: target?.record) { return .rejected(refusal) }
+            // Any other range would move numbers without their block. On a lagging node, the survey reports it as not held.
+            for block in scope.blocks {
+                guard let other = records.tables.foreignBlocks.overlapping(block) else { continue }
+                return .rejected(
+                    .field(
+                        FieldError(
+                            field: "blocks",
+                            value: block.written,
+                            rule: "must be whole blocks, such as \(other.written)"
+                        )
                     )
                 )
-            )
+            }
+            func answer(besides other: Versioned<MergerRecord>) -> Answer<Versioned<MergerRecord>> {
+                if other.record.scope == scope { return .done(other, isReplay: true) }
+                let rule = "must wait until merger \(other.record.id.uuid) has completed"
+                return .rejected(.field(FieldError(field: "from", value: "\(scope.source)", rule: rule)))
+            }
+            do {
+                if let other = try await CarrierMergers(records: records).rival(of: scope) {
+                    return answer(besides: other)
+                }
+            } catch {
+                return .unavailable(.noQuorum)
+            }
+            let inventory = MergerInventory(records: records, id: id, scope: scope)
+            guard let survey = try? await inventory.survey() else { return .unavailable(.stopping) }
+            (start.planned, start.conflicts) = (survey.counts, survey.conflicts)
+            if records.isDryRun { return .done(Versioned(start.plan, version: 0), isReplay: false) }
+            let started = await records.run(key, start.decide)
+            guard case .done(let entry, _) = started, let due = entry.record.due else { return started }
+            // The record comes first, so that every claim has a merger that some node will end. If the claim fails for now,
+            // the run repeats it.
+            if let other = try? await MergerRun.claim(entry.record, records: records) { return answer(besides: other) }
+            scheduler.start(progress, key, due)
+            return started
         }
-        func answer(besides other: Versioned<MergerRecord>) -> Answer<Versioned<MergerRecord>> {
-            if other.record.scope == scope { return .done(other, isReplay: true) }
-            let rule = "must wait until merger \(other.record.id.uuid) has completed"
-            return .rejected(.field(FieldError(field: "from", value: "\(scope.source)", rule: rule)))
-        }
-        do {
-            if let other = try await CarrierMergers(records: records).rival(of: scope) { return answer(besides: other) }
-        } catch {
-            return .unavailable(.noQuorum)
-        }
-        let inventory = MergerInventory(records: records, id: id, scope: scope)
-        guard let survey = try? await inventory.survey() else { return .unavailable(.stopping) }
-        (start.planned, start.conflicts) = (survey.counts, survey.conflicts)
-        if records.isDryRun { return .done(Versioned(start.plan, version: 0), isReplay: false) }
-        let started = await records.run(key, start.decide)
-        guard case .done(let entry, _) = started, let due = entry.record.due else { return started }
-        // The record comes first, so that every claim has a merger that some node will end. If the claim fails for now,
-        // the run repeats it.
-        if let other = try? await MergerRun.claim(entry.record, records: records) { return answer(besides: other) }
-        scheduler.start(progress, key, due)
-        return started
     }
 
     /// Stops a running merger. Its node finishes the records that it is writing, and moves no others.

@@ -17,9 +17,7 @@ extension Numbers {
         caller: Caller
     ) async -> Answer<NumberHistory> {
         let key = RegisterKeys.key(number)
-        if let failure: Answer<NumberHistory> = await historyAccess(to: number, caller).withoutValue() {
-            return failure
-        }
+        do { try await checkHistoryAccess(to: number, caller) } catch { return Answer(error) }
         guard records.registers.local(key) != nil else { return .rejected(.notAssigned) }
         guard let part = await records.part(of: key, window, as: NumberRecord.self) else {
             return .done(NumberHistory(entries: [], flaw: nil, next: nil, asOf: records.now), isReplay: false)
@@ -53,29 +51,25 @@ extension Numbers {
     /// Whether a number has a history that the caller may read.
     public func hasHistory(_ number: TelephoneNumber, for caller: Caller) async -> Bool {
         guard records.registers.local(RegisterKeys.key(number)) != nil,
-            case .done = await historyAccess(to: number, caller)
+            (try? await checkHistoryAccess(to: number, caller)) != nil
         else { return false }
         return true
     }
 
     /// Checks that the caller may read a number's history. An available number has no holder, so its last holder keeps
     /// that right until somebody takes the number.
-    func historyAccess(to number: TelephoneNumber, _ caller: Caller) async -> Answer<Void> {
-        func access(to resource: AuthorizationTable.Resource) -> Answer<Void> {
-            let denial = records.denial(of: .readHistory, caller: caller, resource: resource)
-            return denial.map { .rejected($0) } ?? .done((), isReplay: false)
+    func checkHistoryAccess(to number: TelephoneNumber, _ caller: Caller) async throws(RequestFailure) {
+        func denial(_ entry: Versioned<NumberRecord>?) -> Refusal? {
+            records.denial(of: .readHistory, caller: caller, resource: entry?.record.resource ?? .init(number: number))
         }
         let key = RegisterKeys.key(number)
-        let present = records.local(key, as: NumberRecord.self)
-        let answer = access(to: present?.record.resource ?? .init(number: number))
-        guard var entry = present, answer.refusal != nil else { return answer }
+        var entry = records.local(key, as: NumberRecord.self)
+        guard denial(entry) != nil else { return }
         // Erasures and migrated deletions can follow the version that made the number available.
-        while entry.record.state == .available, entry.version > 1 {
-            let earlier = await version(entry.version - 1, of: key)
-            guard case .done(let found, _) = earlier else { return earlier.map { _ in } }
-            entry = found
+        while let later = entry, later.record.state == .available, later.version > 1 {
+            entry = try await version(later.version - 1, of: key).value()
         }
-        return access(to: entry.record.resource)
+        if let denial = denial(entry) { throw .rejected(denial) }
     }
 
     /// Returns a function that gives a version as a caller with access to the number's history may see it, or `nil` if

@@ -25,7 +25,7 @@ extension Numbers {
             )
             let command = Command(key: RegisterKeys.key(number), decide: reserve.decide)
             if let refusal = earlyRefusal(reserve.refusalWithoutRecord, of: command) { return .rejected(refusal) }
-            return await run(command, countedFor: quotaHolder(number, ocn, reserve.claim.facts, context))
+            return try await run(command, countedFor: quotaHolder(number, ocn, reserve.claim.facts, context))
         }
     }
 

@@ -21,9 +21,7 @@ extension Numbers {
         caller: Caller
     ) async -> Answer<Versioned<NumberRecord>> {
         let key = RegisterKeys.key(number)
-        if let failure: Answer<Versioned<NumberRecord>> = await historyAccess(to: number, caller).withoutValue() {
-            return failure
-        }
+        do { try await checkHistoryAccess(to: number, caller) } catch { return Answer(error) }
         let answer: Answer<Versioned<NumberRecord>>
         switch past {
         case .number(let wanted): answer = await version(wanted, of: key)

@@ -49,20 +49,11 @@ public final class Numbers: Sendable {
         _ request: RegistryRequest
     ) async -> Answer<Versioned<NumberRecord>> {
         guard let ocn = ocn ?? request.caller.ocn else { return .rejected(.field(.missingOCN)) }
-        var changes = await located(changes, for: CollectionOfOne(number))
-        do throws(FieldError) {
-            changes = try await customers.naming(
-                changes,
-                at: request.caller.customerDirectory(for: ocn),
-                for: [number],
-                request
-            )
-        } catch {
-            return .rejected(.field(error))
-        }
-        let named = changes
-        let rule = await routes.rule(for: changes.routingNumber, at: ocn, routing: number)
         return await records.deciding(about: number) {
+            let located = await located(changes, for: CollectionOfOne(number))
+            let directory = request.caller.customerDirectory(for: ocn)
+            let named = try await customers.naming(located, at: directory, for: [number], request)
+            let rule = await routes.rule(for: named.routingNumber, at: ocn, routing: number)
             var allocate = allocation(
                 of: number,
                 to: ocn,
@@ -74,7 +65,7 @@ public final class Numbers: Sendable {
             allocate.password = password
             if let refusal = earlyRefusal(allocate) { return .rejected(refusal) }
             let counted = quotaHolder(number, ocn, allocate.facts, allocate.context)
-            return await run(Self.command(allocate).obeying(rule), countedFor: counted)
+            return try await run(Self.command(allocate).obeying(rule), countedFor: counted)
         }
     }
 
@@ -87,23 +78,19 @@ public final class Numbers: Sendable {
         certificate: String? = nil,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<NumberRecord>> {
-        let context = records.context(request)
-        var changes = await located(changes, for: CollectionOfOne(number))
-        var refusal: Refusal?
-        do throws(FieldError) {
+        await records.deciding(about: number) {
+            let context = records.context(request)
+            var changes = await located(changes, for: CollectionOfOne(number))
+            var refusal: Refusal?
             changes = try await customers.naming(changes, at: request.caller.carrier, for: [number], request)
             if let certificate {
                 let checked = try certificates.check(certificate, for: number, at: context.now)
                 changes = changes.setting(checked)
                 refusal = await endedCertificates.refusal(of: checked.certificate)
             }
-        } catch {
-            return .rejected(.field(error))
-        }
-        let update = updating(number, changes: changes, context: context)
-        let rule = await routes.rule(for: changes.routingNumber, at: request.caller.carrier, routing: number)
-        let command = Command(key: RegisterKeys.key(number), decide: update.decide).obeying(rule)
-        return await records.deciding(about: number) {
+            let update = updating(number, changes: changes, context: context)
+            let rule = await routes.rule(for: changes.routingNumber, at: request.caller.carrier, routing: number)
+            let command = Command(key: RegisterKeys.key(number), decide: update.decide).obeying(rule)
             if let refusal = earlyRefusal(refusal ?? self.refusal(of: update.changes), of: command) {
                 return .rejected(refusal)
             }
@@ -138,8 +125,8 @@ public final class Numbers: Sendable {
             case .local: Records.record(in: .unchanged(records.registers.local(key)))
             case .linearizable: await records.latest(key)
             }
-        switch answer {
-        case .done(var entry?, _):
+        return await answer.flatMap { found in
+            guard var entry = found else { return await available(number, version: 0, consistency) }
             if consistency == .linearizable, records.isTimeCertain {
                 // If the number's port is due, any access to the number completes the port.
                 if entry.record.port?.isOpen ?? false { return await completed(entry).map { .held($0) } }
@@ -154,10 +141,6 @@ public final class Numbers: Sendable {
                 number.holds = entry.record.locks.intersection(.holds)
                 return .available(number)
             }
-        case .done(nil, _):
-            return await available(number, version: 0, consistency)
-        case .rejected, .unknown, .unavailable, .unreadable:
-            return answer.withoutValue() ?? .unreadable
         }
     }
 

@@ -120,15 +120,14 @@ extension Numbers {
     }
 
     /// Runs an allocating command unless the carrier has exhausted its open pool quota.
-    func run(_ command: Command<NumberRecord>, countedFor ocn: OCN?) async -> Answer<Versioned<NumberRecord>> {
+    func run(_ command: Command<NumberRecord>, countedFor ocn: OCN?) async throws(RequestFailure) -> Answer<
+        Versioned<NumberRecord>
+    > {
         guard let ocn else { return await records.run(command) }
-        switch await charge(1, to: ocn) {
-        case .done(1, _): break
-        case .done:
+        guard try await charge(1, to: ocn).value() == 1 else {
             // An idempotent retry has already allocated its number, so the retry must not be refused.
             guard let refusal = earlyRefusal(quota.refusal, of: command) else { return await records.run(command) }
             return .rejected(refusal)
-        case let other: return other.withoutValue() ?? .unavailable(.noQuorum)
         }
         let answer = await records.run(command)
         switch answer {

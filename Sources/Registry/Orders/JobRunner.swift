@@ -160,8 +160,15 @@ struct JobRunner {
                 }
             }
             guard job.step == .checking else { return await orders.decide(items) }
-            defer { job.quota += items.count(where: \.usesQuota) }
-            return await orders.dryRun(of: items, spent: job.quota)
+            let (results, impact) = await orders.numbers.routes.surveying(
+                if: job.isDryRun && job.operation != .allocate,
+                for: job.caller
+            ) {
+                await orders.dryRun(of: items, spent: job.quota)
+            }
+            if let impact { job.routes.add(impact) }
+            job.quota += items.count(where: \.usesQuota)
+            return results
         }
     }
 

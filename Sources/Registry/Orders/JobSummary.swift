@@ -18,6 +18,8 @@ public struct JobSummary: Equatable, Sendable {
     public let kind: String
     /// The account or API key that started the job.
     public let actor: String
+    /// The carrier of a job that a system administrator sees, if it is another's.
+    package private(set) var carrier: OCN?
     public let createdAt: Timestamp
     public internal(set) var updatedAt: Timestamp
     public internal(set) var fields: [String] = []
@@ -52,6 +54,7 @@ public struct JobSummary: Equatable, Sendable {
     init(_ job: OrderJob) {
         self.init(job.requestID, kind: job.operation.rawValue, by: job.caller, at: job.createdAt)
         updatedAt = job.updatedAt
+        carrier = job.isForeign ? job.caller.ocn : nil
         fields = job.changes.edits.map(\.name)
         (step, isBackground, isDryRun) = (job.step, true, job.isDryRun)
         (total, position) = (job.total, job.position)

@@ -44,6 +44,7 @@ extension OrderJob {
         lines.add("counts", numbers.map { "\($0)" }.joined(separator: ","))
         if isCancelled { lines.add("cancelled") }
         if let problem { lines.add("problem", problem) }
+        if routes != RouteImpact() { lines.add("routes", "\(routes.changed)", "\(routes.lost)") }
         if quota > 0 { lines.add("quota", "\(quota)") }
         if let selectedCustomer { lines.add("selected-customer", selectedCustomer.description) }
         if let newCustomer { lines.add("new-customer", newCustomer.description) }
@@ -91,6 +92,9 @@ extension OrderJob {
         )
         isCancelled = lines["cancelled"] != nil
         problem = lines["problem"]?.first
+        if let found = lines["routes"]?.compactMap({ Int($0) }), found.count >= 2 {
+            routes = RouteImpact(changed: found[0], lost: found[1])
+        }
         quota = lines["quota"]?.first.flatMap { Int($0) } ?? 0
         selectedCustomer = lines["selected-customer"]?.first.flatMap { CustomerID($0) }
         newCustomer = lines["new-customer"]?.first.flatMap { CustomerID($0) }

@@ -96,6 +96,8 @@ public struct OrderJob: Equatable, Sendable {
     package internal(set) var problem: String?
     /// How much of the open pool quota the numbers that were checked would use.
     var quota = 0
+    /// What a dry run would do to the calls of the numbers that it has checked.
+    package var routes = RouteImpact()
     /// The node that is running the job, and the time of that node's last heartbeat.
     public internal(set) var node: UInt16
     public internal(set) var updatedAt: Timestamp

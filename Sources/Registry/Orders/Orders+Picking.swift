@@ -48,7 +48,7 @@ extension Orders {
         guard order.isAllOrNothing, plan.numbers.count >= count else {
             return OrderReport(state: .done, results: results.withoutReplaced)
         }
-        return try await concluded(results, count: count, order, request)
+        return try await concluded(results, count: count, OrderVerdict(on: [], request, in: records), order, request)
     }
 
     /// Allocates the first available run, or the next one if another caller takes one of its numbers first. A run is given
@@ -78,7 +78,8 @@ extension Orders {
             guard plan.numbers.count > tried.count else { break }
 
             let results = try await allocate(Array(plan.numbers.suffix(count)), for: order, request)
-            let end = try await concluded(results, count: count, order, request)
+            let verdict = OrderVerdict(on: results.map(\.number), request, in: records)
+            let end = try await concluded(results, count: count, verdict, order, request)
             guard end.results.allSatisfy({ $0.outcome == .released || $0.outcome.isLost }) else { return end }
             report = end
         }

@@ -5,22 +5,30 @@ import Wire
 /// Takes back what an all-or-nothing order has allocated, if it has lost a race after its check.
 extension Orders {
     /// Ends an all-or-nothing order of `count` numbers, given the results of all numbers that it has tried.
-    func concluded(_ results: [OrderReport.Result], count: Int, _ order: Order, _ request: RegistryRequest)
+    func concluded(
+        _ results: [OrderReport.Result],
+        count: Int,
+        _ verdict: OrderVerdict,
+        _ order: Order,
+        _ request: RegistryRequest
+    )
         async throws(OrderError) -> OrderReport
     {
         let hits = results.filter { !$0.outcome.isRejected }
-        let isUndone = try await wasRolledBack(hits.filter(\.isDone).map(\.number), request)
-        if hits.count >= count, !isUndone {
-            // This may be the retry of an order that succeeded, so only a refusal is a reason to take anything back.
-            guard hits.allSatisfy(\.isDone) || hits.allSatisfy({ $0.outcome == .unavailable }) else { throw .unknown }
-            return OrderReport(state: .done, results: hits)
+        guard !hits.isEmpty else { return OrderReport(state: .notDone, results: results) }
+        let isComplete = hits.count >= count
+        // Only a refusal is a reason to take anything back.
+        if isComplete, !hits.allSatisfy(\.isDone) {
+            throw hits.allSatisfy { $0.outcome == .unavailable } ? .unavailable : .unknown
         }
-        guard isUndone || !hits.contains(where: isLongAllocated) else {
-            return OrderReport(state: .done, results: results)
+        guard
+            try await verdict.propose(isComplete || hits.contains(where: isLongAllocated) ? .kept : .undone) == .undone
+        else {
+            return OrderReport(state: .done, results: isComplete ? hits : results)
         }
         let outcomes = await rollBack(hits.map(\.number), of: order, notBefore: earliestRetried, request)
         return OrderReport(
-            state: hits.isEmpty ? .notDone : .undone,
+            state: .undone,
             results: results.map { .init(number: $0.number, outcome: outcomes[$0.number] ?? $0.outcome) }
         )
     }
@@ -34,21 +42,6 @@ extension Orders {
         guard result.isDone, let known = records.local(RegisterKeys.key(result.number), as: NumberRecord.self)?.record
         else { return false }
         return known.createdAt < earliestRetried && known.state != .available
-    }
-
-    /// Whether an earlier attempt took any of the numbers back. Their allocations still count as done in a retry.
-    private func wasRolledBack(_ ordered: [TelephoneNumber], _ request: RegistryRequest) async throws(OrderError)
-        -> Bool
-    {
-        let undo = UndoAllocation(
-            context: records.context(request),
-            notBefore: .latest,
-            gusi: records.identifiers.gusi()
-        )
-        let answers = await records.dryRun(ordered.map { Command(key: RegisterKeys.key($0), decide: undo.decide) })
-        for case .done(_, isReplay: true) in answers { return true }
-        guard answers.allSatisfy({ $0.refusal != nil }) else { throw .unknown }
-        return false
     }
 
     /// Frees the numbers and refunds their quota. Those that stay as they are have no outcome.

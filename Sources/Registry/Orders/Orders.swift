@@ -79,19 +79,22 @@ public final class Orders: Sendable {
         _ request: RegistryRequest
     ) async throws(OrderError) -> OrderReport {
         try check(numbers.count)
+        let verdict =
+            order.isAllOrNothing && order.operation == .allocate ? OrderVerdict(on: numbers, request, in: records) : nil
 
         if order.isDryRun || order.isAllOrNothing {
             let trial = try await deciding(order, numbers, request) { await dryRun(of: $0) }
             let isRefused = order.isAllOrNothing && !trial.allSatisfy(\.outcome.isDone)
             if isRefused { ChangePreview.current?.discard() }
             if order.isDryRun { return OrderReport(state: .notDone, results: trial) }
-            if isRefused { return OrderReport(state: .notDone, results: trial.map(\.skipped)) }
+            // An earlier attempt that passed the check may have allocated some of the numbers.
+            if try await verdict?.propose(isRefused ? nil : .open) == nil, isRefused {
+                return OrderReport(state: .notDone, results: trial.map(\.skipped))
+            }
         }
         let results = try await deciding(order, numbers, request, decide)
-        guard order.isAllOrNothing, order.operation == .allocate else {
-            return OrderReport(state: .done, results: results)
-        }
-        return try await concluded(results, count: numbers.count, order, request)
+        guard let verdict else { return OrderReport(state: .done, results: results) }
+        return try await concluded(results, count: numbers.count, verdict, order, request)
     }
 
     func decide(_ items: [Item]) async -> [OrderReport.Result] {

@@ -57,9 +57,7 @@ public final class Policies: Sendable {
         // If this node has missed the first change, the command finds the record and ignores the files.
         let (configured, record) = records.tables.policy.current
         if record == nil {
-            let answer = await filesOfPeers()
-            guard case .done(let found, _) = answer else { return answer.withoutValue() ?? .unavailable(.noQuorum) }
-            files = found
+            do { files = try await filesOfPeers().value() } catch { return Answer(error) }
             files[records.node] = configured.settings
         }
         let set = SetPolicy(context: records.context(request), changes: changes, files: files)

@@ -24,15 +24,13 @@ public final class OrderBook: Sendable {
         _ entry: Versioned<NumberRecord>,
         under id: Identifier
     ) async -> Answer<Versioned<NumberRecord>> {
-        switch await PortOrderRecord.latest(id, in: records) {
-        case .done(let order, _):
+        await PortOrderRecord.latest(id, in: records).flatMap { order in
             let settle = SettleNumber(context: records.context(records.ownRequest), order: order.record)
             let answer: Answer<Versioned<NumberRecord>> =
                 settle.isDone(for: entry.record)
                 ? .done(entry, isReplay: false)
                 : await records.attempt(Command(key: RegisterKeys.key(entry.record.number), decide: settle.decide))
             return answer.map { Versioned($0.record.showing(order.record), version: $0.version) }
-        case let other: return other.withoutValue() ?? .unavailable(.noQuorum)
         }
     }
 

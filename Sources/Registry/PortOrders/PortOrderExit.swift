@@ -83,10 +83,10 @@ final class PortOrderExit: Sendable {
         var resolved = results
         for (id, indices) in blocked.sorted(by: { $0.value[0] < $1.value[0] }) {
             let answer = await finish(removal(of: indices.map { results[$0].number }, from: id), indices)
-            if case .done(let outcomes, _) = answer {
-                for (index, outcome) in zip(indices, outcomes) { resolved[index].outcome = outcome }
-            } else {
-                let failure = Orders.outcome(.other(answer.withoutValue() ?? .unknown))
+            do {
+                for (index, outcome) in zip(indices, try answer.value()) { resolved[index].outcome = outcome }
+            } catch {
+                let failure = Orders.outcome(.other(Answer(error)))
                 for index in indices { resolved[index].outcome = failure }
             }
         }

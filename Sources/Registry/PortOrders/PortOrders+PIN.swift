@@ -12,34 +12,31 @@ extension PortOrders {
         _ request: RegistryRequest
     ) async -> Answer<WantedNumbers> {
         await ports.counting(gaining, request) {
-            guard let listed else { return await self.numbers(by: pin, gaining) }
-            return await self.compare(pin, listed, gaining, request)
+            let wanted =
+                if let listed { try await compare(pin, listed, gaining, request) } else {
+                    try await numbers(by: pin, gaining)
+                }
+            return .done(wanted, isReplay: false)
         }
     }
 
     /// Returns all numbers that a PIN covers. Nothing about the numbers is revealed without the PIN.
-    private func numbers(by pin: PINText, _ gaining: OCN) async -> Answer<WantedNumbers> {
-        let hash: [UInt8]
-        switch await ports.secrets.lookUpHash(of: pin) {
-        case .done(let made, _): hash = made
-        case let other: return other.withoutValue() ?? .unavailable(.noQuorum)
-        }
-        guard let start = RegistryIndex.numbers(byPIN: hash) else { return .unreadable }
+    private func numbers(by pin: PINText, _ gaining: OCN) async throws(RequestFailure) -> WantedNumbers {
+        let hash = try await ports.secrets.lookUpHash(of: pin)
+        guard let start = RegistryIndex.numbers(byPIN: hash) else { throw .unreadable }
         // Read one more number than a port order allows, to detect when the PIN covers too many numbers.
         let limit = PortOrderRecord.maximumCount + 1
         // A lagging node can miss numbers whose PIN was just set, and counts a wrong PIN if it misses all of them. The
         // numbers that it finds are confirmed by a quorum, so none is ported without the PIN.
         let rows = await records.registers.scanIndex(prefix: start, after: nil, limit: limit)
         let numbers = rows.compactMap { RegistryIndex.number(ofPINRow: $0, start) }
-        return await latest(.sortedOnce(numbers)).flatMap { present in
-            let now = records.now
-            let own = present.compactMap(\.self).filter { record in
-                record.settled(at: now).pin.map { $0.hash == hash && $0.isUsable(at: now) } ?? false
-            }
-            guard !own.isEmpty else { return .rejected(.wrongPIN(attemptsLeft: attemptsLeft(of: gaining))) }
-            let wanted = WantedNumbers(numbers: own.map(\.number), records: own, pinHash: hash)
-            return .done(wanted, isReplay: false)
+        let present = try await latest(.sortedOnce(numbers))
+        let now = records.now
+        let own = present.compactMap(\.self).filter { record in
+            record.settled(at: now).pin.map { $0.hash == hash && $0.isUsable(at: now) } ?? false
         }
+        guard !own.isEmpty else { throw .rejected(.wrongPIN(attemptsLeft: attemptsLeft(of: gaining))) }
+        return WantedNumbers(numbers: own.map(\.number), records: own, pinHash: hash)
     }
 
     /// Compares the submitted PIN with the stored PIN that most of the numbers share. The comparison takes one slow
@@ -51,34 +48,28 @@ extension PortOrders {
         _ numbers: [TelephoneNumber],
         _ gaining: OCN,
         _ request: RegistryRequest
-    ) async -> Answer<WantedNumbers> {
-        await latest(numbers).flatMap { present in
-            let now = records.now
-            let held = present.compactMap { $0?.settled(at: now) }
-            var counts: [[UInt8]: Int] = [:]
-            func hash(_ record: NumberRecord) -> [UInt8]? {
-                record.pin.flatMap { $0.isUsable(at: now) ? $0.hash : nil }
-            }
-            for record in held { if let hash = hash(record) { counts[hash, default: 0] += 1 } }
-            func count(_ record: NumberRecord) -> Int { hash(record).flatMap { counts[$0] } ?? 0 }
-            let first = held.max { count($0) < count($1) }
-            if let until = first?.portProtection.attempts.lockOut(at: now) {
-                return .rejected(.lockedOut(until: until))
-            }
-            let isRight: Bool
-            do throws(PasswordHasher.Overload) {
-                isRight = try await ports.secrets.hasher.matches(pin.secret, first.flatMap(hash))
-            } catch {
-                return .unavailable(.overloaded)
-            }
-            // After a wrong PIN, a retry gets the same result, so a client cannot try many PINs as one request.
-            let wasWrong =
-                first?.requests.entry(for: request.id, of: Requester(request.caller))?.operation == .refusePIN
-            if isRight, !wasWrong, let right = first.flatMap(hash) {
-                return .done(WantedNumbers(numbers: numbers, records: present, pinHash: right), isReplay: false)
-            }
-            return .rejected(await countWrongPIN(at: first, gaining, request))
+    ) async throws(RequestFailure) -> WantedNumbers {
+        let present = try await latest(numbers)
+        let now = records.now
+        let held = present.compactMap { $0?.settled(at: now) }
+        var counts: [[UInt8]: Int] = [:]
+        func hash(_ record: NumberRecord) -> [UInt8]? {
+            record.pin.flatMap { $0.isUsable(at: now) ? $0.hash : nil }
         }
+        for record in held { if let hash = hash(record) { counts[hash, default: 0] += 1 } }
+        func count(_ record: NumberRecord) -> Int { hash(record).flatMap { counts[$0] } ?? 0 }
+        let first = held.max { count($0) < count($1) }
+        if let until = first?.portProtection.attempts.lockOut(at: now) {
+            throw .rejected(.lockedOut(until: until))
+        }
+        let isRight = try await ports.secrets.hasher.matches(pin.secret, first.flatMap(hash))
+        // After a wrong PIN, a retry gets the same result, so a client cannot try many PINs as one request.
+        let wasWrong =
+            first?.requests.entry(for: request.id, of: Requester(request.caller))?.operation == .refusePIN
+        if isRight, !wasWrong, let right = first.flatMap(hash) {
+            return WantedNumbers(numbers: numbers, records: present, pinHash: right)
+        }
+        throw .rejected(await countWrongPIN(at: first, gaining, request))
     }
 
     private func countWrongPIN(

@@ -23,8 +23,8 @@ public final class PortOrders: Sendable {
     /// separately.
     public func check(_ draft: PortOrderDraft, _ request: RegistryRequest) async -> Answer<PortOrderReport> {
         guard let gaining = draft.ocn ?? request.caller.ocn else { return .rejected(.field(.missingOCN)) }
-        return await records.deciding(confirming: records.grounds(against: gaining)) {
-            await plan(draft, to: gaining, request).map(\.report)
+        return await records.deciding(for: gaining) {
+            .done(try await plan(draft, to: gaining, request).report, isReplay: false)
         }
     }
 
@@ -40,63 +40,55 @@ public final class PortOrders: Sendable {
     /// A draft's report, and the command that places the draft if there is a losing carrier.
     private typealias Plan = (report: PortOrderReport, place: PlacePortOrder)
 
-    private func plan(_ draft: PortOrderDraft, to gaining: OCN, _ request: RegistryRequest) async -> Answer<Plan> {
+    private func plan(_ draft: PortOrderDraft, to gaining: OCN, _ request: RegistryRequest) async throws(RequestFailure)
+        -> Plan
+    {
         let listed = draft.numbers.map { [TelephoneNumber].sortedOnce($0) }
         let place = place(draft, listed ?? [], to: gaining, from: gaining, request)
-        if let refusal = place.refusal(at: records.now) { return .rejected(refusal) }
+        if let refusal = place.refusal(at: records.now) { throw .rejected(refusal) }
         var earlier: PortOrderRecord?
-        if let id = draft.corrects {
-            let answer = await original(id, gaining: gaining, request.caller)
-            guard case .done(let order, _) = answer else { return answer.withoutValue() ?? .unreadable }
-            earlier = order
-        }
+        if let id = draft.corrects { earlier = try await original(id, gaining: gaining, request.caller).value() }
         let own = await ports.routes.withoutLosingValues(draft.routing, gaining: gaining)
-        func routed(_ numbers: [TelephoneNumber]) async -> Answer<Plan> {
-            await ports.prepared(own, like: numbers.first, to: gaining, isRetry: false, request.caller).flatMap {
-                routing in
-                var place = self.place(draft, numbers, to: gaining, from: gaining, request)
-                place.routing = routing
-                return plan(place, correcting: earlier)
-            }
+        func routed(_ numbers: [TelephoneNumber]) async throws(RequestFailure) -> Plan {
+            var place = self.place(draft, numbers, to: gaining, from: gaining, request)
+            place.routing = try await ports.prepared(
+                own,
+                like: numbers.first,
+                to: gaining,
+                isRetry: false,
+                request.caller
+            )
+            return try plan(place, correcting: earlier)
         }
-
         // Refuse a routing before reading thousands of numbers or trying a PIN, unless only the PIN knows the numbers.
-        var early: Answer<Plan>?
-        if let listed { early = await routed(listed) }
-        if let early, early.refusal != nil { return early }
-        let wanted: Answer<WantedNumbers>
+        var early: Plan?
+        if let listed { early = try await routed(listed) }
+        let wanted: WantedNumbers
         if let pin = draft.pin {
-            wanted = await open(pin, listed, gaining, request)
+            wanted = try await open(pin, listed, gaining, request).value()
         } else {
-            let numbers = listed ?? []
-            wanted = await latest(numbers).map { WantedNumbers(numbers: numbers, records: $0) }
+            wanted = WantedNumbers(numbers: listed ?? [], records: try await latest(listed ?? []))
         }
-        return await wanted.flatMap { wanted in
-            let checked = if let early { early } else { await routed(wanted.numbers) }
-            return await checked.flatMap { plan in
-                var (report, place) = (
-                    self.report(of: wanted, draft, to: gaining, plan.place.gainingRecord), plan.place
-                )
-                report.routing = plan.report.routing
-                place.losing = report.losing ?? gaining
-                let portable = report.numbers.filter { report.obstacles[$0] == nil }
-                if let refusal = await ports.routes.refusal(ofPorting: portable, to: gaining, with: report.routing) {
-                    return .rejected(refusal)
-                }
-                report.unrouted = ports.routes.unrouted(portable, portedTo: gaining, with: report.routing)
-                report.ignoredFields = own.ignoredFields
-                return .done((report, place), isReplay: false)
-            }
+        var checked = if let early { early } else { try await routed(wanted.numbers) }
+        var report = report(of: wanted, draft, to: gaining, checked.place.gainingRecord)
+        report.routing = checked.report.routing
+        checked.place.losing = report.losing ?? gaining
+        let portable = report.numbers.filter { report.obstacles[$0] == nil }
+        if let refusal = await ports.routes.refusal(ofPorting: portable, to: gaining, with: report.routing) {
+            throw .rejected(refusal)
         }
+        report.unrouted = ports.routes.unrouted(portable, portedTo: gaining, with: report.routing)
+        report.ignoredFields = own.ignoredFields
+        return (report, checked.place)
     }
 
     /// Checks the routing of an order, and returns a report that has nothing else.
-    private func plan(_ place: PlacePortOrder, correcting earlier: PortOrderRecord?) -> Answer<Plan> {
+    private func plan(_ place: PlacePortOrder, correcting earlier: PortOrderRecord?) throws(RequestFailure) -> Plan {
         let numbering = records.tables.policy.numbering
         let countries = Set(place.numbers.map { numbering.plan(of: $0)?.code ?? 1 })
         guard countries.count <= 1 else {
             let rule = "must all be in one country, because each has its own deadlines; place one order for each"
-            return .rejected(.field(FieldError(field: "numbers", value: "", rule: rule)))
+            throw .rejected(.field(FieldError(field: "numbers", value: "", rule: rule)))
         }
         var plan: Plan = (PortOrderReport(order: nil, numbers: [], obstacles: [:], losing: nil), place)
         if var inherited = earlier?.routing(forCorrecting: place.numbers) {
@@ -114,16 +106,16 @@ public final class PortOrders: Sendable {
             plan.place.inheritedRouting = inherited
         }
         guard place.routing != .none || plan.place.inheritedRouting != .none else {
-            return .done(plan, isReplay: false)
+            return plan
         }
         switch plan.place.decide(current: nil, version: 0) {
-        case .refuse(let refusal): return .rejected(refusal)
+        case .refuse(let refusal): throw .rejected(refusal)
         case .write(let order), .repeated(let order, _):
             if !order.routing.columns.isEmpty, let refusal = order.refusalOfRouting(replacing: .none) {
-                return .rejected(refusal)
+                throw .rejected(refusal)
             }
             plan.report.routing = order.visible(to: place.context.caller).routing
-            return .done(plan, isReplay: false)
+            return plan
         }
     }
 
@@ -166,28 +158,23 @@ public final class PortOrders: Sendable {
     /// `order` is `nil`.
     public func place(_ draft: PortOrderDraft, _ request: RegistryRequest) async -> Answer<PortOrderReport> {
         guard let gaining = draft.ocn ?? request.caller.ocn else { return .rejected(.field(.missingOCN)) }
-        return await records.deciding(confirming: records.grounds(against: gaining)) {
-            await store(draft, to: gaining, request)
+        return await records.deciding(for: gaining) {
+            try await store(draft, to: gaining, request)
         }
     }
 
-    private func store(_ draft: PortOrderDraft, to gaining: OCN, _ request: RegistryRequest) async -> Answer<
-        PortOrderReport
-    > {
+    private func store(_ draft: PortOrderDraft, to gaining: OCN, _ request: RegistryRequest)
+        async throws(RequestFailure) -> Answer<PortOrderReport>
+    {
         let numbers = [TelephoneNumber].sortedOnce(draft.numbers ?? [])
         let key = RegisterKeys.key(portOrder: Self.id(of: request))
         // On a retry, the numbers may already be bound or ported, so only the port order's record shows what the
         // request did.
-        switch await records.latest(key, as: PortOrderRecord.self) {
-        case .done(let entry?, _):
-            let again = self.place(draft, numbers, to: gaining, from: entry.record.losing, request)
+        if let placed = try await records.read(key, as: PortOrderRecord.self) {
+            let again = self.place(draft, numbers, to: gaining, from: placed.losing, request)
             return await records.run(key, again.decide).map { self.report(of: $0.visible(to: request.caller)) }
-        case .done(nil, _): break
-        case let other: return other.withoutValue() ?? .unavailable(.noQuorum)
         }
-        let planned = await self.plan(draft, to: gaining, request)
-        guard case .done(let plan, _) = planned else { return planned.map(\.report) }
-        var (report, place) = plan
+        var (report, place) = try await plan(draft, to: gaining, request)
         guard report.losing != nil, report.obstacles.count < report.numbers.count,
             draft.leavesOut || report.obstacles.isEmpty
         else { return .done(report, isReplay: false) }
@@ -201,13 +188,11 @@ public final class PortOrders: Sendable {
             let rule = "span too many ranges for one order; split them into several orders with the same due date"
             return .rejected(.field(FieldError(field: "numbers", value: "\(place.numbers.count)", rule: rule)))
         }
-        switch await records.run(key, place.decide) {
-        case .done(let entry, let isReplay):
-            // Other nodes continue binding the numbers to the order if this node fails or loses its quorum.
-            report.order = ((try? await bind(entry)) ?? entry).visible(to: request.caller)
-            return .done(report, isReplay: isReplay)
-        case let other: return other.withoutValue() ?? .unknown
-        }
+        let answer = await records.run(key, place.decide)
+        let entry = try answer.value()
+        // Other nodes continue binding the numbers to the order if this node fails or loses its quorum.
+        report.order = ((try? await bind(entry)) ?? entry).visible(to: request.caller)
+        return .done(report, isReplay: answer.isReplay)
     }
 
     static func id(of request: RegistryRequest) -> Identifier { Identifier("port order", of: request) }
@@ -254,7 +239,7 @@ public final class PortOrders: Sendable {
     }
 
     /// Returns the numbers' records from a quorum read.
-    func latest(_ numbers: [TelephoneNumber]) async -> Answer<[NumberRecord?]> {
+    func latest(_ numbers: [TelephoneNumber]) async throws(RequestFailure) -> [NumberRecord?] {
         var found: [NumberRecord?] = []
         found.reserveCapacity(numbers.count)
         for part in numbers.parts(of: OrderBook.partSize) {
@@ -264,14 +249,10 @@ public final class PortOrders: Sendable {
                 }
             }
             for answer in await records.dryRun(commands) {
-                switch answer {
-                case .done(let record, _): found.append(record)
-                case .rejected(.notAssigned): found.append(nil)
-                case let other: return other.withoutValue() ?? .unavailable(.noQuorum)
-                }
+                found.append(answer.refusal == .notAssigned ? nil : try answer.value())
             }
         }
-        return .done(found, isReplay: false)
+        return found
     }
 
     // MARK: - Changing

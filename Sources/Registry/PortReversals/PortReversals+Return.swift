@@ -16,7 +16,7 @@ extension PortReversals {
         guard case .done(let entry, let isReplay) = answer, entry.record.state == .approved,
             !records.isDryRun || ChangePreview.current != nil
         else { return answer }
-        return await records.deciding(confirming: records.grounds(against: entry.record.port.losing)) {
+        return await records.deciding(for: entry.record.port.losing) {
             var skipped: [String: [TelephoneNumber]] = [:]
             var receivers: Set<OCN> = []
             for part in entry.record.numbers.parts(of: OrderBook.partSize) {

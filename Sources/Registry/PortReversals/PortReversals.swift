@@ -51,7 +51,8 @@ public final class PortReversals: Sendable {
         // On a retry, the numbers may have moved on, so only the reversal's record shows what the request did.
         let known = await reversals(about: subject, caller: caller)
         if let own = known.first(where: { entry(in: $0) != nil }) { return await join(own) }
-        return await completedPort(subject, caller: caller).flatMap { port, numbers in
+        return await .of {
+            let (port, numbers) = try await completedPort(subject, caller: caller).value()
             // A request that an earlier release stored has an ID of another kind.
             if let open = known.first(where: { $0.record.port == port && $0.record.isOpen(at: records.now) }) {
                 return await join(open)
@@ -73,7 +74,7 @@ public final class PortReversals: Sendable {
                     found = await records.latest(key, as: PortReversalRecord.self)
                     if case .done(nil, _) = found { return placed }
                 }
-                guard case .done(let other?, _) = found else { return found.withoutValue() ?? .unavailable(.noQuorum) }
+                guard let other = try found.value() else { return .unavailable(.noQuorum) }
                 if other.record.isOpen(at: records.now) || entry(in: other) != nil { return await join(other) }
             }
             return .unknown
@@ -109,12 +110,12 @@ public final class PortReversals: Sendable {
         let answer = AnswerReversal(context: records.context(request), step: step)
         // Refuse an approval that would return nothing, so that the request stays open while an obstacle is removed.
         if step == .approve, case .done(let entry?, _) = await records.latest(key, as: PortReversalRecord.self),
-            case .write = answer.decide(current: entry.record, version: entry.version),
-            let failure: Answer<Versioned<PortReversalRecord>> =
-                await sorted(entry.record.numbers, of: entry.record.port).withoutValue()
+            case .write = answer.decide(current: entry.record, version: entry.version)
         {
-            await closeObsoleteRequests(about: entry.record.port)
-            return failure
+            do { try await sorted(entry.record.numbers, of: entry.record.port).value() } catch {
+                await closeObsoleteRequests(about: entry.record.port)
+                return Answer(error)
+            }
         }
         return await carriedOut(await records.run(key, answer.decide))
     }
@@ -140,6 +141,8 @@ public final class PortReversals: Sendable {
                 }
             }
         case .number(let number):
+            // Store a port that is due, so that its notices go out even if it is reversed at once.
+            _ = await ports.numbers.held(number)
             return await latest([number]).flatMap { found in
                 guard let record = found[0], !record.isAvailable(at: records.now) else {
                     return .rejected(.notAssigned)
@@ -177,7 +180,8 @@ public final class PortReversals: Sendable {
 
     /// Returns the numbers' records from a quorum read, each with its latest port that did not fail.
     private func latest(_ numbers: [TelephoneNumber]) async -> Answer<[NumberRecord?]> {
-        await portOrders.latest(numbers).flatMap { found in
+        await .of {
+            let found = try await portOrders.latest(numbers)
             var recalled: [NumberRecord?] = []
             for stored in found {
                 var record = stored?.settled(at: records.now)

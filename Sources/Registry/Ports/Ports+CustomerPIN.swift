@@ -25,75 +25,66 @@ extension Ports {
         _ numbers: [TelephoneNumber]?,
         _ request: RegistryRequest
     ) async -> Answer<IssuedCustomerPIN> {
-        let resource = AuthorizationTable.Resource(ocn: id.ocn, customer: id)
-        if let denial = records.denial(of: .setCustomerPIN, caller: request.caller, resource: resource) {
-            return .rejected(denial)
-        }
-        let chosen: [TelephoneNumber]
-        switch await picked(id, numbers, request.caller) {
-        case .done(let numbers, _): chosen = numbers
-        case let other: return other.withoutValue() ?? .unavailable(.noQuorum)
-        }
-        let pin = newPIN()
-        let hash: [UInt8]
-        switch await secrets.lookUpHash(of: pin) {
-        case .done(let made, _): hash = made
-        case let other: return other.withoutValue() ?? .unavailable(.noQuorum)
-        }
-        let context = records.context(request)
-        let commands = chosen.map { number in
-            let set = SetPIN(
-                context: context,
-                number: number,
-                kind: .generated,
-                hash: hash,
-                policy: policy,
-                customer: id
+        await .of {
+            let resource = AuthorizationTable.Resource(ocn: id.ocn, customer: id)
+            if let denial = records.denial(of: .setCustomerPIN, caller: request.caller, resource: resource) {
+                return .rejected(denial)
+            }
+            let chosen = try await picked(id, numbers, request.caller)
+            let pin = newPIN()
+            let hash = try await secrets.lookUpHash(of: pin)
+            let context = records.context(request)
+            let commands = chosen.map { number in
+                let set = SetPIN(
+                    context: context,
+                    number: number,
+                    kind: .generated,
+                    hash: hash,
+                    policy: policy,
+                    customer: id
+                )
+                return Command(key: RegisterKeys.key(number), decide: set.decide)
+            }
+            var isOther = false
+            var results: [OrderReport.Result] = []
+            for (number, answer) in zip(chosen, await records.runInBulk(commands)) {
+                if case .other(.done(let entry, _)) = answer, entry.record.pin?.hash != hash { isOther = true }
+                results.append(.init(number: number, outcome: Orders.outcome(answer)))
+            }
+            let count = results.count { $0.outcome.isDone }
+            if count > 0, !isOther { tell(id, count) }
+            let issued = IssuedCustomerPIN(
+                expiresAt: context.now.adding(days: policy.pinDays),
+                pin: isOther || count == 0 ? nil : pin,
+                results: results
             )
-            return Command(key: RegisterKeys.key(number), decide: set.decide)
+            return .done(issued, isReplay: isOther)
         }
-        var isOther = false
-        var results: [OrderReport.Result] = []
-        for (number, answer) in zip(chosen, await records.runInBulk(commands)) {
-            if case .other(.done(let entry, _)) = answer, entry.record.pin?.hash != hash { isOther = true }
-            results.append(.init(number: number, outcome: Orders.outcome(answer)))
-        }
-        let count = results.count { $0.outcome.isDone }
-        if count > 0, !isOther { tell(id, count) }
-        let issued = IssuedCustomerPIN(
-            expiresAt: context.now.adding(days: policy.pinDays),
-            pin: isOther || count == 0 ? nil : pin,
-            results: results
-        )
-        return .done(issued, isReplay: isOther)
     }
 
     private func picked(
         _ id: CustomerID,
         _ numbers: [TelephoneNumber]?,
         _ caller: Caller
-    ) async -> Answer<[TelephoneNumber]> {
+    ) async throws(RequestFailure) -> [TelephoneNumber] {
         let limit = records.limits.customerNumbersPerRequest
         if let numbers {
             var seen: Set<TelephoneNumber> = []
-            return .done(numbers.filter { seen.insert($0).inserted }, isReplay: false)
+            return numbers.filter { seen.insert($0).inserted }
         }
         // The list is local, so a number that was just assigned gets no PIN. `SetPIN` checks each number's customer.
         var found: [TelephoneNumber] = []
         var query = HoldingsQuery(limit: records.limits.pageSize)
         query.customer = .id(id)
         while true {
-            switch await self.numbers.list(query, caller: caller) {
-            case .done(let page, _):
-                found += page.items.map(\.record.number)
-                guard found.count <= limit else {
-                    let rule = "must be specified because the customer has more numbers than the limit of \(limit)"
-                    return .rejected(.field(FieldError(field: "numbers", value: "", rule: rule)))
-                }
-                guard let next = page.next else { return .done(found, isReplay: false) }
-                query.after = next
-            case let other: return other.withoutValue() ?? .unavailable(.noQuorum)
+            let page = try await self.numbers.list(query, caller: caller).value()
+            found += page.items.map(\.record.number)
+            guard found.count <= limit else {
+                let rule = "must be specified because the customer has more numbers than the limit of \(limit)"
+                throw .rejected(.field(FieldError(field: "numbers", value: "", rule: rule)))
             }
+            guard let next = page.next else { return found }
+            query.after = next
         }
     }
 

@@ -82,28 +82,29 @@ extension Ports {
         _ request: RegistryRequest,
         _ change: (RegistryRequest) async -> Answer<Versioned<PortOrderRecord>>
     ) async -> Answer<Versioned<NumberRecord>> {
-        var request = request
-        var mismatch: Refusal?
-        if request.expectedVersion != nil {
-            let present = await numbers.held(number)
-            guard case .done(let entry, _) = present else { return present }
-            mismatch = records.context(request).mismatch(with: entry.version, of: entry.record.provenance)
-        }
-        // The caller's expected version refers to the number, not to the port order. If the expected version is stale,
-        // expect version 0, which no order has. The request then fails on the order, but only after the authorization
-        // and retry checks have run.
-        request.expectedVersion = mismatch == nil ? nil : 0
-        let answer = await change(request)
-        if let mismatch, case .rejected(.versionMismatch) = answer { return .rejected(mismatch) }
-        guard case .done(let changed, _) = answer else { return answer.withoutValue() ?? .unavailable(.noQuorum) }
-        // A dry run does not write the port order, so the number's stored record does not reflect this action.
-        return await numbers.held(number).map { entry in
-            var record = entry.record.settled(at: records.now, under: changed.record).showing(changed.record)
-            if record.boundOrder == nil, entry.record.boundOrder != nil {
-                record.port?.details = .none
-                record.port?.routing = .none
+        await .of {
+            var request = request
+            var mismatch: Refusal?
+            if request.expectedVersion != nil {
+                let entry = try await numbers.held(number).value()
+                mismatch = records.context(request).mismatch(with: entry.version, of: entry.record.provenance)
             }
-            return Versioned(record, version: entry.version)
+            // The caller's expected version refers to the number, not to the port order. If the expected version is stale,
+            // expect version 0, which no order has. The request then fails on the order, but only after the authorization
+            // and retry checks have run.
+            request.expectedVersion = mismatch == nil ? nil : 0
+            let answer = await change(request)
+            if let mismatch, case .rejected(.versionMismatch) = answer { return .rejected(mismatch) }
+            let changed = try answer.value()
+            // A dry run does not write the port order, so the number's stored record does not reflect this action.
+            return await numbers.held(number).map { entry in
+                var record = entry.record.settled(at: records.now, under: changed.record).showing(changed.record)
+                if record.boundOrder == nil, entry.record.boundOrder != nil {
+                    record.port?.details = .none
+                    record.port?.routing = .none
+                }
+                return Versioned(record, version: entry.version)
+            }
         }
     }
 

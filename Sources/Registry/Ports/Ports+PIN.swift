@@ -35,40 +35,33 @@ extension Ports {
         chosen: PINText?,
         _ request: RegistryRequest
     ) async -> Answer<IssuedPIN> {
-        if let refusal = records.earlyDenial(of: .setPIN, number, request.caller) { return .rejected(refusal) }
-        if let chosen, let error = chosen.refusalAsChoice(for: number) { return .rejected(.field(error)) }
-        let pin = chosen ?? newPIN()
-        let hash: [UInt8]
-        do throws(PasswordHasher.Overload) {
-            hash = try await secrets.hasher.hash(pin.secret)
-        } catch {
-            return .unavailable(.overloaded)
-        }
-        let kind: PortingPIN.Kind = chosen == nil ? .generated : .chosen
-        let set = SetPIN(context: records.context(request), number: number, kind: kind, hash: hash, policy: policy)
-        let command = Command(key: RegisterKeys.key(number), decide: set.decide)
-        let answer = await records.run(command)
-        // A request's digest excludes the PIN, so only the stored hash can distinguish a retry from a request that
-        // chooses a different PIN.
-        if let chosen, case .done(let entry, true) = answer {
-            do throws(PasswordHasher.Overload) {
+        await .of {
+            if let refusal = records.earlyDenial(of: .setPIN, number, request.caller) { return .rejected(refusal) }
+            if let chosen, let error = chosen.refusalAsChoice(for: number) { return .rejected(.field(error)) }
+            let pin = chosen ?? newPIN()
+            let hash = try await secrets.hasher.hash(pin.secret)
+            let kind: PortingPIN.Kind = chosen == nil ? .generated : .chosen
+            let set = SetPIN(context: records.context(request), number: number, kind: kind, hash: hash, policy: policy)
+            let command = Command(key: RegisterKeys.key(number), decide: set.decide)
+            let answer = await records.run(command)
+            // A request's digest excludes the PIN, so only the stored hash can distinguish a retry from a request that
+            // chooses a different PIN.
+            if let chosen, case .done(let entry, true) = answer {
                 guard try await secrets.hasher.matches(chosen.secret, entry.record.pin?.hash) else {
                     return .rejected(.requestIDReused(.setPIN))
                 }
-            } catch {
-                return .unavailable(.overloaded)
             }
-        }
-        return answer.map { entry in
-            let isThis = entry.record.pin?.hash == hash
-            return IssuedPIN(
-                expiresAt: entry.record.pin?.expiresAt ?? records.now,
-                pin: isThis && kind == .generated ? pin : nil,
-                kind: kind,
-                cooling: entry.record.pin.map {
-                    policy.cooling(after: $0, entry.record.portProtection, at: records.now)
-                } ?? 0
-            )
+            return answer.map { entry in
+                let isThis = entry.record.pin?.hash == hash
+                return IssuedPIN(
+                    expiresAt: entry.record.pin?.expiresAt ?? records.now,
+                    pin: isThis && kind == .generated ? pin : nil,
+                    kind: kind,
+                    cooling: entry.record.pin.map {
+                        policy.cooling(after: $0, entry.record.portProtection, at: records.now)
+                    } ?? 0
+                )
+            }
         }
     }
 

@@ -11,14 +11,14 @@ extension Ports {
         _ changes: PortRouting.Changes,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<NumberRecord>> {
-        let present = await numbers.held(number)
-        guard case .done(let entry, _) = present else { return present }
-        if let order = entry.record.boundOrder {
-            return await throughOrder(number, request) {
-                await self.setRouting(ofOrder: order, .init(numbers: [number: changes]), $0)
+        await records.deciding(about: number) {
+            let entry = try await numbers.held(number).value()
+            if let order = entry.record.boundOrder {
+                return await throughOrder(number, request) {
+                    await self.setRouting(ofOrder: order, .init(numbers: [number: changes]), $0)
+                }
             }
-        }
-        return await prepared(changes, of: number, to: entry.record.port?.gaining, request).flatMap { changes in
+            let changes = try await prepared(changes, of: number, to: entry.record.port?.gaining, request)
             let set = SetPortRouting.OfNumber(context: records.context(request), changes: changes)
             let unrouted = await refusal(
                 ofRouting: changes,
@@ -69,25 +69,29 @@ extension Ports {
         isList: Bool = false,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<PortOrderRecord>> {
-        await PortOrderRecord.latest(id, in: records).flatMap { entry in
-            let order = entry.record
+        await .of {
+            let order = try await PortOrderRecord.latest(id, in: records).value().record
             let isRetry = order.requests.entry(for: request.id, of: Requester(request.caller)) != nil
             let own =
                 isList && request.caller.mayRoutePort(to: order.gaining)
                 ? await routes.withoutLosingValues(asked, gaining: order.gaining) : asked
-            return await prepared(own, like: order.numbers.first, to: order.gaining, isRetry: isRetry, request.caller)
-                .flatMap { changes in
-                    let unrouted = await routes.refusal(
-                        ofPorting: order.numbers,
-                        to: order.gaining,
-                        with: changes.applied(to: order.routing, of: order.numbers)
-                    )
-                    let set = SetPortRouting.OfOrder(context: records.context(request), changes: changes)
-                    let command = Command(key: RegisterKeys.key(portOrder: id), decide: set.decide).refusing {
-                        unrouted ?? $1.refusalOfRouting(replacing: $0?.routing ?? .none)
-                    }
-                    return await records.run(command).map { $0.visible(to: request.caller) }
-                }
+            let changes = try await prepared(
+                own,
+                like: order.numbers.first,
+                to: order.gaining,
+                isRetry: isRetry,
+                request.caller
+            )
+            let unrouted = await routes.refusal(
+                ofPorting: order.numbers,
+                to: order.gaining,
+                with: changes.applied(to: order.routing, of: order.numbers)
+            )
+            let set = SetPortRouting.OfOrder(context: records.context(request), changes: changes)
+            let command = Command(key: RegisterKeys.key(portOrder: id), decide: set.decide).refusing {
+                unrouted ?? $1.refusalOfRouting(replacing: $0?.routing ?? .none)
+            }
+            return await records.run(command).map { $0.visible(to: request.caller) }
         }
     }
 
@@ -97,12 +101,11 @@ extension Ports {
         of number: TelephoneNumber,
         to gaining: OCN?,
         _ request: RegistryRequest
-    ) async -> Answer<PortRouting.Changes> {
-        guard let gaining, !changes.isEmpty else { return .done(changes, isReplay: false) }
+    ) async throws(RequestFailure) -> PortRouting.Changes {
+        guard let gaining, !changes.isEmpty else { return changes }
         let isRetry = numbers.customers.isRetry(request, on: number)
-        return await prepared(.init(common: changes), like: number, to: gaining, isRetry: isRetry, request.caller).map(
-            \.common
-        )
+        return try await prepared(.init(common: changes), like: number, to: gaining, isRetry: isRetry, request.caller)
+            .common
     }
 
     /// Returns changes that are ready for a command. A retry gets its first response even if its customer is gone, so
@@ -113,20 +116,20 @@ extension Ports {
         to gaining: OCN,
         isRetry: Bool,
         _ caller: Caller
-    ) async -> Answer<PortOrderRouting.Changes> {
-        guard changes != .none, !isRetry else { return .done(changes, isReplay: false) }
+    ) async throws(RequestFailure) -> PortOrderRouting.Changes {
+        guard changes != .none, !isRetry else { return changes }
         // The write would be refused too, but only after a PIN has been tried.
-        if let refusal = records.upgradeNeeded(for: .fourth) { return .rejected(refusal) }
+        if let refusal = records.upgradeNeeded(for: .fourth) { throw .rejected(refusal) }
         // The command refuses any other caller.
-        guard caller.mayRoutePort(to: gaining) else { return .done(changes, isReplay: false) }
+        guard caller.mayRoutePort(to: gaining) else { return changes }
         for lrn in changes.routingNumbers {
             let rule = await routes.rule(for: lrn, at: gaining, routing: number)
-            if let refusal = rule?.refusal(for: gaining, in: (number ?? lrn).callingCode) { return .rejected(refusal) }
+            if let refusal = rule?.refusal(for: gaining, in: (number ?? lrn).callingCode) { throw .rejected(refusal) }
         }
         do throws(FieldError) {
-            return .done(try await numbers.customers.naming(changes, at: gaining, for: caller), isReplay: false)
+            return try await numbers.customers.naming(changes, at: gaining, for: caller)
         } catch {
-            return .rejected(.field(error))
+            throw .rejected(.field(error))
         }
     }
 }

@@ -71,7 +71,7 @@ public final class Ports: Sendable {
         if let denial = records.denial(of: .requestPort, caller: request.caller, resource: resource) {
             return .rejected(denial)
         }
-        return await records.deciding(confirming: records.grounds(against: gaining)) {
+        return await records.deciding(for: gaining) {
             var port = RequestPort(
                 context: records.context(request),
                 number: number,
@@ -83,10 +83,7 @@ public final class Ports: Sendable {
                 calendar: calendar(of: number),
                 details: details
             )
-            switch await prepared(routing, of: number, to: gaining, request) {
-            case .done(let routing, _): port.routing = routing
-            case let other: return other.withoutValue() ?? .unreadable
-            }
+            port.routing = try await prepared(routing, of: number, to: gaining, request)
             let unrouted = await refusal(ofRouting: routing, of: number, to: gaining)
             guard let pin else {
                 let asked = port
@@ -94,7 +91,7 @@ public final class Ports: Sendable {
             }
             if port.gainingRecord == nil { return .rejected(.ocnUnknown(gaining)) }
             if let unrouted, !numbers.customers.isRetry(request, on: number) { return .rejected(unrouted) }
-            return await counting(gaining, request) { await tryPIN(pin, &port) }
+            return await counting(gaining, request) { try await tryPIN(pin, &port) }
         }
     }
 
@@ -103,14 +100,14 @@ public final class Ports: Sendable {
     func counting<Value>(
         _ gaining: OCN,
         _ request: RegistryRequest,
-        _ attempt: () async -> Answer<Value>
+        _ attempt: () async throws -> Answer<Value>
     ) async -> Answer<Value> {
         let begun = await count(.begins, gaining, request)
         // The PIN has not been checked yet, so the client can safely retry.
         if case .unknown = begun { return .unavailable(.noQuorum) }
-        if let refused: Answer<Value> = begun.withoutValue() { return refused }
+        do { try begun.value() } catch { return Answer(error) }
         let start = ContinuousClock.now
-        let answer = await attempt()
+        let answer = await Answer.of(attempt)
         switch answer {
         case .rejected(.wrongPIN):
             _ = await count(.endsWrong, gaining, request)
@@ -124,21 +121,15 @@ public final class Ports: Sendable {
 
     /// Verifies a PIN and proposes the port. If the PIN was replaced between these two steps, this method retries
     /// without counting an attempt.
-    private func tryPIN(_ pin: PINText, _ port: inout RequestPort) async -> Answer<Versioned<NumberRecord>> {
+    private func tryPIN(_ pin: PINText, _ port: inout RequestPort) async throws(RequestFailure) -> Answer<
+        Versioned<NumberRecord>
+    > {
         let key = RegisterKeys.key(port.number)
         for _ in 0..<3 {
-            let current: NumberRecord?
-            switch await records.latest(key, as: NumberRecord.self) {
-            case .done(let entry, _): current = entry?.record
-            case let other: return other.withoutValue() ?? .unreadable
-            }
+            let current = try await records.read(key, as: NumberRecord.self)
             // A port that has become due may have consumed the PIN.
             let hash = current?.settled(at: port.context.now).pin?.hash
-            do throws(PasswordHasher.Overload) {
-                port.proof = .init(comparedHash: hash, isCorrect: try await secrets.hasher.matches(pin.secret, hash))
-            } catch {
-                return .unavailable(.overloaded)
-            }
+            port.proof = .init(comparedHash: hash, isCorrect: try await secrets.hasher.matches(pin.secret, hash))
             let attempt = port
             let answer = await records.run(key, attempt.decide)
             switch answer {
@@ -176,9 +167,8 @@ public final class Ports: Sendable {
         routing: PortRouting.Changes = .none,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<NumberRecord>> {
-        let prepared = await prepared(routing, of: number, to: ocn, request)
-        guard case .done(let routing, _) = prepared else { return prepared.withoutValue() ?? .unreadable }
-        return await records.deciding(about: number) {
+        await records.deciding(about: number) {
+            let routing = try await prepared(routing, of: number, to: ocn, request)
             var handOver = HandOverNumber(
                 context: records.context(request),
                 number: number,
@@ -212,23 +202,17 @@ public final class Ports: Sendable {
         if let order = orderBook.localNumber(RegisterKeys.key(number), at: records.now)?.boundOrder {
             return await move(of: number, step, in: order, remarks: remarks, request)
         }
-        var closed: NumberPort?
-        switch step {
-        case .restore, .resubmit:
-            switch await records.latest(RegisterKeys.key(number), as: NumberRecord.self) {
-            case .done(let entry, _): closed = entry?.record.port
-            case let other: return other.withoutValue() ?? .unreadable
-            }
-        case .approve, .reject, .dispute, .cancel: break
-        }
-        let gaining = closed?.gaining
-        let removed = numbers.customers.removed(among: Set([closed?.routing.customer].compactMap(\.self)))
-        let prepared = await prepared(routing, of: number, to: gaining, request)
-        guard case .done(let routing, _) = prepared else { return prepared.withoutValue() ?? .unreadable }
         let answer: Answer<Versioned<NumberRecord>> = await records.deciding(about: number) {
+            let closed: NumberPort? =
+                switch step {
+                case .restore, .resubmit: try await records.read(RegisterKeys.key(number), as: NumberRecord.self)?.port
+                case .approve, .reject, .dispute, .cancel: nil
+                }
+            let gaining = closed?.gaining
+            let routing = try await prepared(routing, of: number, to: gaining, request)
             var move = move(of: number, step, to: gaining, request)
             move.routing = routing
-            move.removedCustomers = removed
+            move.removedCustomers = numbers.customers.removed(among: Set([closed?.routing.customer].compactMap(\.self)))
             move.details = details
             move.remarks = remarks
             let unrouted = await refusal(ofRouting: routing, after: closed, of: number, to: gaining)

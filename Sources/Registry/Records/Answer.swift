@@ -20,30 +20,17 @@ public enum Answer<Value: Sendable>: Sendable {
 
     /// Transforms the result's value.
     public func map<Other>(_ transform: (Value) -> Other) -> Answer<Other> {
-        switch self {
-        case .done(let value, let isReplay): .done(transform(value), isReplay: isReplay)
-        case .rejected(let refusal): .rejected(refusal)
-        case .unknown: .unknown
-        case .unavailable(let reason): .unavailable(reason)
-        case .unreadable: .unreadable
-        }
+        do { return .done(transform(try value()), isReplay: isReplay) } catch { return Answer<Other>(error) }
     }
 
     /// Chains a step that can itself fail.
     func flatMap<Other>(_ next: (Value) async -> Answer<Other>) async -> Answer<Other> {
-        if case .done(let value, _) = self { return await next(value) }
-        return withoutValue() ?? .unreadable
+        do { return await next(try value()) } catch { return Answer<Other>(error) }
     }
 
-    /// Converts a failure to another value type. Returns `nil` if this result has a value.
-    func withoutValue<Other>() -> Answer<Other>? {
-        switch self {
-        case .done: nil
-        case .rejected(let refusal): .rejected(refusal)
-        case .unknown: .unknown
-        case .unavailable(let reason): .unavailable(reason)
-        case .unreadable: .unreadable
-        }
+    /// Whether an earlier attempt of the request already took effect.
+    package var isReplay: Bool {
+        if case .done(_, true) = self { true } else { false }
     }
 
     var refusal: Refusal? {

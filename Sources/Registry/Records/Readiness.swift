@@ -67,20 +67,4 @@ extension Records {
         if status.standing == .quarantined { return "this node is in quarantine: replace it with a new one" }
         return newerData.isFound ? "this node has data from a newer release that it can't read: upgrade it" : nil
     }
-
-    /// Waits until the local replica has every change that the reachable peers have announced so far.
-    func catchUp() async throws {
-        let heads = status.memberPeers.mapValues(\.head)
-        let deadline = ContinuousClock.now + limits.deactivationStep
-        func isBehind(_ status: ReplicaStatus) -> Bool {
-            status.reachablePeers.contains { node in
-                status.peers[node].map { !$0.isQuarantined && $0.cursor < min($0.head, heads[node] ?? 0) } ?? false
-            }
-        }
-        while isBehind(status) {
-            guard ContinuousClock.now < deadline else { throw Setback.temporary("the node is still catching up") }
-            // The replica publishes its status periodically, without a signal.
-            try await Task.sleep(for: .milliseconds(50))
-        }
-    }
 }

@@ -10,13 +10,15 @@ extension Records {
     private static let attempts = 5
 
     /// Runs work on one number, and runs it again if it was refused because of stale data.
-    func deciding<Value>(about number: TelephoneNumber, _ attempt: () async -> Answer<Value>) async -> Answer<Value> {
+    func deciding<Value>(about number: TelephoneNumber, _ attempt: () async throws -> Answer<Value>) async -> Answer<
+        Value
+    > {
         await deciding(confirming: isBehind ? tables.blockKeys(of: number) : []) {
-            var answer = await attempt()
+            var answer = await Answer.of(attempt)
             for _ in 1..<Self.attempts {
                 guard case .rejected(let refusal) = answer else { return answer }
                 switch await ask(for: refusal.grounds(number, tables)) {
-                case .news: answer = await attempt()
+                case .news: answer = await Answer.of(attempt)
                 case .nothingNew: return answer
                 case .impossible(let reason): return .unavailable(reason)
                 }
@@ -25,7 +27,12 @@ extension Records {
         }
     }
 
-    /// Runs work that is too large to repeat, or that counts an attempt. `doubtful` are the records that would refuse it.
+    /// Runs work that gives numbers to a carrier. It runs only once, because it can count an attempt at a PIN.
+    func deciding<Value>(for carrier: OCN, _ work: () async throws -> Answer<Value>) async -> Answer<Value> {
+        await deciding(confirming: grounds(against: carrier)) { await Answer.of(work) }
+    }
+
+    /// Runs work that is too large to repeat. `doubtful` are the records that would refuse it.
     func deciding<Value, Failure>(confirming doubtful: Set<RegisterKey>, _ work: () async throws(Failure) -> Value)
         async throws(Failure) -> Value
     {

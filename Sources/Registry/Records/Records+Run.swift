@@ -59,6 +59,7 @@ extension Records {
         let answer = command.answer(outcome, written: written)
         guard case .done(let entry, _) = answer else { return answer }
         take(entry)
+        await awaitOwnChange(of: command.key, version: entry.version)
         guard case .unchanged(let base?) = outcome else { return answer }
         return await firstAnswer(to: command, present: base.version) ?? answer
     }
@@ -133,6 +134,11 @@ extension Records {
             }
         }
         return Self.record(in: .unchanged(registers.local(key)))
+    }
+
+    /// Like `latest`, as a step of a request.
+    func read<Record: StoredRecord>(_ key: RegisterKey, as type: Record.Type) async throws(RequestFailure) -> Record? {
+        try await latest(key, as: type).value()?.record
     }
 
     /// Reads a record from a quorum, and refuses if it does not exist or is not one that `isWanted`.

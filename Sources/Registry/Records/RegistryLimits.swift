@@ -11,6 +11,8 @@ public struct RegistryLimits: Hashable, Sendable {
     public var deactivationStep: Duration = .seconds(20)
     /// How long the result of a quorum read of reference data is used before the record is read again.
     package var quorumReadLifetime: Duration = .seconds(1)
+    /// How long a request waits for a change that is probably on its way to this node.
+    package var gossipDelay: Duration = .milliseconds(250)
     /// The maximum count of telephone numbers in a bulk lookup.
     public var lookUpSize = 10_000
     /// The maximum number of entries on a page of a list.

@@ -31,12 +31,6 @@ extension Answer {
         }
     }
 
-    /// Returns the value, or throws the setback.
-    func value() throws(Setback) -> Value {
-        guard case .done(let value, _) = self else { throw setback ?? .stopping }
-        return value
-    }
-
     /// For a step that changes many records and accepts that a rule refuses some of them: returns such a refusal, or
     /// `nil` after a success, and throws any other setback.
     func finalRefusal() throws(Setback) -> Refusal? {
@@ -47,13 +41,13 @@ extension Answer {
 }
 
 extension Setback {
-    /// Runs a step that throws its setback. Any other error means that the step was canceled.
+    /// Runs a step that throws its setback or a failed request. Any other error means that the step was canceled.
     static func of(_ step: () async throws -> Void) async -> Setback? {
         do {
             try await step()
             return nil
         } catch {
-            return error as? Setback ?? .stopping
+            return (error as? RequestFailure).flatMap { Answer<Void>($0).setback } ?? error as? Setback ?? .stopping
         }
     }
 }

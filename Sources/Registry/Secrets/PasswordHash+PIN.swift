@@ -22,16 +22,8 @@ extension Secrets {
     /// All multi-number PINs in a cluster use the same secret salt, because a carrier can submit a PIN without listing
     /// the numbers that the PIN covers, and trying a separate salt for each PIN would be too slow. Each PIN has 60
     /// random bits and expires within days.
-    func lookUpHash(of pin: PINText) async -> Answer<[UInt8]> {
-        let salt: [UInt8]
-        switch await SecretSeal(records: records).bytes(for: "PINs for many numbers") {
-        case .done(let bytes, _): salt = PasswordHash.pinMark + bytes.prefix(PasswordHash.saltLength)
-        case let other: return other
-        }
-        do throws(PasswordHasher.Overload) {
-            return .done(try await hasher.hash(pin.secret, salt: salt), isReplay: false)
-        } catch {
-            return .unavailable(.overloaded)
-        }
+    func lookUpHash(of pin: PINText) async throws(RequestFailure) -> [UInt8] {
+        let bytes = try await SecretSeal(records: records).bytes(for: "PINs for many numbers").value()
+        return try await hasher.hash(pin.secret, salt: PasswordHash.pinMark + bytes.prefix(PasswordHash.saltLength))
     }
 }

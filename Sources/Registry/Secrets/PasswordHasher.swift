@@ -1,5 +1,7 @@
 import Dispatch
 import Foundation
+import Paxos
+import Replication
 import Synchronization
 
 /// Computes slow hashes on dedicated threads, a few at a time.
@@ -7,9 +9,6 @@ import Synchronization
 /// A flood of logins uses at most half of the machine's cores, at a lower priority than consensus, and only the memory
 /// that the running hash computations need. Requests are rejected immediately when the queue is full.
 public final class PasswordHasher: Sendable {
-    /// The queue is full.
-    public struct Overload: Error {}
-
     public let cost: ScryptCost
 
     /// Serial queues, each of which runs one computation at a time.
@@ -46,7 +45,7 @@ public final class PasswordHasher: Sendable {
     public var computationCount: Int { state.withLock { $0.begun } }
 
     /// Hashes a password. If `salt` is `nil`, a random salt is generated.
-    package func hash(_ password: String, salt: [UInt8]? = nil) async throws(Overload) -> [UInt8] {
+    package func hash(_ password: String, salt: [UInt8]? = nil) async throws(RequestFailure) -> [UInt8] {
         let salt = salt ?? identifiers.bytes(PasswordHash.saltLength)
         let cost = cost
         return try await run { PasswordHash(password, salt: salt, cost: cost).stored }
@@ -56,7 +55,7 @@ public final class PasswordHasher: Sendable {
     ///
     /// The check takes the same time even if the hash is missing or unreadable, so that timing does not reveal whether
     /// the user exists.
-    package func matches(_ password: String, _ stored: [UInt8]?) async throws(Overload) -> Bool {
+    package func matches(_ password: String, _ stored: [UInt8]?) async throws(RequestFailure) -> Bool {
         guard let hash = stored.flatMap({ PasswordHash(stored: $0) }) else {
             _ = try await hash(password)
             return false
@@ -64,7 +63,7 @@ public final class PasswordHasher: Sendable {
         return try await run { hash.matches(password) }
     }
 
-    private func run<Value: Sendable>(_ body: @escaping @Sendable () -> Value) async throws(Overload) -> Value {
+    private func run<Value: Sendable>(_ body: @escaping @Sendable () -> Value) async throws(RequestFailure) -> Value {
         let limit = lanes.count + waitingLimit
         let turn = state.withLock { state -> Int? in
             guard state.outstanding < limit else { return nil }
@@ -72,7 +71,7 @@ public final class PasswordHasher: Sendable {
             state.begun += 1
             return state.begun
         }
-        guard let turn else { throw Overload() }
+        guard let turn else { throw .unavailable(.overloaded) }
         defer { state.withLock { $0.outstanding -= 1 } }
         return await withCheckedContinuation { continuation in
             lanes[turn % lanes.count].async { continuation.resume(returning: body()) }

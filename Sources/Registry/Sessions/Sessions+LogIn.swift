@@ -77,47 +77,44 @@ extension Sessions {
         _ origin: RequestOrigin,
         describe: (Record) -> LogInHolder
     ) async -> Answer<LogInStep> {
-        let start = ContinuousClock.now
-        let current: Record?
-        switch await records.latest(key, as: Record.self) {
-        case .done(let entry, _): current = entry?.record
-        case let other: return other.withoutValue() ?? .unreadable
-        }
-        let isCorrect: Bool
-        do throws(PasswordHasher.Overload) {
+        await .of {
+            let start = ContinuousClock.now
+            let current = try await records.read(key, as: Record.self)
             let isTooLong = password.utf8.count > PasswordRule.maximumBytes
-            isCorrect = try await secrets.hasher.matches(isTooLong ? "" : password, current?.password) && !isTooLong
-        } catch {
-            return .unavailable(.overloaded)
-        }
-        let attempt = LogIn(
-            context: records.context(records.ownRequest(of: current.map { describe($0).caller } ?? nobody)),
-            comparedHash: current?.password,
-            isCorrect: isCorrect
-        )
-        // Run this command even for an unknown user, so that the response takes the same time.
-        switch await records.run(key, attempt.decide) as Answer<Versioned<Record>> {
-        case .done(let entry, _):
-            let holder = describe(entry.record)
-            guard isCorrect else {
-                if let until = entry.record.passwordAttempts.lockOut(at: records.now) {
-                    for recipient in holder.recipients { messenger.send(.wrongPasswords(until: until), to: recipient) }
+            let isCorrect = try await secrets.hasher.matches(isTooLong ? "" : password, current?.password) && !isTooLong
+            let attempt = LogIn(
+                context: records.context(records.ownRequest(of: current.map { describe($0).caller } ?? nobody)),
+                comparedHash: current?.password,
+                isCorrect: isCorrect
+            )
+            // Run this command even for an unknown user, so that the response takes the same time.
+            switch await records.run(key, attempt.decide) as Answer<Versioned<Record>> {
+            case .done(let entry, _):
+                let holder = describe(entry.record)
+                guard isCorrect else {
+                    if let until = entry.record.passwordAttempts.lockOut(at: records.now) {
+                        for recipient in holder.recipients {
+                            messenger.send(.wrongPasswords(until: until), to: recipient)
+                        }
+                    }
+                    await secrets.pause(since: start)
+                    return .rejected(.wrongCredentials)
                 }
+                guard !identityProviders.isRequired(of: holder.caller) else {
+                    return .rejected(.identityProviderNeeded)
+                }
+                guard policy.passkeyRoles.contains(holder.caller.role) else {
+                    return await openSession(of: entry.record, holder, from: origin, by: .password).map { .opened($0) }
+                }
+                return await openSession(of: entry.record, holder, from: origin, by: .password, for: .passkey)
+                    .map { .passkeyNeeded($0.token) }
+            case .rejected:
                 await secrets.pause(since: start)
                 return .rejected(.wrongCredentials)
+            case .unknown: return .unknown
+            case .unavailable(let reason): return .unavailable(reason)
+            case .unreadable: return .unreadable
             }
-            guard !identityProviders.isRequired(of: holder.caller) else { return .rejected(.identityProviderNeeded) }
-            guard policy.passkeyRoles.contains(holder.caller.role) else {
-                return await openSession(of: entry.record, holder, from: origin, by: .password).map { .opened($0) }
-            }
-            return await openSession(of: entry.record, holder, from: origin, by: .password, for: .passkey)
-                .map { .passkeyNeeded($0.token) }
-        case .rejected:
-            await secrets.pause(since: start)
-            return .rejected(.wrongCredentials)
-        case .unknown: return .unknown
-        case .unavailable(let reason): return .unavailable(reason)
-        case .unreadable: return .unreadable
         }
     }
 

@@ -8,6 +8,8 @@ public struct MergeNumber: Sendable {
     /// The port orders in which the receiving carrier has become the losing carrier. A number in any other order stays
     /// with the carrier that the order names.
     public let movedOrders: Set<Identifier>
+    /// The port order in which the receiving carrier is about to become the gaining carrier.
+    package var movingPortIn: Identifier?
 
     public init(step: MergerStep, routing: MergerRouting, movedOrders: Set<Identifier>) {
         self.step = step
@@ -70,7 +72,9 @@ public struct MergeNumber: Sendable {
             } else if let order = port.order, !movedOrders.contains(order) {
                 return record
             }
-        } else if record.mayHideLastPort, record.port?.gaining == scope.source, record.ocn != scope.target {
+        } else if record.mayHideLastPort, record.port?.gaining == scope.source,
+            record.port?.order.map({ $0 == movingPortIn }) ?? (record.ocn != scope.target)
+        {
             record.port = current.port.map { moved($0, of: current.number) }
         }
         guard record.ocn == scope.source else { return record }

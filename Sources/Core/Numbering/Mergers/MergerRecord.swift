@@ -109,7 +109,7 @@ public struct MergerConflict: Hashable, Sendable {
                 "A number would inherit a different LRN. Its present LRN is stored on the number, so calls are routed "
                     + "as before."
             case .missingLRN:
-                "A number has no LRN. It inherits the LRN of the receiving carrier or of its block."
+                "A number in service gets another route. It has no LRN, and inherits that of the receiving carrier or of its block."
             }
         }
     }

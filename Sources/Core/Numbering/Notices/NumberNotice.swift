@@ -55,7 +55,7 @@ extension NumberRecord {
         let moved = settled.flatMap { $0.ocn == former?.ocn ? nil : $0 } ?? self
         // Skip ports that belong to a port order, because the order sends one notification for all its numbers.
         guard let port = moved.port, port.order == nil, port.state == .completed,
-            CompletedPort(port) != CompletedPort(former?.port),
+            CompletedPort(port) != CompletedPort(former?.port) || former?.port?.isReversed == true,
             former != nil || moved.reportsCompletedPort
         else { return nil }
         let losing = port.losing.map(company) ?? "its carrier"

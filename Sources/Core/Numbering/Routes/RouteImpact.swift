@@ -22,4 +22,9 @@ package struct RouteImpact: Hashable, Codable, Sendable {
             isExact ? nil : "There are too many numbers to check them all, so more routes may change.",
         ].compactMap(\.self)
     }
+
+    /// The same, after a list of the fields that the change removes or replaces. A lost LRN would look like lost calls.
+    package func sentences(losing fields: [String]) -> [String] {
+        sentences.isEmpty && fields.contains("routingNumber") ? ["No number in service changes its route."] : sentences
+    }
 }

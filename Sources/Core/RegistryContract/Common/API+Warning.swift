@@ -25,6 +25,10 @@ extension Member<[Model<API.Warning>]?> {
     }
 }
 
+extension Model<API.Warning> {
+    package init(code: String, _ detail: String) { self.init { ($0.code, $0.detail) = (code, detail) } }
+}
+
 extension Model<API.RouteCounts> {
     package init(_ impact: RouteImpact) {
         self.init { ($0.changed, $0.lost, $0.isExact) = (impact.changed, impact.lost, impact.isExact) }

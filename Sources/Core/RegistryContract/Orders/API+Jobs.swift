@@ -8,6 +8,7 @@ extension API {
         public let kind = Member("kind", .text, "An order's operation, or `import`, `block-import` or `migration`.")
         public let state = Member("state", .openChoice(OrderJob.State.self), "An import is `done` after every chunk.")
         public let isBackground = Member("isBackground", .boolean, "Whether `GET /v1/orders/{id}` has the results.")
+        public let ocn = Member("ocn", optional: .ocn, "The carrier, if a system administrator sees another's job.")
         public let isDryRun = Member("isDryRun", .boolean)
         public let fields = Member("fields", .list(.text), "The names of the fields that an order set.")
         public let total = Member("total", .count)

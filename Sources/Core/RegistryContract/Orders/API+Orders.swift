@@ -95,6 +95,7 @@ extension API {
         public let total = Member("total", .count)
         public let position = Member("position", .count, "How many numbers the job has processed in this state.")
         public let counts = Member("counts", .object(OrderCounts.self))
+        public let routes = Member("routes", optional: .object(RouteCounts.self), "Only in a dry run.")
         public let node = Member("node", .count)
         public let createdAt = Member("createdAt", .time)
         public let updatedAt = Member("updatedAt", .time)

@@ -58,7 +58,7 @@ struct CustomerController: Controller {
         let warning = await customers.warning(aboutRemoving: try answer.get(command.id).record.id)
         return try Reply(answer, to: call) { entry in
             var customer = model(entry)
-            customer.warnings = warning.map { text in [Model { ($0.code, $0.detail) = ("port-needs-customer", text) }] }
+            customer.warnings = warning.map { [Model(code: "port-needs-customer", $0)] }
             return customer
         }
     }

@@ -54,9 +54,7 @@ struct OCNController: Controller {
     > {
         try Reply(await ocns.put(ocn, draft, mustExist: mustExist, try call.command()), to: call) { entry in
             var carrier = model(call)(entry)
-            let warnings = callRoutes.warnings(about: draft, of: ocn).map { text in
-                Model<API.Warning> { ($0.code, $0.detail) = ("shared-lrn", text) }
-            }
+            let warnings = callRoutes.warnings(about: draft, of: ocn).map { Model(code: "shared-lrn", $0) }
             if !warnings.isEmpty { carrier.warnings = warnings }
             return carrier
         }

@@ -55,6 +55,7 @@ extension Model<API.OrderJob> {
             $0[text: \.state] = job.step.rawValue
             $0.isCancelled = job.isCancelled
             $0.problem = job.problem
+            $0.routes = job.isDryRun ? .init(job.routes) : nil
             $0.total = job.total
             $0.position = job.position
             $0.counts = counts.model
@@ -82,6 +83,7 @@ extension Model<API.JobSummary> {
             $0.rejected = job.rejected
             $0.remaining = job.remaining
             $0.actor = job.actor
+            $0.ocn = job.carrier
             $0.createdAt = job.createdAt
             $0.updatedAt = job.updatedAt
         }

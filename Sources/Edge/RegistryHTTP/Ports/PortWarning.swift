@@ -6,7 +6,7 @@ package struct PortWarning: Sendable {
     private let code: String
     package let detail: String
 
-    package var model: Model<API.Warning> { Model { ($0.code, $0.detail) = (code, detail) } }
+    package var model: Model<API.Warning> { Model(code: code, detail) }
 
     /// Returns `nil` if there are no numbers.
     package static func noRoute(_ numbers: [TelephoneNumber], at carrier: String) -> Self? {

@@ -282,9 +282,4 @@ extension Answer {
         case .unreadable: throw Problem(.unreadable)
         }
     }
-
-    /// Whether an earlier attempt of the request already took effect.
-    package var isReplay: Bool {
-        if case .done(_, true) = self { true } else { false }
-    }
 }

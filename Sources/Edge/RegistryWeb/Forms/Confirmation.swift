@@ -71,7 +71,8 @@ enum Confirmation {
         if dryRun.path == "/ports/request" {
             return await PortRequestPages.forecast(request) + PortRequestPages.doubts(request)
         }
-        guard PageRoute.previewed.contains(dryRun.path), let caller = request.caller else { return [] }
+        let isRerouting = PageRoute.rerouting.contains(dryRun.path)
+        guard isRerouting || PageRoute.previewed.contains(dryRun.path), let caller = request.caller else { return [] }
         let preview = ChangePreview(for: caller)
         let status: HTTPResponse.Status
         do {
@@ -88,7 +89,9 @@ enum Confirmation {
         if let removed, let warning = await request.site.customers.warning(aboutRemoving: removed) {
             return [warning] + LossWords(request: request).lines(preview.entries)
         }
-        return await request.site.routes.impact(of: preview).sentences
+        let impact = await request.site.routes.impact(of: preview)
+        guard !isRerouting else { return RouteImpact(lost: impact.lost).sentences }
+        return impact.sentences(losing: preview.entries.lossCounts.map(\.field))
             + LossWords(request: request).lines(preview.entries)
     }
 }

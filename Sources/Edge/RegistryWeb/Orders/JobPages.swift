@@ -51,7 +51,7 @@ struct JobPages: Sendable {
             "status": status(job, now: site.records.now), "class": isUnfinished ? "tag-warn" : isDone ? "tag-ok" : "",
             "result": result(job),
             "rejected": job.rejected == 0 ? "" : CountWords.grouped(job.rejected),
-            "actor": HistoryModel.name(ofActor: job.actor),
+            "actor": HistoryModel.name(ofActor: job.actor) + (job.carrier.map { " at \(site.carrier($0))" } ?? ""),
             "started": site.timeModel(job.createdAt),
         ]
     }

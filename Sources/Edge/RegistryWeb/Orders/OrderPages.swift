@@ -254,6 +254,7 @@ struct OrderPages: Sendable {
             "label": change.label(job.counts.possible),
         ]
         model["problem"] = job.problem
+        model["routes"] = job.routes.sentences.map { ["text": $0] as Model }
         if first + results.count < job.position, !results.isEmpty {
             model["more"] = "/orders/" + job.requestID.text.percentEncoded + "?from=\(first + results.count)"
         }

@@ -30,6 +30,11 @@ struct OrderPrinter {
         Terminal.say(
             possible > 0 ? "\(done) of \(wanted) possible; nothing was written." : "\(done) of \(wanted) done."
         )
+        if results.count < wanted {
+            Terminal.say(
+                "The search found only \(results.count) that the carrier can take. Widen it, or order fewer numbers."
+            )
+        }
         if outcomes.contains(.unknown) {
             Terminal.complain("The outcome is unknown for some numbers. Retry with --request-id \(report.id)")
             throw ExitStatus.unknown.code

@@ -54,6 +54,6 @@ struct OrderFollower {
         job[json: \.next] = nil
         let columns = ["id", "state", "position", "total", "counts", "node", "createdAt", "updatedAt"]
         RecordPrinter("id", columns: columns, output).show(job)
-        if let problem = job.problem { Terminal.complain(problem) }
+        if let problem = job.problem { Terminal.say(problem) }
     }
 }

@@ -19,7 +19,9 @@ struct OrderList: AsyncParsableCommand {
 
     func run() async throws {
         try await client.run { client in
-            let columns = ["id", "kind", "state", "isDryRun", "total", "done", "rejected", "actor", "createdAt"]
+            let columns =
+                ["id", "kind", "state", "isDryRun", "total", "done", "rejected", "actor", "createdAt"]
+                + (output.format == .table ? ["ocn"] : [])
             try await RecordPrinter("id", columns: columns, output).list(client.v1.orders.list.pages(limit: list.count))
         }
     }

@@ -9,7 +9,8 @@ struct LossReport {
     private var count = 0
     private var totals: [(field: String, count: Int)] = []
     private var isIncomplete = false
-    private var routes = RouteImpact()
+    /// An older node gives no counts.
+    private var routes: RouteImpact?
 
     /// The most records to list. The totals cover the others.
     private static let listed = 10
@@ -22,7 +23,10 @@ struct LossReport {
         }
         records += preview.records.prefix(Self.listed - records.count)
         count += preview.count
-        if let counts = preview.routes { routes.add(counts.impact) }
+        if let counts = preview.routes {
+            routes = routes ?? RouteImpact()
+            routes?.add(counts.impact)
+        }
         for total in preview.fields {
             if let index = totals.firstIndex(where: { $0.field == total.field }) {
                 totals[index].count += total.count
@@ -33,7 +37,9 @@ struct LossReport {
     }
 
     /// No lines if nothing would be lost.
-    func lines(_ client: RegistryClient) async -> [String] { await losses(client) + routes.sentences }
+    func lines(_ client: RegistryClient) async -> [String] {
+        await losses(client) + (routes?.sentences(losing: totals.map(\.field)) ?? [])
+    }
 
     private func losses(_ client: RegistryClient) async -> [String] {
         guard !isIncomplete else { return ["This node runs an older release, which can't show what would be lost."] }

@@ -39,7 +39,7 @@ struct PortOrderFileOptions: ParsableArguments, Sendable {
         }
         if !list.unusedColumns.isEmpty {
             let names = list.unusedColumns.joined(separator: ", ")
-            Terminal.complain("\(path): these columns are not used: \(names). \(Self.advice)")
+            Terminal.say("\(path): these columns are not used: \(names). \(Self.advice)")
         }
         let routing = list.groups.map { group in
             Model<API.NumberRoutingDraft> {

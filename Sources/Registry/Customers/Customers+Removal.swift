@@ -1,0 +1,134 @@
+import Numbering
+import Paxos
+import Replication
+import Wire
+
+/// Removes customers.
+///
+/// A number and its customer are separate records, so another node can give the customer a number during the removal. The
+/// number wins: the removal is stored, checked again once the other nodes have heard of it, and taken back if need be.
+extension Customers {
+    /// How long after a removal the nodes keep looking for a number that crossed it, in milliseconds.
+    private static let watchPeriod: Int64 = 600_000
+
+    /// Removes a customer that has no numbers or pending port-ins, and disables its users' accounts. If a merger has
+    /// split the customer, its users move to the other carrier instead.
+    public func remove(_ id: CustomerID, _ request: RegistryRequest) async -> Answer<Versioned<CustomerRecord>> {
+        if let denial = denial(of: request.caller, id) { return .rejected(denial) }
+        return await .of {
+            if let refusal = try await obstacle(toRemoving: id) { return .rejected(refusal) }
+            let remove = RemoveCustomer(context: records.context(request), id: id)
+            let answer = await records.run(RegisterKeys.key(id), remove.decide)
+            let removed = try answer.value().record
+            if !records.isDryRun {
+                await records.inFlight.drained()
+                if records.voters.count > 1 { try await Task.sleep(for: records.limits.gossipDelay) }
+            }
+            // The removal is stored, so a failure from here on must not say that nothing was written.
+            do { return try await confirm(removed, by: request.caller).map { .rejected($0) } ?? answer } catch {
+                return .unknown
+            }
+        }
+    }
+
+    /// Confirms the removals whose node died, and those that a slow node's request has crossed since.
+    var removals: BackgroundTask {
+        BackgroundTask(
+            "customer-removals",
+            on: records,
+            .init(every: .seconds(10), needsClock: false),
+            list: .keys { [self] in await doubtfulRemovals() },
+            due: {
+                $0.record(as: CustomerRecord.self).map {
+                    Due(since: $0.updatedAt.adding(milliseconds: 5_000), by: .everyNode)
+                }
+            },
+            step: { [self] item in
+                await Setback.of {
+                    try await records.catchUp()
+                    guard let customer = try await records.read(item.key, as: CustomerRecord.self),
+                        customer.isRestorable
+                    else { return }
+                    _ = try await confirm(customer, by: records.ownRequest.caller)
+                }
+            }
+        )
+    }
+
+    private func doubtfulRemovals() async -> [RegisterKey] {
+        let start = RegistryIndex.removedCustomers(since: records.now.adding(milliseconds: -Self.watchPeriod))
+        var keys: [RegisterKey] = []
+        for await rows in records.registers.indexPages(prefix: IndexPrefix.removedCustomer.bytes, after: start) {
+            let withUsers = Set(records.tables.accounts.compactMap { $0.record.isDisabled ? nil : $0.record.customer })
+            for case let id? in rows.map({ CustomerID(String(decoding: $0.dropFirst(start.count), as: UTF8.self)) })
+            where (try? await obstacle(toRemoving: id)) != nil || withUsers.contains(id) {
+                keys.append(RegisterKeys.key(id))
+            }
+        }
+        return keys
+    }
+
+    /// Completes a stored removal, or takes it back and returns why.
+    private func confirm(_ removed: CustomerRecord, by caller: Caller) async throws(RequestFailure) -> Refusal? {
+        guard let refusal = try await obstacle(toRemoving: removed.id) else {
+            try await closeUsers(of: removed.id, by: caller)
+            return nil
+        }
+        let restore = RestoreCustomer(context: records.context(records.ownRequest))
+        try await records.run(RegisterKeys.key(removed.id), restore.decide).value()
+        return refusal
+    }
+
+    private func obstacle(toRemoving id: CustomerID) async throws(RequestFailure) -> Refusal? {
+        for await rows in records.registers.indexPages(prefix: RegistryIndex.numbers(of: id, digits: "")) {
+            // A row appears when this node votes for a change, which is before the local replica shows it.
+            for row in rows.compactMap(RegistryIndex.read) {
+                if try await records.read(RegisterKeys.key(row.number), as: NumberRecord.self)?.customer == id {
+                    return .hasNumbers
+                }
+            }
+        }
+        guard await hasPortIn(id) else { return nil }
+        return .notYet("customer", "gets numbers from a pending port; change the port's routing first")
+    }
+
+    private func closeUsers(of id: CustomerID, by caller: Caller) async throws(RequestFailure) {
+        for account in records.tables.accounts where account.record.customer == id && !account.record.isDisabled {
+            let context = records.context(records.ownRequest(of: caller))
+            let carrier = records.tables.ocn(id.ocn)?.record
+            var heir: CustomerID?
+            for other in account.record.linkedCustomers where heir == nil {
+                if try await records.read(RegisterKeys.key(other), as: CustomerRecord.self)?.isRemoved == false {
+                    heir = other
+                }
+            }
+            let move = heir.map {
+                MergerStep(splitCustomer: id, movingTo: $0.ocn, context: records.context(records.ownRequest))
+            }
+            let close = Command<AccountRecord>(key: RegisterKeys.key(account.record.mail)) { current, version in
+                // The account may have been erased or moved to another customer in the meantime.
+                guard let current, current.customer == id else { return .refuse(.notFound) }
+                if let move { return move.move(current, of: id) }
+                return PutAccount(
+                    context: context,
+                    mail: current.mail,
+                    name: current.name,
+                    role: current.role,
+                    ocn: current.ocn,
+                    ocnRecord: carrier,
+                    customer: id,
+                    isDisabled: true
+                ).decide(current: current, version: version)
+            }
+            let answer = await records.run(close)
+            if answer.refusal != .notFound { try answer.value() }
+        }
+    }
+
+    /// Returns what to tell a carrier that removes a customer, if a port could still give that customer a number.
+    package func warning(aboutRemoving id: CustomerID) async -> String? {
+        await RevivablePorts(records: records).number(returningTo: id).map {
+            "The port of \($0) can still be resubmitted or reversed, and the number would then have no customer."
+        }
+    }
+}

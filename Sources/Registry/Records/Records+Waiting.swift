@@ -1,0 +1,36 @@
+import Paxos
+import Replication
+
+/// Waits for changes to reach the local replica. It gives no signal for them, so these methods poll.
+extension Records {
+    /// Returns `false` if the condition does not come true in time.
+    func wait(upTo limit: Duration, until isMet: () async -> Bool) async -> Bool {
+        if await isMet() { return true }
+        let deadline = ContinuousClock.now + limit
+        while ContinuousClock.now < deadline, (try? await Task.sleep(for: .milliseconds(5))) != nil {
+            if await isMet() { return true }
+        }
+        return false
+    }
+
+    /// Whether the local replica has a version of a record, or a later one.
+    func has(_ key: RegisterKey, version: UInt64) -> Bool { registers.local(key)?.version.number ?? 0 >= version }
+
+    /// Lets the caller's next local read find its change. In a race, the peers can choose it without this node's vote.
+    func awaitOwnChange(of key: RegisterKey, version: UInt64) async {
+        guard !isDryRun, limits.gossipDelay > .zero else { return }
+        _ = await wait(upTo: limits.gossipDelay * 2) { has(key, version: version) || status.storeTrouble != nil }
+    }
+
+    /// Waits until the local replica has every change that the reachable peers have announced so far.
+    func catchUp() async throws(Setback) {
+        let heads = status.memberPeers.mapValues(\.head)
+        let isCurrent = await wait(upTo: limits.deactivationStep) {
+            let status = status
+            return !status.reachablePeers.contains { node in
+                status.peers[node].map { !$0.isQuarantined && $0.cursor < min($0.head, heads[node] ?? 0) } ?? false
+            }
+        }
+        guard isCurrent else { throw .temporary("the node is still catching up") }
+    }
+}
