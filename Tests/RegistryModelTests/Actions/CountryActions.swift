@@ -6,7 +6,7 @@ extension World {
     /// The British plan and its list of blocks. All other actions use British numbers too.
     static var countryActions: [Action] {
         [
-            Action(1) { try await $0.send($0.britishPlan(agingDays: $0.pick([10, 30])), as: $0.administrator) },
+            Action(1) { try await $0.send(World.britishPlan(agingDays: $0.pick([10, 30])), as: $0.administrator) },
             Action(1) { try await $0.importBritishBlock() },
             Action(2) { try await $0.readCountry() },
         ]
@@ -14,7 +14,7 @@ extension World {
 
     func isBritish(_ number: String) -> Bool { number.hasPrefix("+44") }
 
-    func britishPlan(agingDays: Int) throws -> Request {
+    static func britishPlan(agingDays: Int) throws -> Request {
         var request = Request("POST /v1/countries")
         request.body = try JSONValue(parsing: Array(TestPlans.britain(agingDays: agingDays).utf8))
         return request

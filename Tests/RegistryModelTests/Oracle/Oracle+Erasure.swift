@@ -1,5 +1,6 @@
 import Formats
 import Foundation
+import Numbering
 
 /// What an erasure must remove. The privacy checks then treat an erased value as one that nobody may see.
 extension Oracle {
@@ -35,7 +36,11 @@ extension Oracle {
         guard let model = numbers[number] else { return }
         func isOwn(_ carrier: String?) -> Bool { party == .administrator || party == carrier.map(Party.carrier) }
         let isVacant = ["aging", "available"].contains(model.facts.state)
-        let kept = model.versions.filter { $0.holder == model.present.holder && !isVacant || !isOwn($0.facts.carrier) }
+        // What a reversal could still restore is never erased.
+        let returning = model.portedAt.flatMap { now < $0.adding(days: 7) ? model.beforePort?.holder : nil }
+        let kept = model.versions.filter {
+            [model.present.holder, returning].contains($0.holder) && !isVacant || !isOwn($0.facts.carrier)
+        }
         let keptValues = Mark.candidates(in: kept.flatMap(\.facts.values).joined(separator: " "))
         if let port = model.port, !model.facts.hasOpenPort, party == .carrier(port.gaining) {
             numbers[number]?.port?.routing.own = port.routing.own.filter { $0.key == "routingNumber" }

@@ -113,6 +113,7 @@ extension Oracle {
         if !isSame { report(.merger("changed more than a number's carrier"), "", about: number) }
         if facts.carrier != old.carrier { beginPeriod(with: facts, &model) }
 
+        model.gainers.insert(facts.carrier)
         func renamed(_ carrier: String) -> String { carrier == from ? to : carrier }
         if facts.hasOpenPort, let port = model.port {
             model.port?.gaining = renamed(port.gaining)
@@ -159,8 +160,11 @@ extension Oracle {
             return report(.theft("in a reversal to a carrier that had not lost it"), "", about: number)
         }
         let consents = exchange?.reply["id"].flatMap { reversalConsents[$0] } ?? []
-        let carriers = [facts.carrier, model.facts.carrier].compactMap { $0.map(Party.carrier) }
-        if !consents.contains(.administrator), !consents.isSuperset(of: carriers) {
+        // A buyer takes the place of a carrier that has already agreed.
+        let haveAgreed = [model.losers, model.gainers].allSatisfy {
+            !consents.isDisjoint(with: $0.compactMap { $0.map(Party.carrier) })
+        }
+        if !consents.contains(.administrator), !haveAgreed {
             report(.theft("in a reversal that its carriers had not both agreed to"), "", about: number)
         }
         if now >= portedAt.adding(days: 7) { report(.theft("in a reversal after its deadline"), "", about: number) }
@@ -169,14 +173,9 @@ extension Oracle {
         let wasErased = sincePort.contains { $0.operation == .eraseData }
         // The subscriber's own caller name and contacts are not undone.
         let names = ([former.facts] + sincePort.filter(\.isBySubscriber)).map { $0.fields[0] }
-        let contactChanges = sincePort.filter { [.verifyContact, .removeContact].contains($0.operation) }
-        let hasContacts =
-            contactChanges.isEmpty
-            ? facts.contacts == former.facts.contacts
-            : Set(facts.contacts).isSubset(of: former.facts.contacts + contactChanges.flatMap(\.contacts))
         let isBack =
             names.contains(facts.fields[0]) && facts.fields.dropFirst() == former.facts.fields.dropFirst()
-            && hasContacts
+            && Set(facts.contacts) == model.returningContacts
         if !isBack && !(wasErased && facts.values.isEmpty) || facts.state != former.facts.state
             || facts.customer != nil
                 && facts.customer != former.facts.customer.map({ (facts.carrier ?? "") + $0.dropFirst(4) })

@@ -36,6 +36,10 @@ struct NumberModel {
     var beforePort: (facts: NumberFacts, holder: Int)?
     /// The carrier that lost that port, and those that it has been merged into since.
     var losers: Set<String?> = []
+    var gainers: Set<String?> = []
+    /// The contacts that a reversal must bring, and whether the subscriber from before the port is still who logs in.
+    var returningContacts: Set<String> = []
+    var hasFormerLogIn = false
 
     var periods: [Period] { past + [present] }
 }
@@ -93,6 +97,7 @@ extension Oracle {
         if isPort {
             (model.portedAt, model.beforePort) = (now, model.versions.last)
             model.losers = [model.beforePort?.facts.carrier]
+            (model.gainers, model.returningContacts, model.hasFormerLogIn) = ([facts.carrier], Set(old.contacts), true)
             observeRouting(of: facts, model)
             if exchange?.party != .administrator, let fault = faultOfMove(model, to: facts.carrier) {
                 report(
@@ -110,6 +115,13 @@ extension Oracle {
 
         let customerChanged = facts.customer != (isPort ? nil : old.customer)
         let ownerChanged = customerChanged || isNewSubscriber || old.isInService != facts.isInService || !wasTaken
+        let isReset =
+            facts.operation == .setPassword && exchange?.request["code"] != nil && exchange?.reply.isSuccess == true
+        if ownerChanged || isReset { model.hasFormerLogIn = false }
+        if [.verifyContact, .removeContact].contains(facts.operation) {
+            model.returningContacts.subtract(Set(old.contacts).subtracting(facts.contacts))
+            if model.hasFormerLogIn { model.returningContacts.formUnion(facts.contacts) }
+        }
         if isPort || ownerChanged {
             model.past.append(model.present)
             model.present.carrier = facts.carrier

@@ -1,4 +1,5 @@
 import Formats
+import Numbering
 
 /// What the gaining carrier has asked for, by field name.
 struct RoutingModel {
@@ -75,7 +76,9 @@ extension Oracle {
         guard case .port(let ported, _, _, let order) = place, reader != .stranger else { return false }
         return ported.compactMap { numbers[$0]?.facts }.contains { facts in
             // A number's record can lag its order's approval.
-            let isUnanswered = order == nil && facts.awaitsApproval
+            let isAgreed =
+                numbers[facts.number]?.port.map { $0.isApproved || now >= $0.autoApproval ?? .epoch } ?? false
+            let isUnanswered = facts.awaitsApproval && (order == nil || !isAgreed)
             return facts.hasOpenPort && !(isUnanswered && reader == facts.carrier.map(Party.carrier))
         }
     }

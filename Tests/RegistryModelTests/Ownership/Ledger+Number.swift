@@ -25,13 +25,17 @@ extension Ledger {
 
         let details = [new.port?.details.name].compactMap(\.self)
         if operation == .eraseData {
+            erasureCount += 1
             let history = try write.history.map { try RecordCodec.decodeNumber($0.content) }
             let left = history.flatMap { Self.values(in: $0) + [$0.port?.details.name].compactMap(\.self) }
             checkLoss(in: write.key, leaving: Set(left), by: new.provenance)
             if let version = port?.versionBefore { port?.before = history[version - 1] }
         } else {
             let isReversal = operation == .reversePort
-            if isPort || isReversal && old.port?.isOpen == true { observePort(from: old, to: new, write) }
+            // A reversal that first completes a port leaves the number where it was. Any other port has expired.
+            if isReversal ? old.port?.isOpen == true && new.ocn == old.ocn : isPort {
+                observePort(from: old, to: new, write)
+            }
             if isReversal {
                 observeReversal(from: old, to: new)
             } else {
@@ -41,12 +45,13 @@ extension Ledger {
             checkCredentials(from: old, to: new)
         }
         // Only lifting it ends a hold, whatever the record shows.
-        isHeld = new.locks.contains(.registryUpdate) || isHeld && operation != .unlockNumber
+        isHeld = new.locks.contains(.registryUpdate) || operation == .lockNumber || isHeld && operation != .unlockNumber
 
         if isHeld == new.locks.isDisjoint(with: [.registryUpdate, .legalHold]) {
             report(.keptData, "the record does not show whether there is a hold")
         }
         recentTenures.insert(tenure)
+        carriersOfTenures[tenure, default: []].insert(new.ocn)
         stored[write.key, default: []].formUnion(Self.values(in: new) + details)
         for value in Self.values(in: new) {
             tenuresOfValues[value, default: []].insert(tenure)
@@ -136,7 +141,7 @@ extension Ledger {
         // Any other command may change the fields in the version that stores the port.
         if [.completePort, .approvePort].contains(new.provenance.operation), routing != .none {
             let hasOwner = new.cnam == routing.cnam ?? old.cnam && new.customer?.code == routing.customer?.code
-            if new.routingNumber != routing.routingNumber || !hasOwner && !isHeld {
+            if new.routingNumber != routing.routingNumber || !hasOwner && !new.locks.contains(.registryUpdate) {
                 report(.routingApplies, "a field differs")
             }
         }
@@ -149,7 +154,8 @@ extension Ledger {
             before: old,
             versionBefore: write.history.count - 1,
             formerArrival: portedAtWrite,
-            formerValues: Set(origins.keys)
+            formerValues: Set(origins.keys),
+            formerCarriers: carriersOfTenures[tenure, default: []]
         )
         portedAtWrite = writeCount
         let events = ["port-completed", "port-order-completed"]
@@ -190,7 +196,8 @@ extension Ledger {
         let lost = stored.updateValue(left, forKey: key)?.subtracting(left) ?? []
         guard !lost.isEmpty else { return }
         let isRetention = author.actor.hasPrefix("node:")
-        if isHeld {
+        // An order's erasure and a hold change different records, so either may count as the first if they overlap.
+        if isHeld, RegisterKeys.number(key) != nil || !isRacingHold {
             report(.keptData, "\(RegisterKeys.number(key) == nil ? "an order" : "the number") was erased under hold")
         }
         if !isVacant, lost.contains(where: { origins[$0] == tenure }) {
@@ -206,9 +213,16 @@ extension Ledger {
     mutating func checkErasure() {
         guard !isHeld else { return }
         // A tenure that a reversal could resume may be kept.
-        let kept = Set([isVacant ? nil : tenure, port?.tenure].compactMap(\.self)).union(
+        var kept = Set([isVacant ? nil : tenure, port?.tenure].compactMap(\.self)).union(
             isVacant ? [] : doubtfulTenures
         )
+        // A carrier's versions are erased oldest first, so its later ones wait with them.
+        if isReversible, let port {
+            kept.formUnion(
+                carriersOfTenures.filter { $0.key > port.tenure && !$0.value.isDisjoint(with: port.formerCarriers) }
+                    .keys
+            )
+        }
         guard stored.values.joined().contains(where: { tenuresOfValues[$0]?.isDisjoint(with: kept) == true }) else {
             return
         }
@@ -221,7 +235,9 @@ extension Ledger {
         if let contact = record.contacts.mail?.address.text {
             duties.append(Duty(events: events, party: "\(whose) subscriber", address: contact))
         } else if record.password != nil {
-            duties.append(Duty(events: events, party: "\(whose) subscriber", address: "\(record.number)"))
+            duties.append(
+                Duty(events: events, party: "\(whose) subscriber", address: "\(record.number)", contactless: tenure)
+            )
         }
     }
 

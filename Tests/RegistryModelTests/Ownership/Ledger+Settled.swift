@@ -7,9 +7,9 @@ extension Ledger {
         checkMergedCarriers()
         checkPendingWork(on: node)
         for duty in duties {
-            // A subscriber who has replaced the contact in the meantime can be told at the new one.
-            let successor =
-                removedContacts.contains(duty.address) ? origins[duty.address].flatMap { chosenContacts[$0] } : nil
+            // A subscriber who has added or replaced the contact in the meantime can be told at the new one.
+            let owner = removedContacts.contains(duty.address) ? origins[duty.address] : duty.contactless
+            let successor = owner.flatMap { chosenContacts[$0] }
             let told = sent.filter { duty.events.contains($0.event) }.map(\.address)
             guard !told.contains(where: { $0 == duty.address || $0 == successor }) else { continue }
             report(.partiesAreNotified, "\(duty.party) got no \(duty.events[0]) notice")
@@ -66,7 +66,9 @@ extension Ledger {
                     held.append("a pending port")
                 }
             }
-            if blocks.values.contains(where: { $0.holder == source }) { held.append("the block") }
+            if blocks.values.contains(where: { $0.holder == source && (isWhole || $0.prefix.contains(Cast.number)) }) {
+                held.append("the block")
+            }
             if isWhole, customers.values.contains(where: { $0.id.ocn == source && !$0.isRemoved }) {
                 held.append("a customer")
             }

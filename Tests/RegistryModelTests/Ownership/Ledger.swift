@@ -24,6 +24,8 @@ struct Ledger {
         /// The `portedAtWrite` and the known values from before the port.
         let formerArrival: Int
         let formerValues: Set<String>
+        /// The carriers that had the number in its tenure before the port.
+        let formerCarriers: Set<OCN?>
         /// Whether a merger has joined the port's two carriers, or was stopped while it moved the number.
         var hasMergerFollowed = false
     }
@@ -43,6 +45,8 @@ struct Ledger {
         let events: [String]
         let party: String
         let address: String
+        /// The tenure of a subscriber who had no contact yet.
+        var contactless: Int?
     }
 
     var now: Timestamp
@@ -51,6 +55,7 @@ struct Ledger {
     var silenceApproves = true
     var reversalDays = 7
     private(set) var writeCount = 0
+    var erasureCount = 0
 
     // The latest version of each record.
     var numbers: [TelephoneNumber: NumberRecord] = [:]
@@ -72,6 +77,7 @@ struct Ledger {
     var origins: [String: Int] = [:]
     /// Tenures whose owner may not have left, so that their data may be kept or erased.
     var doubtfulTenures: Set<Int> = []
+    var carriersOfTenures: [Int: Set<OCN?>] = [:]
     var tenuresOfCustomers: [String: Set<Int>] = [:]
     /// The caller names that the number had while it belonged to each customer.
     var namesOfCustomers: [String: Set<String>] = [:]
@@ -84,6 +90,8 @@ struct Ledger {
     /// The contact that the subscriber of each tenure last verified.
     var chosenContacts: [Int: String] = [:]
     var isHeld = false
+    /// Whether a hold is being placed at the same time as another operation runs.
+    var isRacingHold = false
     var port: Port?
     /// The values of `writeCount` when the latest port was requested and when it took place.
     var (requestedAtWrite, portedAtWrite) = (0, 0)

@@ -31,6 +31,17 @@ struct OwnershipTests {
         "order@lagging buyout@dies2 rivalMerger@dies8 retention routedPort reversal",
         "routedOrder merger wait@hurried buyout",
         "routedPort@hurried contact@with:rivalMerger:58 partialMerger retention@hurried",
+        "openOrder@hurried wait routedOrder@lagging erasure@with:hold:39",
+        "order@dies2 buyout@lagging partialMerger",
+        "partialMerger openOrder@dies2 restMerger@lagging",
+        "port order@dies2 reversal",
+        "release@hurried erasure@hurried",
+        "subscriber routedOrder retention@dies3 wait",
+        "subscriber@lagging routedOrder@hurried contact@lagging",
+        "routedOrder@dies2 rivalMerger@lagging",
+        "port@hurried subscriber@with:subscriber:2",
+        "buyout port@with:offerBack:56 merger@with:offerBack:11 routedPort@lagging order@lagging merger askBack@with:customerLeaves:1 retention",
+        "order retention@dies2 buyout@lagging routedPort failedPort resubmit@hurried reversal@hurried",
     ]
 
     /// The operations that a test starts with: all of them, or those in `E164_TEST_FIRST`.
@@ -119,8 +130,12 @@ struct OwnershipTests {
         explorer.report()
     }
 
-    @Test("Random walks with lagging nodes, races and deaths")
-    func walks() async throws {
+    @Test("Random walks with lagging nodes, races and deaths", arguments: [false, true])
+    func walks(isBritish: Bool) async throws {
+        try await Cast.$isBritish.withValue(isBritish) { try await walk() }
+    }
+
+    private func walk() async throws {
         var explorer = Explorer()
         for seed in Budget.seeds(brief: 2, deep: 80) {
             var random = SplitMix64(seed: SplitMix64.mixed(seed))
@@ -144,11 +159,13 @@ struct OwnershipTests {
 
     @Test("The sequences in E164_TEST_SEQUENCE, or else those that once failed")
     func chosenSequence() async throws {
-        var explorer = Explorer()
         for text in Self.sequences {
-            try await explorer.finish(explorer.follow(Step.sequence(text)))
+            try await Cast.$isBritish.withValue(text.hasPrefix("GB:")) {
+                var explorer = Explorer()
+                try await explorer.finish(explorer.follow(Step.sequence(String(text.trimmingPrefix("GB:")))))
+                explorer.report()
+            }
         }
-        explorer.report()
     }
 
     /// The situations in which two operations meet: before and after a port. Reversals need the port.

@@ -7,14 +7,19 @@ import Replication
 struct Cast {
     /// A port goes to the next carrier in this order, and a merger to the previous one. The first holds the block.
     static let carriers = ["9104", "6529", "073H"].map(RegistryFixture.ocn)
-    static let block = "1212736-0"
+    /// Whether the sequence plays in London instead of New York. Its description then starts with `GB:`.
+    @TaskLocal static var isBritish = false
+    /// The digits before those that tell the blocks apart.
+    static var area: String { isBritish ? "+4420713" : "+121273" }
+    static var block: String { isBritish ? "442071360000-442071360999" : "1212736-0" }
     /// The number that all operations are about.
-    static let number = RegistryFixture.number("+12127360001")
+    static var number: TelephoneNumber { RegistryFixture.number(area + "60001") }
     /// A number of the same customer in another block, so that a partial merger splits the customer.
-    static let distantNumber = RegistryFixture.number("+12127370001")
+    static var distantNumber: TelephoneNumber { RegistryFixture.number(area + "70001") }
+    /// Two locks are legal holds, and each country tries one.
+    static var holdLock: String { isBritish ? "legal_hold" : "registry_update" }
 
-    static func isInBlock(_ number: TelephoneNumber) -> Bool { "\(number)".hasPrefix("+12127360") }
-
+    static func isInBlock(_ number: TelephoneNumber) -> Bool { "\(number)".hasPrefix(area + "60") }
     static func mail(ofManagerAt carrier: OCN) -> String { "manager@\(carrier).example".lowercased() }
 
     var administrator: Client
@@ -47,15 +52,18 @@ struct Situation {
     var sent: [(event: String, address: String)] = []
     var seenNoticeRows: Set<[UInt8]> = []
 
-    var sequence: String { steps.map(\.description).joined(separator: " ") }
+    var sequence: String { (Cast.isBritish ? "GB: " : "") + steps.map(\.description).joined(separator: " ") }
 
     /// Whether the records are still right, so that it makes sense to go on.
     var isIntact: Bool { !ledger.breaches.contains { $0.invariant.guardsRecords } }
 
     /// The situation in which every sequence starts.
-    static var start: Situation { get async throws { try await prepared.value } }
+    static var start: Situation { get async throws { try await (Cast.isBritish ? british : american).value } }
 
-    private static let prepared = Task {
+    private static let american = Task { try await Cast.$isBritish.withValue(false) { try await prepare() } }
+    private static let british = Task { try await Cast.$isBritish.withValue(true) { try await prepare() } }
+
+    private static func prepare() async throws -> Situation {
         let fixture = try await RegistryFixture()
         let (store, now) = (fixture.registers.store, fixture.clock.now)
         let administrator = Client(name: "administrator", token: fixture.administratorToken, party: .administrator)

@@ -14,7 +14,7 @@ extension Stage {
 
         var routing: Fields = [:]
         if [.routedPort, .routedRequest, .routedOrder].contains(operation) {
-            routing = ["routingNumber": "+12127390000", "cnam": unique("name")]
+            routing = ["routingNumber": Cast.area + "90000", "cnam": unique("name")]
             routing["customer"] = customers(of: rival).first?.description
         }
 
@@ -79,7 +79,7 @@ extension Stage {
         case .hold:
             try await post(
                 ledger.isHeld ? "unlock" : "lock",
-                ["locks": ["registry_update"]],
+                ["locks": [Cast.holdLock]],
                 as: administrator,
                 to: node
             )
@@ -126,7 +126,7 @@ extension Stage {
         let fields: Fields = ["customer": "\(carrier)-\(cast.firstCustomer)"]
         var request = Request(
             "POST /v1/numbers/{number}/allocate",
-            "+12127360\(100 + ledger.numbers.count)",
+            Cast.area + "60\(100 + ledger.numbers.count)",
             body: fields
         )
         request.idempotencyKey = unique("key")
@@ -198,10 +198,9 @@ extension Stage {
             try await post("reset", ["code": lastCode(on: node), "password": password], as: nil, to: node).isSuccess
         else { return nil }
         let login = Request("POST /v1/session", body: ["number": number, "password": password])
-        let name = unique("subscriber")
+        let (name, epoch) = (unique("subscriber"), ledger.sessionEpoch)
         guard let token = try await logIn(name, with: login, on: node) else { return nil }
         let client = Client(name: name, token: token, party: .subscriber(of: number, owner: ledger.tenure))
-        let epoch = ledger.sessionEpoch
         situation.cast.subscribers.append((client, epoch))
         return client
     }

@@ -35,6 +35,13 @@ extension Stage {
             Request("POST /v1/ocns", body: ["ocn": "\(Cast.carriers[1])", "company": "T-Mobile"]),
             as: administrator
         )
+        if Cast.isBritish {
+            try await prepare(World.britishPlan(agingDays: 30), as: administrator)
+            try await prepare(
+                Request("POST /v1/blocks", body: ["block": "442071370000-442071370999", "ocn": "\(first)"]),
+                as: administrator
+            )
+        }
         try await prepare(
             Request("POST /v1/blocks", body: ["block": Cast.block, "ocn": "\(first)"]),
             as: administrator

@@ -42,7 +42,7 @@ actor Stage {
     /// none if the node finishes first.
     func perform(_ step: Step) async throws -> (situation: Situation, hadEffect: Bool) {
         let (before, writeCount, home) = (situation.store, ledger.writeCount, situation.home)
-        let other = NodeID(3 - home.rawValue)
+        let (other, erasures) = (NodeID(3 - home.rawValue), ledger.erasureCount)
         situation.steps.append(step)
         situation.trace.append("\(step)")
         ledger.isTroubled = step.trouble != nil || !situation.isSettled
@@ -64,12 +64,19 @@ actor Stage {
             (situation.home, settles) = (other, false)
         case .with(let second, let seed):
             let (first, rival) = (await node(home), await node(other))
+            let isHeld = ledger.isHeld
+            ledger.isRacingHold = !isHeld
+            defer { ledger.isRacingHold = false }
             supervisor.startRace(of: [home, other], seed: seed)
             async let one: Void = race(step.operation, on: first)
             async let two: Void = race(second, on: rival)
             _ = try await (one, two)
         }
         guard delay > 0 || ledger.writeCount > writeCount else { return (situation, false) }
+        // A real erasure waits until the notices before it are queued, and a real node keeps its memory between steps.
+        if !settles, ledger.erasureCount > erasures {
+            await sendNotices(of: node(home), besides: situation.seenNoticeRows)
+        }
         situation.earlierStore = before
         situation.isSettled = false
         var next = settles ? try await settle() : snapshot()

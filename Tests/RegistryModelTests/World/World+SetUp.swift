@@ -29,7 +29,7 @@ extension World {
             }
         }
         let blockHolder = pick(carriers)
-        try await prepare(britishPlan(agingDays: 30), as: root)
+        try await prepare(World.britishPlan(agingDays: 30), as: root)
         try await prepare(Request("POST /v1/blocks", body: ["block": britishBlock, "ocn": blockHolder]), as: root)
         try await prepare(Request("POST /v1/blocks", body: ["block": Self.smallBlock, "ocn": carriers[0]]), as: root)
         try await prepare(routing(ofBlock: britishBlock, heldBy: blockHolder), as: root)
